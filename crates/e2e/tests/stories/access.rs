@@ -121,7 +121,7 @@ fn at_400_percent_everything_is_in_one_column() {
             for (query, wanted) in [
                 ("preset=five&seed=7&speed=1&play=1&panels=0", ["#offer-fault", "#offer-write", "#play"]),
                 ("lesson=05-repairing-logs", [".caption-text", "#lesson-next", "#stage"]),
-                ("lesson=no-winner", ["#task-text", "#task-again", "#stage"]),
+                ("lesson=no-winner", ["#task-text", "#task-next", "#stage"]),
             ] {
                 page.open_as_is(query)?;
                 page.find(wanted[0])?;

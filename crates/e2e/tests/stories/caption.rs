@@ -17,21 +17,25 @@ fn stage_height(page: &Page) -> Outcome<f64> {
 }
 
 #[test]
-fn three_caption_lines_leave_the_picture_70_percent_of_a_phone() {
-    const LINES: &str = "const text = document.querySelector('.caption-text');
-        return Math.round(text.offsetHeight / parseFloat(getComputedStyle(text).lineHeight));";
-    in_each_browser_as(&Look { size: Size::PHONE, ..Look::default() }, |page| {
-        let mut with_three_lines = 0;
-        for step in [1, 2, 4, 5, 11] {
-            open_at(page, MERGE, step)?;
-            let lines: usize = page.script(LINES)?;
-            if lines <= 3 && page.all(".choices, .see, .came")?.is_empty() {
-                with_three_lines += usize::from(lines == 3);
-                let share = stage_height(page)? / f64::from(Size::PHONE.height);
-                assert!(share >= 0.7, "step {step} leaves the picture {share:.2} of the height");
+fn the_picture_has_the_same_size_at_each_step_of_a_stop() {
+    in_each_browser(|page| {
+        for size in [Size::PHONE, LAPTOP] {
+            page.resize(size)?;
+            for (stop, steps) in [(format!("lesson={MERGE}"), 1..=11), ("scenario=chapter-1".into(), 1..=12)]
+            {
+                let mut heights = Vec::new();
+                for step in steps {
+                    page.open_as_is(&format!("{stop}&step={step}"))?;
+                    page.find(".lesson")?;
+                    heights.push(stage_height(page)?);
+                }
+                heights.dedup();
+                assert!(
+                    heights.len() == 1 && heights[0] >= 0.6 * f64::from(size.height),
+                    "{stop}: {heights:?}"
+                );
             }
         }
-        assert!(with_three_lines > 0, "no caption has three lines");
         Ok(())
     });
 }
@@ -57,7 +61,8 @@ fn every_kind_of_card_is_below_the_picture_and_in_sight() {
                 ("lesson=05-repairing-logs&step=4", ".answered"),
                 ("lesson=05-repairing-logs&step=99", ".learnt"),
                 ("lesson=level-4-leader&seed=1&step=2", "#you .choices"),
-                ("scenario=watch-a-split&step=4", "#dare"),
+                ("scenario=watch-a-split&step=4", "#move-how"),
+                ("lesson=lose-a-write", "#tool-write"),
                 ("practice=14-split-cut-3", ".choices"),
             ] {
                 page.open_as_is(query)?;
@@ -71,30 +76,24 @@ fn every_kind_of_card_is_below_the_picture_and_in_sight() {
 }
 
 #[test]
-fn the_picture_keeps_its_size_while_the_run_plays() {
+fn the_picture_keeps_its_size_while_the_run_plays_onto_a_side_road() {
     in_each_browser_as(&Look { size: Size::PHONE, ..Look::default() }, |page| {
-        // The dare has more text and more buttons than what replaces it while the run plays.
-        for button in ["#lesson-next", "#dare-n1"] {
-            page.open_as_is("scenario=watch-a-split&step=4")?;
-            page.find("#dare")?;
-            page.wait_for_rest()?;
-            let before = stage_height(page)?;
-            page.script::<()>(
-                "window.heights = [];
-                 new MutationObserver(() => {
-                     if (document.querySelector('#lesson.between, #dare.plays'))
-                         heights.push(document.querySelector('#stage').getBoundingClientRect().height);
-                 }).observe(document.body, { subtree: true, childList: true, attributes: true });",
-            )?;
-            page.find(button)?.click()?;
-            page.find("#lesson[data-place='1'], #dare.caption-text:not(.plays)")?;
-            let heights: Vec<f64> = page.script("return heights;")?;
-            assert!(!heights.is_empty(), "{button}: the run has not played");
-            assert!(
-                heights.iter().all(|height| (height - before).abs() < 1.0),
-                "{button}: {before}, {heights:?}"
-            );
-        }
+        page.open_as_is("scenario=watch-a-split&step=2")?;
+        page.find("#lesson")?;
+        page.wait_for_rest()?;
+        let before = stage_height(page)?;
+        page.script::<()>(
+            "window.heights = [];
+             new MutationObserver(() => heights.push(document.querySelector('#stage').getBoundingClientRect().height))
+                 .observe(document.body, { subtree: true, childList: true, attributes: true });",
+        )?;
+        page.find("#lesson-next")?.click()?;
+        page.find("#lesson[data-place='2'][data-moving=false]")?;
+        let heights: Vec<f64> = page.script("return heights;")?;
+        assert!(
+            !heights.is_empty() && heights.iter().all(|height| (height - before).abs() < 1.0),
+            "{heights:?}"
+        );
         Ok(())
     });
 }
@@ -148,24 +147,22 @@ fn the_panels_wait_during_a_lesson_and_come_back() {
 }
 
 #[test]
-fn on_a_phone_the_reader_crashes_a_node_during_a_lesson_and_comes_back() {
+fn the_card_of_a_node_in_a_lesson_leads_to_the_sandbox_where_time_runs() {
     in_each_browser_as(&Look { size: Size::PHONE, ..Look::default() }, |page| {
         open_at(page, MERGE, 4)?;
-        let height = stage_height(page)?;
-        assert!(page.find("#scissors")?.is_shown()?);
         page.find("#menu-button")?.click()?;
         page.find("#menu-legend")?.click()?;
         page.find("#legend-close")?.click()?;
         page.select("n1")?;
-        page.find("#stage .view")?.focus()?;
-        page.by_role("button", "Crash")?.click()?;
-        page.find("#lesson[data-left=true]")?;
-        page.press(key::ESCAPE)?;
-        page.wait_until("the button that plays", || page.find("#play")?.is_shown())?;
-        page.find("#lesson-next")?.click()?;
+        page.find("#to-sandbox")?;
+        assert!(page.all("#crash, .inspector input")?.is_empty());
+        page.find("#to-sandbox")?.click()?;
+        page.find("#outline[data-playing=true]")?;
+        page.find("#crash")?.click()?;
+        page.find("#outline-n1[data-role=down]")?;
+        page.script::<()>("history.back();")?;
         page.find("#lesson[data-left=false][data-place='3']")?;
-        page.find("#outline-n1:not([data-role=down])")?;
-        page.wait_until("the picture in its old size", || Ok((stage_height(page)? - height).abs() < 1.0))
+        page.find("#outline-n1:not([data-role=down])").map(drop)
     });
 }
 

@@ -11,7 +11,7 @@ use crate::what_if::verdict;
 
 /// A task must be on the stage.
 fn hand_in_four_works(page: &Page) -> Outcome<HandIn> {
-    page.find("#task-hand-in")?.click()?;
+    page.open_tool("#menu-hand-in")?;
     page.find("#hand-in-everything")?.click()?;
     page.wait_for("all work", || {
         let code = page.find("#hand-in-code")?.value()?;

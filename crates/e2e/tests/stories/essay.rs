@@ -19,7 +19,7 @@ fn in_figure(page: &Page, number: usize, script: &str) -> Outcome {
 }
 
 #[test]
-fn the_map_leads_to_the_essay_and_its_dare_can_be_won() {
+fn the_map_leads_to_the_essay_and_its_challenge_can_be_won() {
     in_each_browser(|page| {
         page.open_as_is("")?;
         page.find_on_map("watch-a-split")?;
@@ -52,12 +52,15 @@ fn the_map_leads_to_the_essay_and_its_dare_can_be_won() {
         }
         says(2, "One key now has two values.")?;
         says(2, "Start again")?;
-        says(5, "two apples?")?;
-        press(5, "#dare-n1")?;
-        press(5, "#dare-n2")?;
+        says(5, "a different apple")?;
+        press(5, "#move-n1")?;
+        press(5, "#move-n2")?;
+        // A click from a script is like a key, so time waits for Run.
+        press(5, "#move-run")?;
         says(5, "fails at the AND")?;
-        press(5, "#dare-off")?;
-        says(5, "You win")
+        press(5, "#move-and")?;
+        press(5, "#move-run")?;
+        says(5, "Solved")
     });
 }
 

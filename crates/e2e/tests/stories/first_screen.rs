@@ -2,10 +2,10 @@
 
 use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser, in_each_browser_as, key};
 
-/// The ids of all visible controls.
+/// The ids of all visible controls besides the nodes.
 const CONTROLS: &str = "
     return [...document.querySelectorAll('.app :is(a, button, select, input)')]
-        .filter((it) => !it.closest('.outline') && it.checkVisibility())
+        .filter((it) => !it.closest('.outline, .targets') && it.checkVisibility())
         .map((it) => it.id);";
 const SIX: [&str; 6] = ["lessons-button", "sandbox-button", "menu-button", "start", "start-split", "play"];
 
@@ -129,8 +129,7 @@ fn a_story_leaves_its_moment_to_the_sandbox_and_continues_in_another_language() 
         page.open_as_is("scenario=raft-in-five-minutes&step=5")?;
         let now = || page.find("#outline")?.attribute("data-now-us");
         let before = now()?;
-        page.select("n1")?;
-        page.find("#to-sandbox")?.click()?;
+        page.find("#sandbox-button")?.click()?;
         page.find("#offer-fault")?;
         assert_eq!(now()?, before);
         page.script::<()>("history.back();")?;

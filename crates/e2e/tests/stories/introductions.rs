@@ -33,7 +33,7 @@ const BUTTONS: [&str; 15] = [
     "Cut it in two",
     "Go back, and do it right",
     "Next",
-    "Leave a node behind",
+    "Show me",
     "Next",
     "Next",
     "Next",
@@ -58,9 +58,11 @@ fn hurry_to(page: &Page, words: &str) -> Outcome {
     page.press("n")?;
     page.wait_until(words, || {
         let is_there = page.find("#lesson-says")?.text()?.contains(words);
-        // A click could come too late, and would then leave the next page.
+        // A click could come too late, and would then leave the next page. At a challenge, the key has shown the solution first.
         page.script::<bool>(
-            "const next = document.querySelector('#lesson[data-moving=true] #lesson-next'); next?.click(); return !next;",
+            "const next = document.querySelector('#lesson:is([data-moving=true], :has(#move-undo)) #lesson-next');
+            next?.click();
+            return !next;",
         )
         .map(|stands| is_there && stands)
     })
@@ -128,14 +130,16 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         for words in &story[1..7] {
             hurry_to(page, words)?;
         }
-        page.find("#dare-hint")?.click()?;
-        page.wait_for_text("With the AND, no cut works.")?;
-        page.find("#dare-n1")?.click()?;
-        page.find("#dare-n2")?.click()?;
-        page.wait_for_text("n6 has 4 votes of 6, but it fails at the AND.")?;
+        page.find("#move-hint")?.click()?;
+        page.wait_for_text("n1 needs only one more node of its half.")?;
+        page.find("#move-n1")?.click()?;
+        page.find("#move-n2")?.click()?;
+        page.wait_for_text("n6 has four votes of six, but it fails at the AND.")?;
+        page.wait_for_text("Press it to switch it off.")?;
         page.expect_accessible("a failed attempt")?;
-        page.find("#dare-off")?.click()?;
-        page.wait_for_text("You win")?;
+        page.by_role("button", "Switch the AND off")?.click()?;
+        page.wait_for_text("Without the AND, one key got two values.")?;
+        assert_eq!(page.find("#lesson-next")?.text()?, "Continue");
         assert_eq!(page.find("#verdict")?.text()?, "Which rule broke?");
         page.find("#lesson-next")?.click()?;
         page.wait_for_text(&story[7])
@@ -146,17 +150,21 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
 fn a_merge_outlasts_one_crash_and_a_manager_does_not() {
     in_each_browser(|page| {
         page.open_as_is("scenario=watch-a-merge&step=2")?;
-        page.find("#dare-play")?.click()?;
-        page.find("#dare-n3")?.focus()?;
+        page.find("#move-n3")?.focus()?;
         page.press(key::TAB)?;
         page.press(key::ENTER)?;
-        page.wait_for_text("Not stuck")?;
-        page.find("#dare-n4[aria-pressed=true]:focus")?;
+        page.find("#outline-n4[data-role=down]")?;
+        page.find("#move-run")?.click()?;
+        page.wait_for_text("They have merged anyway")?;
         page.expect_accessible("an attempt to stop a merge")?;
+        page.find("#move-n5")?.click()?;
+        page.find("#move-n6")?.click()?;
+        page.wait_for_text("Two crashes in the same cluster are enough.")?;
         page.find("#lesson-next")?.click()?;
         let manager = texts::of("why-no-manager");
         page.wait_for_text(&manager[1])?;
-        hurry_to(page, &manager[2])?;
+        page.by_role("button", "Crash the manager")?.click()?;
+        page.wait_for_text(&manager[2])?;
         let manager: String =
             page.script("return document.getElementById('outline-manager').textContent;")?;
         assert_eq!(manager, "The manager is down");

@@ -221,7 +221,7 @@ fn the_next_student_gets_no_run_of_the_one_before() {
         page.open("lesson=stop-a-cluster")?;
         page.find("#task")?;
         crash(page, 1)?;
-        page.find("#task-hand-in")?.click()?;
+        page.open_tool("#menu-hand-in")?;
         page.find("#hand-in-not-you")?.click()?;
         load_again(page, || page.find("#hand-in-afresh")?.click())?;
         page.find("#task[data-used='0']").map(drop)
@@ -241,13 +241,13 @@ fn solve_task(page: &Page) -> Outcome {
     for node in 1..=3 {
         crash(page, node)?;
     }
-    page.find("#play")?.click()?;
+    page.find("#move-run")?.click()?;
     page.find("#task-watch").map(drop)
 }
 
 fn begin_as_next_student(page: &Page) -> Outcome {
     page.open("lesson=two-leaders")?;
-    page.find("#task-hand-in")?.click()?;
+    page.open_tool("#menu-hand-in")?;
     page.find("#hand-in-not-you")?.click()?;
     load_again(page, || page.find("#hand-in-afresh")?.click())
 }
@@ -285,12 +285,12 @@ fn an_older_tab_does_not_replace_a_solution_or_a_name() {
     in_each_browser(|page| {
         page.before_documents(SLEEPS)?;
         page.open("lesson=stop-a-cluster")?;
-        page.find("#task-hand-in")?.click()?;
+        page.open_tool("#menu-hand-in")?;
         page.find("#hand-in-name")?.fill("Zo")?;
         page.press(key::ESCAPE)?;
         page.in_other_tab(|other| {
             solve_task(other)?;
-            other.find("#task-hand-in")?.click()?;
+            other.open_tool("#menu-hand-in")?;
             other.find("#hand-in-name")?.fill("Zoë")?;
             wait_until(other, "document.querySelector('#hand-in-name').value === 'Zoë'")
         })?;
@@ -308,7 +308,7 @@ fn an_older_tab_does_not_replace_a_solution_or_a_name() {
 fn an_open_hand_in_gets_the_solution_of_another_tab() {
     in_each_browser(|page| {
         page.open("lesson=stop-a-cluster")?;
-        page.find("#task-hand-in")?.click()?;
+        page.open_tool("#menu-hand-in")?;
         page.wait_for_text("You have not reached the goal yet.")?;
         page.in_other_tab(solve_task)?;
         assert!(page.find("#hand-in-actions")?.text()?.contains("n3"));

@@ -63,6 +63,7 @@ table! {
     a_free_run: |page, tab| crash_in(page, "preset=five&seed=7", "#outline-n1", tab), expect_crash;
     a_story: |page, tab| crash_in(page, "scenario=figure-8", "#lesson", tab), expect_crash;
     a_task: attempt_task, expect_attempt;
+    an_attempt_at_a_challenge: attempt_challenge, expect_challenge;
     a_lesson: choose_in_lesson, expect_choice;
     a_practice_question: |page, tab| choose_in(page, "practice=03-winner-7", tab), expect_choice;
     a_question_of_a_quiz: |page, tab| choose_in(page, "practice=2:1,3", tab), expect_choice;
@@ -111,6 +112,19 @@ fn expect_attempt(page: &Page, tab: u32) -> Outcome {
     expect_crash(page, tab)
 }
 
+fn attempt_challenge(page: &Page, tab: u32) -> Outcome {
+    page.open("scenario=watch-a-merge&step=2")?;
+    page.find(&format!("#move-n{}", tab + 1))?.click()?;
+    page.find("#move-result > *").map(drop)
+}
+
+fn expect_challenge(page: &Page, tab: u32) -> Outcome {
+    page.find("#move-undo")?;
+    page.find("#move-result > *")?;
+    page.wait_for_text("After one crash, a cluster still has two of three.")?;
+    expect_crash(page, tab)
+}
+
 fn choose_in(page: &Page, query: &str, tab: u32) -> Outcome {
     page.open(query)?;
     choose(page, tab as usize - 1)
@@ -141,12 +155,12 @@ fn expect_verdict(page: &Page, _: u32) -> Outcome {
 
 fn type_name(page: &Page, _: u32) -> Outcome {
     page.open("lesson=stop-a-cluster")?;
-    page.find("#task-hand-in")?.click()?;
+    page.open_tool("#menu-hand-in")?;
     page.find("#hand-in-name")?.fill("Zoë")
 }
 
 fn expect_name(page: &Page, _: u32) -> Outcome {
-    page.find("#task-hand-in")?.click()?;
+    page.open_tool("#menu-hand-in")?;
     wait_for_value(page, "#hand-in-name", "Zoë")?;
     close_all(page)
 }

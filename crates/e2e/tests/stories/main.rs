@@ -30,6 +30,7 @@ mod lessons;
 mod loading;
 mod manual;
 mod marks;
+mod moves;
 mod node_names;
 mod offline;
 mod outage;

@@ -87,7 +87,7 @@ fn a_task_asks_for_a_rule_and_explains_a_wrong_one() {
         code.fill("function vote(me, candidate) { return candidate.last.index >= me.last.index; }")?;
         page.find("#rule-use")?.click()?;
         page.wait_until("what is wrong", || {
-            let limits = page.find("#task .limits")?.text()?;
+            let limits = page.find("#task-allowed")?.text()?;
             Ok(limits.contains("Your rule answers"))
         })?;
         page.expect_accessible("a task that asks for a rule")?;

@@ -28,7 +28,6 @@ fn solve(page: &Page) -> Outcome {
         crash(page, node)?;
         wait_for(page, "data-used", &node.to_string())?;
     }
-    (0..6).try_for_each(|_| page.press("+"))?;
     page.press(" ")?;
     wait_for(page, "data-state", "solved")
 }
@@ -52,19 +51,20 @@ fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
         page.press("4i")?;
         page.wait_for_text("This task does not allow you to partition the network.")?;
         page.find("#task-hint")?.click()?;
-        page.find(".hints li")?;
+        page.find("#hint")?;
         crash(page, 4)?;
         wait_for(page, "data-left", "2")?;
         crash(page, 5)?;
         wait_for(page, "data-left", "1")?;
-        page.find("#offer-write")?.click()?;
+        page.find("#tool-write")?.click()?;
+        page.find("#move-n1")?.click()?;
         wait_for(page, "data-left", "0")?;
         crash(page, 1)?;
         page.wait_for_text("You have no actions left.")?;
         page.expect_accessible("a task without actions left")?;
 
         // The first hand-in is wrong.
-        page.find("#task-hand-in")?.click()?;
+        page.open_tool("#menu-hand-in")?;
         page.find("#hand-in-name")?.fill("Zoë")?;
         page.wait_for_text("You have not reached the goal yet.")?;
         let wrong = code(page)?;
@@ -75,7 +75,7 @@ fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
             wait_for(page, "data-left", &left.to_string())?;
         }
         solve(page)?;
-        page.wait_for_text("You have reached the goal.")?;
+        page.wait_for_text("Solved")?;
         page.expect_accessible("a solved task")?;
         page.find("#task-watch")?.click()?;
         wait_for(page, "data-state", "film")?;
@@ -92,7 +92,7 @@ fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
         page.open("preset=three&seed=1")?;
         assert!(page.find_on_map(TASK)?.label()?.ends_with("Solved"));
         page.find(&format!("#lesson-{TASK}"))?.click()?;
-        page.find("#task-hand-in")?.click()?;
+        page.open_tool("#menu-hand-in")?;
         assert_eq!(code(page)?, right);
 
         page.go_to(&link)?;
@@ -161,7 +161,7 @@ fn an_author_writes_a_task_and_shares_it_without_its_solution() {
 }
 
 #[test]
-fn a_task_in_another_page_shows_its_goal_and_its_tools() {
+fn a_task_in_another_page_shows_its_goal_and_its_targets() {
     const BODY: &str = "<recraft-lab id=lab size=large><script type='text/recraft'>
 recraft scenario 1
 nodes 3
@@ -176,9 +176,7 @@ goal c1 has no leader for 1s
         let frame = host::frame(page, "#lab")?;
         page.within(&frame, |page| {
             page.wait_for_text("Stop the cluster.")?;
-            page.find("#task-again")?.focus()?;
-            page.press("1")?;
-            page.find("#crash")?.click()?;
+            page.find("#move-n1")?.click()?;
             wait_for(page, "data-left", "1")?;
             page.expect_accessible("a task in a frame")
         })
@@ -191,11 +189,22 @@ fn a_phone_shows_the_goal_below_the_stage() {
     in_each_browser_as(&look, |page| {
         page.open(&format!("lesson={TASK}"))?;
         wait_for(page, "data-left", "3")?;
-        for target in ["#task-hint", "#task-again", "#task-hand-in"] {
+        for target in ["#task-undo", "#task-hint", "#move-run", "#task-next"] {
             let [_, y, _, height] = page.find(target)?.place()?;
             assert!(height >= 40.0 && y + height <= 844.0, "{target}: {y} + {height}");
         }
         page.expect_accessible("a task on a phone")
+    });
+}
+
+#[test]
+fn a_task_with_forms_has_the_same_card_and_the_controls_of_the_sandbox() {
+    in_each_browser(|page| {
+        page.open_as_is("lesson=split-without-a-pause")?;
+        page.find(".work > #task .rows-1-2")?;
+        assert!(page.all("#begin, .target")?.is_empty() && page.find("#play")?.is_shown()?);
+        page.select("n1")?;
+        page.find("#side .card.node #timeout").map(drop)
     });
 }
 

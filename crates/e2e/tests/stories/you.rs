@@ -27,11 +27,11 @@ fn a_wrong_answer_shows_its_harm_and_the_keyboard_is_enough() {
         page.press(key::ENTER)?;
         shows(page, "turn")?;
         page.press("2")?;
-        page.wait_for_text("Correct: Wait")?;
+        page.find("#lesson .verdict-line.good")?;
         page.press("n")?;
         shows(page, "turn")?;
         page.press("1")?;
-        page.wait_for_text("Correct: Lead")?;
+        page.find("#lesson .verdict-line.good")?;
         page.press("n")?;
         page.wait_for_text("1 of 2 right at the first try.")
     });
