@@ -21,7 +21,7 @@ use yew::prelude::*;
 use crate::activity::{Activities, Activity, Setting};
 use crate::browser::FrameLoop;
 use crate::msg::{Msg, Tab};
-use crate::session::{Action, LessonStep, Session};
+use crate::session::{Action, LessonStep, MoveStep, Session};
 use crate::work::{Job, Jobs, Sent};
 
 use browser_tab::BrowserTab;
@@ -59,6 +59,8 @@ pub struct Page {
     /// Whether the user has gone to another moment, which has not been announced yet.
     pub has_travelled: bool,
     pub frames: FrameLoop,
+    /// When the reader has last pressed a target of a move.
+    pub pressed_ms: Option<f64>,
     jobs: Jobs,
     pub on: Callback<Msg>,
 }
@@ -83,6 +85,7 @@ impl Page {
             flaws: Vec::new(),
             narrator: Narrator::default(),
             has_travelled: false,
+            pressed_ms: None,
             frames: FrameLoop::new(move |time_ms| frame.emit(Msg::Frame(time_ms))),
             jobs: Jobs::default(),
             on,
@@ -96,6 +99,9 @@ impl Page {
     /// Carries out an action of the user on what is on the stage: the log, or else the run. If it fails, a notice
     /// says why.
     pub fn act(&mut self, action: Action) {
+        if matches!(action, Action::Move(MoveStep::Press(_))) {
+            self.pressed_ms = Some(crate::browser::now_ms());
+        }
         self.act_exactly(self.session.as_move(action));
     }
 

@@ -106,6 +106,7 @@ impl App {
     /// The reader wants to change a node of a story, and to see what follows.
     pub fn play_in_sandbox(&mut self) {
         self.enter_sandbox();
+        self.page.session.leave_script();
         self.page.session.act(Action::SetAutoSpeed);
         self.page.session.act(Action::TogglePlay);
     }

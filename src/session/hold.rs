@@ -41,6 +41,17 @@ impl Session {
         self.history.branch().commands().nth(self.history.moment().given).is_some()
     }
 
+    /// Lets the run go on by itself from this moment: without the later commands of its story, and with nothing on hold.
+    pub fn leave_script(&mut self) {
+        if self.has_commands_to_come() {
+            let done = self.history.branch_off(&[]);
+            self.explain(done);
+        }
+        if self.hold().is_some() {
+            self.give(Command::Release);
+        }
+    }
+
     /// Lets time pass up to `us`, as [`History::play`](recraft_history::History::play) does. After a
     /// scenario has ended on hold, also releases everything.
     pub(super) fn pass(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> Played {

@@ -43,7 +43,7 @@ pub use event::Event;
 pub use hold::Hold;
 pub use lesson::{Challenges, LessonCard};
 pub use log::LogSession;
-pub use moves::{MoveCard, MoveKind, MoveStep, Outcome, Tool};
+pub use moves::{MoveCard, MoveKind, MoveStep, Outcome, Tool, buttons_max};
 pub use node_state::{NodeChanges, Part, time_fact};
 pub use past::LookAt;
 pub use playback::Playback;

@@ -47,6 +47,8 @@ pub struct Room {
     pub choices: Vec<String>,
     /// The instruction or the result, and the links.
     pub lines: Vec<String>,
+    /// How many buttons a move can have below its instruction.
+    pub buttons: usize,
 }
 
 impl Rows {
@@ -74,6 +76,7 @@ impl Room {
         columns(&self.words)
             + columns(&self.aside)
             + self.choices.iter().chain(&self.lines).map(row).sum::<usize>()
+            + self.buttons * LINE / 2
     }
 
     /// The texts are only attributes, so no search and no screen reader finds them.
@@ -87,7 +90,10 @@ impl Room {
         let choices = div("room-choices")
             .class_if("short", are_short(&self.choices))
             .children(self.choices.into_iter().map(|choice| el("i").attr("data-text", choice)));
-        let lines = div("room-lines").children(self.lines.into_iter().map(|line| text("", line)));
+        let buttons = div("room-buttons").children((0..self.buttons).map(|_| el("i")));
+        let lines = div("room-lines")
+            .children(self.lines.into_iter().map(|line| text("", line)))
+            .child(if self.buttons > 0 { Some(buttons) } else { None });
         div("room").attr("aria-hidden", "true").child(words).child(choices).child(lines)
     }
 }

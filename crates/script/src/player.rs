@@ -383,9 +383,12 @@ impl<'a> Player<'a> {
         let named = |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
         let layout = caption.showing.iter().find_map(named).unwrap_or(self.scenario.layout);
         let button = caption.button.as_ref().map(|button| self.with_names(button));
-        let your_move = match caption.your_move {
+        let your_move = match &caption.your_move {
             None => None,
-            Some(Move::Challenge(_)) => Some(YourMove::Challenge),
+            Some(Move::Challenge(lines)) => {
+                moves::show_targets(&lines.task, &mut showing);
+                Some(YourMove::Challenge)
+            }
             Some(Move::Guided) => {
                 self.open_move = Some(OpenMove { caption: self.told.len(), kind: None });
                 Some(YourMove::Guided(Vec::new()))

@@ -5,8 +5,10 @@ use std::rc::Rc;
 use recraft_history::lesson::{Lesson, Spot, Verb, YourMove};
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::view::View;
+use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::task::Judge;
+use recraft_script::{parse, play};
 use recraft_sim::command::Command;
 
 use crate::activity::Activity;
@@ -186,13 +188,13 @@ fn the_split_keeps_the_cut_and_the_and_and_gives_a_hint_for_each_loss() {
     press(&mut session, &[4, 6, 5]);
     watch(&mut session);
     assert!(matches!(outcome(&session), Some(Outcome::NotWon(text)) if text.starts_with("Still one apple")));
-    assert!(hint(&session).starts_with("n1 needs"));
+    assert!(hint(&session).starts_with("The side of n1"));
     assert_eq!(card(&session).challenge.unwrap().actions, 1, "a cut is one action");
 
     press(&mut session, &[3]);
     watch(&mut session);
     assert!(matches!(outcome(&session), Some(Outcome::NotWon(text)) if text.contains("fails at the")));
-    assert!(hint(&session).starts_with("You cannot"));
+    assert!(hint(&session).starts_with("You can win only"));
 
     step(&mut session, MoveStep::Press(Spot::And));
     step(&mut session, MoveStep::Press(Spot::And));
@@ -349,5 +351,62 @@ fn a_task_runs_to_its_end_with_frames_of_any_length() {
             session.advance(f64::from(frame_ms));
         }
         assert!(session.task().unwrap().is_solved, "with frames of {frame_ms} ms");
+    }
+}
+
+const OWN_START: &str =
+    "recraft scenario 1\nshow only what is named\nseed 3\nnodes 5\nuntil everything is settled\n";
+
+/// A teacher's lesson with these lines, at its first step.
+fn own_lesson(lines: &str) -> Session {
+    let text = format!("{OWN_START}{lines}");
+    let lesson = Lesson::of(script(play(&parse(&text).unwrap())));
+    let mut session = Session::new(Preset::Five, 1);
+    session.play_lesson(Rc::new(Lesson { text: text.as_str().into(), ..lesson }), 0);
+    session
+}
+
+#[test]
+fn a_challenge_draws_the_client_that_the_reader_must_press() {
+    let session =
+        own_lesson("your move \"Write.\"\nallow write\ngoal key a = 1 in c1\nsolution\nk1 puts a = 1\nend\n");
+    let scene = still(&Activity::Example, &session, &View::sized(390.0, 540.0));
+    let [request] = &card(&session).presses[..] else { panic!("one target") };
+    assert!(matches!(request.spot, Spot::Client(_)) && scene.area_of(request.spot).is_some());
+}
+
+#[test]
+fn half_of_a_cut_into_three_sides_joins_no_nodes_that_it_will_part() {
+    let mut session =
+        own_lesson("your move \"Cut.\"\npartition n1 | n2 n3 | n4 n5\nafter 1s\nsay \"Done.\"\n");
+    let Spot::Node(other) = card(&session).presses.last().unwrap().spot else { panic!("a node") };
+    press(&mut session, &[1, other.0]);
+    let sides = session.world().partition().unwrap();
+    assert!(sides.contains(&NodeSet::from_iter([NodeId(1)])), "{sides:?}");
+}
+
+#[test]
+fn a_task_keeps_its_forms_if_a_press_could_mean_several_keys() {
+    let is_by_hand = |goal: &str| {
+        let scenario = parse(&format!("{OWN_START}task \"Write.\"\nallow write\ngoal {goal}\n")).unwrap();
+        let mut session = Session::new(Preset::Five, 1);
+        session.play_task(TaskPlayer::new(Judge::new(&scenario).unwrap()));
+        session.is_task_by_hand()
+    };
+    assert!(is_by_hand("key x = 1 in c1 and key x = 1 in n2"));
+    assert!(!is_by_hand("key x = 1 in c1 and key y = 2 in c1"));
+    assert!(!is_by_hand("key x = 1 in c1 and key y = 2 in n2"));
+}
+
+#[test]
+fn in_the_sandbox_the_run_of_a_story_goes_on_without_its_script() {
+    // At step 3, everything is on hold.
+    for step in [3, 9] {
+        let mut session = at(CHAPTER, step).alone();
+        session.leave_script();
+        let given = session.history().moment().given;
+        session.reach(session.world().now_us() + 3_000_000);
+        assert_eq!((session.hold(), session.history().moment().given), (None, given), "step {step}");
+        assert_eq!(session.world().clusters()[0].leader, Some(NodeId(4)), "step {step}");
     }
 }

@@ -6,7 +6,7 @@ use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
 
 use crate::page::library::scenario;
-use crate::session::{Challenges, LessonCard};
+use crate::session::{Challenges, LessonCard, buttons_max};
 use crate::ui::rows::Room;
 
 /// The steps of the lesson and of its side roads. `has_links` says whether the card shows the links of its captions.
@@ -81,10 +81,7 @@ fn of_challenge(challenge: &Challenge, caption: &Room) -> Vec<Room> {
     let mut lost = caption.clone();
     lost.aside = longest(hint.iter().chain([&goal])).cloned().unwrap_or_default();
     lost.lines[0] = shown(longest(otherwise.chain(task.never.iter().map(|never| &never.text))));
-    if task.allowed.len() > 2 {
-        // The list of the tools.
-        lost.lines.push(String::new());
-    }
+    lost.buttons = buttons_max(task, challenge.solution().unwrap_or_default(), challenge.world());
     let won = challenge.learned().map(|learned| Room {
         words: read_links(learned).0,
         aside: goal,

@@ -46,6 +46,7 @@ pub fn targets(card: &MoveCard, page: &Page) -> Element {
         let is_round = matches!(press.spot, Spot::Node(_) | Spot::Cut(_) | Spot::Message(_));
         button("target")
             .class_if("round", is_round)
+            .class_if("of-message", matches!(press.spot, Spot::Message(_)))
             .key(id.clone())
             .id(id)
             .label(label.clone())

@@ -19,6 +19,9 @@ use crate::session::{Action, MoveStep};
 
 use super::Stage;
 
+/// After the last press of a move, another one within this time is its second half. It must not open the card of a node.
+const DOUBLE_PRESS_MS: f64 = 400.0;
+
 /// A drag delays a message at least for so many microseconds.
 const DELAY_US_MIN: f32 = 1000.0;
 
@@ -39,6 +42,10 @@ impl Change {
 impl Stage {
     pub fn point(&mut self, phase: Phase, pointer: Pointer, page: &mut Page) -> Change {
         let takes_presses = page.takes_presses() && self.preview.is_none();
+        let is_second_press = page.pressed_ms.is_some_and(|ms| pointer.at_ms - ms < DOUBLE_PRESS_MS);
+        if phase == Phase::Down && is_second_press && !takes_presses {
+            return Change::Nothing;
+        }
         // In a move, a line needs no scissors.
         let pointer =
             Pointer { shift: pointer.shift || (takes_presses && page.session.takes_lines()), ..pointer };

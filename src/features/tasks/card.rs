@@ -89,12 +89,9 @@ const fn state(card: &TaskCard) -> &'static str {
 fn room(card: &TaskCard, around: &Around<'_>) -> Room {
     let hints = card.hints.iter().map(|hint| format!("{}{hint}", t!("Hint: ")));
     let asides = hints.chain(card.goals.iter().map(|goal| goal.text.clone()));
-    let mut lines = vec![String::new()];
-    if around.presses.is_some_and(|presses| presses.tools.len() > 1) {
-        lines.push(String::new());
-    }
+    let buttons = if around.presses.is_some() { around.names.session.buttons_of_task() } else { 0 };
     let aside = asides.max_by_key(String::len).unwrap_or_default();
-    Room { words: card.text.clone(), aside, lines, ..Room::default() }
+    Room { words: card.text.clone(), aside, lines: vec![String::new()], buttons, ..Room::default() }
 }
 
 /// The text, and the next goal or the hint that the user has asked for.
@@ -149,7 +146,9 @@ fn what_to_do(card: &TaskCard, around: &Around<'_>) -> Element {
 }
 
 fn why_no_press(card: &TaskCard, presses: &MoveCard) -> &'static str {
-    if card.left() != Some(0) {
+    if card.left() != Some(0) && presses.tools.len() > 1 {
+        t!("This action has no target now.")
+    } else if card.left() != Some(0) {
         t!("Nothing can be pressed now.")
     } else if presses.runs {
         t!("You have used all actions.")

@@ -129,7 +129,8 @@ impl Timeline {
             river: Rc::new(River::of(session, &bands, head_us)),
             bands: Rc::new(bands),
             names: session.names().clone(),
-            branches: Rc::new(branches(history)),
+            // For the reader, an attempt is a part of the story.
+            branches: Rc::new(if session.is_in_attempt() { Vec::new() } else { branches(history) }),
             undo: history.last_command().map(|timed| command_words(&timed.command, session.names())),
             redo: history
                 .redone()

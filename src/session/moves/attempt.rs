@@ -35,10 +35,7 @@ impl Session {
     pub(super) fn can_show(&self, challenge: &Challenge) -> bool {
         let has_solution = challenge.solution().is_ok_and(|actions| !actions.is_empty());
         let has_seen_it = self.shows_solution() && self.ending().is_some();
-        has_solution
-            && !challenge.task().goals.is_empty()
-            && !has_seen_it
-            && self.ending() != Some(&Ending::Won)
+        has_solution && !challenge.is_toy() && !has_seen_it && self.ending() != Some(&Ending::Won)
     }
 
     pub(super) fn shows_solution(&self) -> bool {
@@ -47,7 +44,7 @@ impl Session {
 
     /// Whether the next press begins a new attempt. One that only rests goes on, as long as it has actions left.
     fn starts_again(&self, challenge: &Challenge) -> bool {
-        let only_watched = self.actions().is_empty() && !challenge.task().goals.is_empty();
+        let only_watched = self.actions().is_empty() && !challenge.is_toy();
         match self.ending() {
             Some(Ending::Never(_) | Ending::TimeIsUp) => true,
             Some(Ending::Rests) => only_watched || self.actions().len() >= challenge.actions_max(),
@@ -197,7 +194,7 @@ impl Session {
         let has_acted = !actions.is_empty();
         self.replay(challenge, actions, at_us);
         // A toy has no goal for which presses must share a moment.
-        if challenge.task().goals.is_empty() {
+        if challenge.is_toy() {
             self.run_to_end();
         } else if has_acted {
             self.moves.clock.start_soon();
@@ -210,7 +207,7 @@ impl Session {
         }
         if !self.is_in_attempt() {
             self.replay(challenge, Vec::new(), challenge.begins().at_us);
-        } else if self.ending().is_some() && challenge.task().goals.is_empty() {
+        } else if self.ending().is_some() && challenge.is_toy() {
             // A toy has no end, so Play shows some more of its rest.
             let until_us = self.world().now_us();
             self.moves.clock.extend_rest(until_us);

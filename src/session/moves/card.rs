@@ -60,7 +60,7 @@ impl Session {
         let open = self.open_move()?;
         let (kind, can_show, challenge) = match &open {
             Open::Guided(_) => (MoveKind::Guided, true, None),
-            Open::Challenge(toy) if toy.task().goals.is_empty() => (MoveKind::Toy, false, None),
+            Open::Challenge(toy) if toy.is_toy() => (MoveKind::Toy, false, None),
             Open::Challenge(own) => (MoveKind::Challenge, self.can_show(own), self.challenge_card(own)),
             Open::Task => (MoveKind::Task, false, None),
         };
@@ -116,7 +116,7 @@ impl Session {
                     .iter()
                     .flat_map(|timed| recraft_script::moves::presses(&timed.command, challenge.world()));
                 let switches_rule = all.any(|press| press.verb == Verb::SwitchRule);
-                let time_waits = waits && !challenge.task().goals.is_empty();
+                let time_waits = waits && !challenge.is_toy();
                 MoveCue { guided: Vec::new(), requests, time_waits, switches_rule }
             }
             Open::Task => MoveCue { time_waits: waits, ..MoveCue::default() },

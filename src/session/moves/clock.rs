@@ -128,8 +128,7 @@ impl Session {
         if self.playback.glides_to()? != outlook.end_us || self.shows_film() {
             return None;
         }
-        let is_toy =
-            matches!(self.open_move(), Some(Open::Challenge(challenge)) if challenge.task().goals.is_empty());
+        let is_toy = matches!(self.open_move(), Some(Open::Challenge(challenge)) if challenge.is_toy());
         let least = if self.world().now_us() < outlook.busy_until_us {
             let busy_us = outlook.busy_until_us.saturating_sub(self.moves.clock.started_us);
             busy_us as f64 / if is_toy { WATCH_TOY_MS } else { WATCH_MS }

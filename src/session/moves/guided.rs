@@ -96,8 +96,16 @@ impl Session {
         let mut commands: Vec<Command> =
             pressed.iter().filter(is_whole).map(|press| press.command.clone()).collect();
         let apart = cut_nodes(pressed.iter().copied());
-        if !apart.is_empty() {
-            commands.push(cut_around(apart, self.world()));
+        let cut = pressed.iter().find(|press| press.verb == Verb::CutOff);
+        match cut.map(|press| &press.command) {
+            Some(Command::Partition { groups }) if groups.len() > 2 => {
+                let so_far =
+                    groups.iter().map(|side| side.iter().filter(|node| apart.contains(*node)).collect());
+                let groups = so_far.filter(|side: &NodeSet| !side.is_empty()).collect();
+                commands.push(Command::Partition { groups });
+            }
+            Some(_) => commands.push(cut_around(apart, self.world())),
+            None => {}
         }
         commands
     }

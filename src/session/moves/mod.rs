@@ -34,7 +34,7 @@ use super::{Action, LessonStep, Session, Travel};
 use clock::Clock;
 
 pub use card::{MoveCard, MoveKind, Outcome};
-pub use tools::Tool;
+pub use tools::{Tool, buttons_max};
 
 /// What the reader does in a move.
 #[derive(Clone, Debug, PartialEq)]
@@ -124,7 +124,7 @@ impl Session {
     }
 
     /// Whether the stage shows the branch of an attempt. For the reader, it is a part of the story.
-    pub(super) fn is_in_attempt(&self) -> bool {
+    pub fn is_in_attempt(&self) -> bool {
         self.moves.attempt.branch == Some(self.history.branch().id())
     }
 
@@ -133,8 +133,7 @@ impl Session {
         matches!(self.open_move(), Some(Open::Challenge(_)))
     }
 
-    /// Whether a press on the stage is a move, or else a miss. That is also so just after a guided move: the second press of a
-    /// double press must not open the card of a node.
+    /// Whether a press on the stage is a move, or else a miss. That is also so while the run plays on after a guided move.
     pub fn takes_presses(&self) -> bool {
         match self.open_move() {
             Some(Open::Task) => self.can_act_in_task(),

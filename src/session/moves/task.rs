@@ -9,12 +9,14 @@ use recraft_sim::command::Command;
 use crate::session::{Session, Travel};
 
 use super::MoveStep;
-use super::tools::{Reach, side_of, with_node_switched};
+use super::tools::{Reach, buttons_max, keys_of, side_of, with_node_switched};
 
 /// Whether presses are enough for a task. Changes of the members need a form: one action can add and remove several nodes.
 fn is_by_hand(task: &Task) -> bool {
     let has_press = |kind: &ActionKind| match kind {
         ActionKind::Members => false,
+        // A press cannot say which key is meant.
+        ActionKind::Write | ActionKind::Read => keys_of(task).len() <= 1,
         // Single links stay for the panels. A cut around nodes does the usual work.
         ActionKind::Cut => task.allows(ActionKind::Partition),
         kind => kind.has_gesture(),
@@ -26,6 +28,11 @@ impl Session {
     /// Whether the task on the stage needs no forms.
     pub fn is_task_by_hand(&self) -> bool {
         self.task.as_ref().is_some_and(|player| is_by_hand(player.judge.task()))
+    }
+
+    /// How many buttons the task on the stage can have below its instruction.
+    pub fn buttons_of_task(&self) -> usize {
+        self.task.as_ref().map_or(0, |player| buttons_max(player.judge.task(), &[], self.world()))
     }
 
     pub(super) fn can_act_in_task(&self) -> bool {

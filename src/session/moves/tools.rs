@@ -3,10 +3,10 @@
 use recraft_history::lesson::{Press, Spot, Verb};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
-use recraft_script::model::Condition;
-use recraft_script::moves::cut_around;
+use recraft_script::model::{Condition, NodeFact};
+use recraft_script::moves::{cut_around, presses};
 use recraft_script::task::{ActionKind, Task};
-use recraft_sim::command::Command;
+use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::flight::Fate;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -141,9 +141,7 @@ impl Session {
 
     /// The request of a client. It is about the key that the goals name.
     fn request(&self, tool: Tool, task: &Task) -> Operation {
-        let mut conditions = task.goals.iter().flat_map(|goal| goal.condition.parts());
-        let named = conditions
-            .find_map(|part| if let Condition::Key { key, .. } = part { Some(key.as_str()) } else { None });
+        let named = keys_of(task).first().copied();
         let latest = self.world().requests().iter().last().map(|(_, request)| &**request.operation.key());
         let key = named.or(latest).unwrap_or(USUAL_KEY);
         if tool == Tool::Read {
@@ -151,6 +149,28 @@ impl Session {
         }
         Operation::Put { key: key.into(), value: self.next_value(key).into() }
     }
+}
+
+/// The keys that the goals name.
+pub(super) fn keys_of(task: &Task) -> Vec<&str> {
+    let mut keys = Vec::new();
+    for part in task.goals.iter().flat_map(|goal| goal.condition.parts()) {
+        if let Condition::Key { key, .. } | Condition::Node { fact: NodeFact::Key { key, .. }, .. } = part
+            && !keys.contains(&key.as_str())
+        {
+            keys.push(key.as_str());
+        }
+    }
+    keys
+}
+
+/// How many buttons a move can have below its instruction: its tools, and the commands that have no place on the stage.
+pub fn buttons_max(task: &Task, solution: &[TimedCommand], world: &World) -> usize {
+    let tools = tools_of(task).len();
+    let of_solution = solution.iter().filter(|timed| !ActionKind::of(&timed.command).has_gesture());
+    let presses = of_solution.flat_map(|timed| presses(&timed.command, world));
+    let commands = presses.filter(|press| press.spot == Spot::Button).count();
+    commands + usize::from(task.allows(ActionKind::Heal)) + if tools > 1 { tools } else { 0 }
 }
 
 fn tools_of(task: &Task) -> Vec<Tool> {

@@ -131,7 +131,7 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
             hurry_to(page, words)?;
         }
         page.find("#move-hint")?.click()?;
-        page.wait_for_text("n1 needs only one more node of its half.")?;
+        page.wait_for_text("The side of n1 needs two nodes of its half.")?;
         page.find("#move-n1")?.click()?;
         page.find("#move-n2")?.click()?;
         page.wait_for_text("n6 has four votes of six, but it fails at the AND.")?;

@@ -245,3 +245,40 @@ end
         })
     });
 }
+
+#[test]
+fn a_double_press_on_a_target_opens_no_card_over_the_next_question() {
+    in_each_browser(|page| {
+        open_chapter(page, 18, "")?;
+        page.wait_for_rest()?;
+        // One script makes both presses, so that no slow machine comes between them.
+        page.script::<()>(
+            "const target = document.querySelector('#move-n1');
+            const { x, y, width } = target.getBoundingClientRect();
+            const at = { clientX: x + width / 2, clientY: y + width / 2, pointerId: 1, isPrimary: true, bubbles: true };
+            const events = ['pointerdown', 'pointerup'].map((kind) => new PointerEvent(kind, at));
+            target.click();
+            await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+            events.forEach((event) => document.querySelector('#stage').dispatchEvent(event));",
+        )?;
+        page.wait_for_text("What will they do?")?;
+        page.wait_for_rest()?;
+        assert!(page.all("#to-sandbox")?.is_empty());
+        Ok(())
+    });
+}
+
+#[test]
+fn a_phone_in_landscape_shows_the_targets_and_the_tools_together() {
+    let size = Size { name: "landscape", width: 844, height: 390 };
+    in_each_browser_as(&Look { size, ..Look::default() }, |page| {
+        page.open_as_is("lesson=two-leaders")?;
+        page.wait_for_rest()?;
+        let [_, ways_top, ..] = page.find(".lesson .ways")?.place()?;
+        for (part, bottom) in [("#move-how", ways_top), ("#tool-crash", ways_top), ("#move-n1", 390.0)] {
+            let [_, y, _, height] = page.find(part)?.place()?;
+            assert!(y + height <= bottom, "{part} ends at {}", y + height);
+        }
+        Ok(())
+    });
+}

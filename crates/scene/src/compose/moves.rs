@@ -53,7 +53,7 @@ pub(super) fn glow(scene: &mut Scene) {
     }
 }
 
-/// The note stands in the lower part of the clusters, or else between or below them.
+/// The note stands in the lower part of a single cluster, or else outside all outlines.
 pub(super) fn time_waits(subject: &Subject, scene: &Scene, placer: &mut Placer) {
     if !subject.cue.your_move.as_ref().is_some_and(|your_move| your_move.time_waits) {
         return;
@@ -61,10 +61,13 @@ pub(super) fn time_waits(subject: &Subject, scene: &Scene, placer: &mut Placer) 
     let Some(all) = scene.hulls().map(|hull| Rect::around(&hull.outline)).reduce(|a, b| a.joined(&b)) else {
         return;
     };
-    let heights = [all.y + 0.87 * all.h, all.y + 0.93 * all.h, all.bottom() + NOTE_SIZE, all.y - NOTE_SIZE];
+    let mut heights = vec![all.bottom() + NOTE_SIZE, all.y - NOTE_SIZE];
+    if scene.hulls().count() == 1 {
+        heights.splice(0..0, [all.y + 0.87 * all.h, all.y + 0.93 * all.h]);
+    }
     let note =
         |y| Mark::Words(Words::new(t!("Time waits for you"), pt(all.centre().x, y), NOTE_SIZE, Ink::Muted));
-    placer.offer(Rank::Client, heights.map(note));
+    placer.offer(Rank::Client, heights.into_iter().map(note));
 }
 
 impl Scene {

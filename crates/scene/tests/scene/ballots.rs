@@ -32,7 +32,7 @@ pub(crate) fn ticks(ballots: &Ballots) -> NodeSet {
 }
 
 /// In the joint phase, n1 and n2 are cut off, and n6 asks for votes.
-fn dare() -> World {
+fn challenge() -> World {
     let mut world = at_beat(&script("watch-a-split"), 3);
     world.command(Command::Partition { groups: vec![NodeSet::from([1, 2])] }).expect("a cut");
     world.run_until(world.now_us() + 45_000);
@@ -42,9 +42,9 @@ fn dare() -> World {
 }
 
 #[test]
-fn the_dare_shows_two_counts_and_no_other() {
+fn the_challenge_shows_two_counts_and_no_other() {
     for size in STAGES {
-        let scene = still_at(&dare(), &view(size), &script("watch-a-split").cue_at(3));
+        let scene = still_at(&challenge(), &view(size), &script("watch-a-split").cue_at(3));
         let texts = painted(&scene, |_| true).texts;
         let is_count = |text: &&str| ["vote", "need", " of ", "/"].iter().any(|word| text.contains(word));
         let counts: Vec<&str> = texts.iter().map(|(text, ..)| text.as_str()).filter(is_count).collect();
@@ -58,7 +58,7 @@ fn the_dare_shows_two_counts_and_no_other() {
 
 #[test]
 fn each_ballot_is_below_its_voter_on_a_wide_stage() {
-    let scene = still(&dare(), &view(STAGES[0]));
+    let scene = still(&challenge(), &view(STAGES[0]));
     let ballots: Vec<_> = scene.ballots().flat_map(|it| &it.trays).flat_map(|tray| &tray.ballots).collect();
     assert_eq!(ballots.len(), 6);
     for ballot in ballots {
@@ -92,7 +92,7 @@ fn ballots_wait_until_they_are_shown_and_stay_only_in_a_question_that_names_them
     let counts = |scene: &Scene| {
         scene.marks.iter().filter(|it| matches!(it, Mark::Ballots(_) | Mark::VoteArrow(_))).count()
     };
-    let picture = |shown| still_at(&dare(), &view(STAGES[0]), &Cue { shown, ..Cue::default() });
+    let picture = |shown| still_at(&challenge(), &view(STAGES[0]), &Cue { shown, ..Cue::default() });
     let mut scene = picture(Kinds::NONE.with(Kind::Votes));
     assert_eq!((counts(&picture(Kinds::NONE)), counts(&scene)), (0, 4), "the ballots, and three arrows");
     scene.hush();

@@ -1,9 +1,10 @@
 //! The lines of a challenge, from `allow` to `end`. Most of them are those of a task.
 
 use recraft_words::t;
+use winnow::stream::Location;
 
 use super::statement::Statement;
-use super::task;
+use super::{nodes, task};
 use crate::lex::{self, Read, end, has, maybe, quoted, words};
 use crate::like_etcd::LikeEtcd;
 use crate::model::{ChallengeLines, Instruction, Present, Step};
@@ -37,6 +38,20 @@ pub(super) struct OpenChallenge {
 /// The line with which a challenge begins.
 pub(super) fn first_line(line: &mut lex::Line<'_>) -> Read<Statement> {
     task::allow(line).map(|allow| Statement::Challenge(Line::OfTask(allow)))
+}
+
+/// Fails for a line that is no step. If it looks like a line of a challenge, the message says how a challenge begins.
+pub(super) fn misplaced(line: &mut lex::Line<'_>, first_word: &str) -> Read<Statement> {
+    if !["allow", "goal", "hint", "meanwhile", "learned", "solution"].contains(&first_word) {
+        return nodes::nothing();
+    }
+    let from = line.current_token_start();
+    words(line, first_word)?;
+    let what = t!(
+        "`{word}` is a line of a challenge or a task. A challenge begins with `your move \"…\"`, and has `allow` in the next line",
+        word = first_word
+    );
+    lex::wrong(line, from, what)
 }
 
 /// Any line of a challenge that is no step.

@@ -39,8 +39,8 @@ use crate::error::{Problem, ScenarioError};
 use crate::expected::Kind;
 use crate::hint;
 use crate::lex::{
-    Line, Notes, Read, blanks, end, first_of, has, has_or_had, has_sign, maybe, number, quoted, spanned,
-    time, word_as, words, wrong,
+    Line, Notes, Read, blanks, end, first_of, has, has_or_had, has_sign, maybe, next_word, number, quoted,
+    spanned, time, word_as, words, wrong,
 };
 use crate::model::{Instruction, Order, Says, Scenario};
 use crate::source::{Outline, Span, SpanKind};
@@ -316,7 +316,11 @@ fn statement(line: &mut Line<'_>, book: &Book) -> Read<Statement> {
             });
         }
     }
-    story(line, book).map(Statement::Story)
+    let first_word = next_word(line);
+    if let Some(steps) = maybe(line, |line| story(line, book)) {
+        return Ok(Statement::Story(steps));
+    }
+    challenge::misplaced(line, first_word)
 }
 
 /// `repeat 20 times` and `end`

@@ -69,10 +69,16 @@ impl Challenge {
         parse(text).map(|scenario| Self::all(scenario.in_edition(edition))).unwrap_or_default()
     }
 
-    /// What the reader may do, the goals and the hints. A toy has no goals.
+    /// What the reader may do, the goals and the hints.
     #[must_use]
     pub const fn task(&self) -> &Task {
         &self.lines.task
+    }
+
+    /// A toy has no goal, so nobody wins or loses it.
+    #[must_use]
+    pub const fn is_toy(&self) -> bool {
+        self.task().goals.is_empty()
     }
 
     /// What a win shows.

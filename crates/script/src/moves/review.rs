@@ -34,7 +34,9 @@ pub fn review(scenario: &Scenario) -> Review {
     }
     for challenge in Challenge::all(scenario.in_edition(report.run.setup.edition)) {
         review.look_at_actions(&challenge);
-        if !challenge.task().goals.is_empty() {
+        if challenge.is_toy() {
+            review.look_at_toy(&challenge);
+        } else {
             review.look_at_goals(&challenge);
         }
     }
@@ -64,6 +66,17 @@ impl Review {
                 );
                 self.warn(task.line, what);
             }
+        }
+    }
+
+    fn look_at_toy(&mut self, toy: &Challenge) {
+        let task = toy.task();
+        if !task.hints.is_empty() || !task.never.is_empty() || toy.learned().is_some() {
+            let what = t!("without a `goal`, a challenge shows no `hint`, `never` or `learned`");
+            self.warn(task.line, what.into());
+        }
+        if let (Some(line), Err(why)) = (task.solution_line, toy.solution()) {
+            self.failures.push(Warning { line, what: t!("the solution cannot be played: {why}", why) });
         }
     }
 

@@ -11,7 +11,7 @@ use recraft_sim::world::World;
 use super::{Player, Telling};
 use crate::model::{Instruction, Names, Scenario, Step};
 use crate::moves::presses;
-use crate::task::ActionKind;
+use crate::task::{ActionKind, Task};
 
 /// The state from which the attempts at a challenge begin.
 #[derive(Clone, Debug)]
@@ -29,6 +29,21 @@ pub(super) struct OpenMove {
     pub(super) caption: usize,
     /// The kind of its first command.
     pub(super) kind: Option<ActionKind>,
+}
+
+/// What the reader can press in a challenge is in the picture, even if its caption does not name it.
+pub(super) fn show_targets(task: &Task, showing: &mut Vec<Shown>) {
+    for action in &task.allowed {
+        let kind = match action {
+            ActionKind::Write | ActionKind::Read => Kind::Clients,
+            ActionKind::Drop => Kind::Messages,
+            ActionKind::TimeOut => Kind::Timers,
+            _ => continue,
+        };
+        if !showing.contains(&Shown::Kind(kind)) {
+            showing.push(Shown::Kind(kind));
+        }
+    }
 }
 
 impl<'a> Player<'a> {

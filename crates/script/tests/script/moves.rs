@@ -78,7 +78,8 @@ fn a_wrong_challenge_says_where_and_what_to_do() {
         ("    crash n1 n2 n3", "    say \"Done.\"", 11, "put `end` before this line"),
         ("  solution\n", "  learned \"A\"\n  learned \"B\"\n  solution\n", 11, "only one `learned`"),
         ("  solution\n", "", 10, "meanwhile"),
-        ("your move", "say", 8, "allow"),
+        ("your move", "say", 8, "A challenge begins with `your move"),
+        ("  allow crash\n", "", 8, "has `allow` in the next line"),
     ] {
         let errors = parse(&format!("{START}{}", STOP_THEM.replace(old, new))).unwrap_err();
         assert!(errors[0].line == line && errors[0].to_string().contains(what), "{old}: {}", errors[0]);
@@ -125,6 +126,11 @@ fn authors_hear_of_moves_that_readers_cannot_make_or_need_not_make() {
             "failure 11: the solution has more actions",
         ),
         (STOP_THEM.replace("    crash", "    restart"), "failure 10: the solution cannot be played: line 11"),
+        ("your move \"\"\nallow crash\nhint \"A\"\nend".to_owned(), "warning 7: without a `goal`"),
+        (
+            "your move \"\"\nallow crash\nsolution\ncrash n9\nend".to_owned(),
+            "failure 9: the solution cannot be played",
+        ),
     ] {
         assert!(told(&lines).starts_with(what), "{lines}: {}", told(&lines));
     }
