@@ -120,7 +120,7 @@ impl Opening {
                 session.start(Preset::Five, FIRST_SEED);
                 session.act(Action::SetAutoSpeed);
                 if let Some(toy) = Challenge::all_of_text(FIRST_TOY, Edition::LATEST).pop() {
-                    session.play_toy(Rc::new(toy));
+                    session.play_toy(&Rc::new(toy));
                 }
                 (Activity::FirstScreen, None)
             }

@@ -8,6 +8,7 @@ use crate::activity::Activity;
 use crate::msg::Dialog;
 
 use super::Page;
+use super::device::Width;
 
 impl Page {
     pub fn layout(&self) -> Layout {
@@ -48,7 +49,18 @@ impl Page {
     pub fn has_caption_below(&self) -> bool {
         let session = &self.session;
         let has_card = session.has_lesson() || session.has_task() || session.has_chosen_node();
-        self.has_run() && has_card && self.embedded.is_none() && !self.places.presenting
+        self.has_run() && has_card && self.is_whole_page() && !self.has_task_beside()
+    }
+
+    /// Whether the card of a task is in a column. An open view, such as the editor of rules, needs the room below the picture.
+    pub fn has_task_beside(&self) -> bool {
+        let has_view = self.places.panels || !self.places.collapsed;
+        let has_column = self.is_whole_page() && self.device.width() != Width::Narrow;
+        self.session.has_task() && has_view && has_column
+    }
+
+    const fn is_whole_page(&self) -> bool {
+        self.embedded.is_none() && !self.places.presenting
     }
 
     /// Whether this is a figure with few controls. A task needs the others, too.

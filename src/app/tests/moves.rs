@@ -340,11 +340,18 @@ fn in_a_task_further_presses_change_a_cut_as_one_action() {
     assert_eq!(session.world().partition().unwrap()[0].len(), 1);
 }
 
+fn own_task(text: &str) -> Session {
+    let mut session = Session::new(Preset::Five, 1);
+    session.play_task(TaskPlayer::new(Judge::new(&parse(text).unwrap()).unwrap()));
+    session
+}
+
 /// Without a majority, elections come all the time, so one can fall into the last frame.
 #[test]
 fn a_task_runs_to_its_end_with_frames_of_any_length() {
+    let text = "recraft scenario 1\nnodes 5\nuntil c1 has a leader\ntask \"Stop.\"\nallow crash\ngoal c1 has no leader for 2s";
     for frame_ms in 20..=50 {
-        let mut session = task("stop-a-cluster");
+        let mut session = own_task(text);
         act(&mut session, Action::SetAutoSpeed);
         press(&mut session, &[1, 2, 3]);
         while session.playback().is_moving() || session.starts_soon() {
@@ -388,10 +395,7 @@ fn half_of_a_cut_into_three_sides_joins_no_nodes_that_it_will_part() {
 #[test]
 fn a_task_keeps_its_forms_if_a_press_could_mean_several_keys() {
     let is_by_hand = |goal: &str| {
-        let scenario = parse(&format!("{OWN_START}task \"Write.\"\nallow write\ngoal {goal}\n")).unwrap();
-        let mut session = Session::new(Preset::Five, 1);
-        session.play_task(TaskPlayer::new(Judge::new(&scenario).unwrap()));
-        session.is_task_by_hand()
+        own_task(&format!("{OWN_START}task \"Write.\"\nallow write\ngoal {goal}\n")).is_task_by_hand()
     };
     assert!(is_by_hand("key x = 1 in c1 and key x = 1 in n2"));
     assert!(!is_by_hand("key x = 1 in c1 and key y = 2 in c1"));

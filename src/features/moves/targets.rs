@@ -60,7 +60,7 @@ pub fn targets(card: &MoveCard, page: &Page) -> Element {
         .label(t!("Your move"))
         // Two names for the same animation let it begin again at each miss.
         .class_if("missed", card.misses % 2 == 1)
-        .class_if("missed-again", card.misses > 0 && card.misses % 2 == 0)
+        .class_if("missed-again", card.misses > 0 && card.misses.is_multiple_of(2))
         .children(on_stage(&card.presses).into_iter().map(target))
 }
 

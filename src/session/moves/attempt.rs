@@ -17,9 +17,9 @@ use super::{Attempt, MoveStep, Moves};
 
 impl Session {
     /// Makes the run on the stage a toy without captions. It must be at the start of this challenge.
-    pub fn play_toy(&mut self, toy: Rc<Challenge>) {
+    pub fn play_toy(&mut self, toy: &Rc<Challenge>) {
         self.moves = Moves { toy: Some(toy.clone()), ..Moves::default() };
-        self.replay(&toy, Vec::new(), toy.begins().at_us);
+        self.replay(toy, Vec::new(), toy.begins().at_us);
     }
 
     /// The reader's actions up to the present moment.
@@ -221,7 +221,7 @@ impl Session {
         let mut actions = self.actions().to_vec();
         match actions.pop() {
             Some(last) if !actions.is_empty() && !self.shows_solution() => {
-                self.replay(challenge, actions, last.at_us)
+                self.replay(challenge, actions, last.at_us);
             }
             _ => self.leave_attempt(),
         }

@@ -61,12 +61,12 @@ impl Session {
         }
     }
 
-    pub(super) fn step_guided(&mut self, step: MoveStep, all: &[Press]) {
+    pub(super) fn step_guided(&mut self, step: &MoveStep, all: &[Press]) {
         let mut pressed = if self.is_in_attempt() { self.moves.attempt.pressed.clone() } else { Vec::new() };
         match step {
             MoveStep::Undo => _ = pressed.pop(),
             MoveStep::Press(_) | MoveStep::Give(_) | MoveStep::Cut(_) => {
-                let places = self.places_of(&step, all);
+                let places = self.places_of(step, all);
                 if places.is_empty() {
                     self.moves.misses += 1;
                     return;

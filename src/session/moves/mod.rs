@@ -196,7 +196,7 @@ impl Session {
             (MoveStep::Miss, _) => self.moves.misses += 1,
             (MoveStep::Choose(tool), _) => self.moves.tool = Some(tool),
             (MoveStep::Wait, _) => self.moves.clock.wait(),
-            (step, Open::Guided(presses)) => self.step_guided(step, &presses),
+            (step, Open::Guided(presses)) => self.step_guided(&step, &presses),
             (step, Open::Challenge(challenge)) => self.step_challenge(step, &challenge),
             (step, Open::Task) => self.step_in_task(step),
         }

@@ -135,7 +135,7 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         page.find("#move-n1")?.click()?;
         page.find("#move-n2")?.click()?;
         page.wait_for_text("n6 has four votes of six, but it fails at the AND.")?;
-        page.wait_for_text("Press it to switch it off.")?;
+        page.wait_for_text("A press switches it.")?;
         page.expect_accessible("a failed attempt")?;
         page.by_role("button", "Switch the AND off")?.click()?;
         page.wait_for_text("Without the AND, one key got two values.")?;

@@ -398,12 +398,13 @@ fn continue_leads_to_the_same_game_of_a_level_with_its_score() {
         page.press("n")?;
         page.find("#you[data-shows=turn]")?;
         page.press(&(choice + 1).to_string())?;
-        page.wait_for_text("Correct: ")
+        page.find(".lesson .verdict-line.good").map(drop)
     };
     let continue_level = |page: &Page| {
         page.find("#lessons-button")?.click()?;
         page.find("#continue")?.click()?;
-        page.wait_for_text("Correct: Wait")
+        page.find(".lesson .verdict-line.good")?;
+        page.wait_for_text("1 vote is missing.")
     };
     in_each_browser(|page| {
         page.open_as_is("lesson=level-5-in-a-split&seed=1")?;

@@ -86,8 +86,8 @@ fn a_lesson_can_be_completed_with_the_keyboard() {
                 if asked == 1 {
                     page.expect_accessible("a question")?;
                 }
-                // The key of the second answer is shown on it. If the answers are numbers, it is the answer itself.
-                let key = page.find("[data-choice='1'] kbd")?.text()?;
+                // If the answers are numbers, the key of each is the answer itself.
+                let key = page.find("[data-choice='1']")?.attribute("aria-keyshortcuts")?.unwrap_or_default();
                 assert_eq!(key, if asked == 1 { "3" } else { "2" });
                 page.press(&key)?;
                 page.find("[data-choice='1'][aria-pressed=true]")?;

@@ -71,7 +71,7 @@ fn a_finger_makes_each_move_of_chapter_1() {
                 }
                 // The reader's node votes for the first candidate, and refuses the second one.
                 None if !page.all("#you[data-shows=turn]")?.is_empty() => {
-                    page.press(if step == 14 { "2" } else { "1" })?
+                    page.press(if step == 14 { "2" } else { "1" })?;
                 }
                 None => page.find("#lesson-next")?.click()?,
             }

@@ -16,7 +16,8 @@ fn wait_for_place(page: &Page, expected: usize) -> Outcome {
 pub(crate) fn answer(page: &Page) -> Outcome {
     page.find("#lesson-next")?.focus()?;
     page.wait_until("the answer to be chosen", || {
-        page.press(&page.find("[data-choice='0'] kbd")?.text()?.to_lowercase())?;
+        let key = page.find("[data-choice='0']")?.attribute("aria-keyshortcuts")?.unwrap_or_default();
+        page.press(&key.to_lowercase())?;
         Ok(page.find("[data-choice='0']")?.attribute("aria-pressed")?.as_deref() == Some("true"))
     })?;
     page.press("n")?;

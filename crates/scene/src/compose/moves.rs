@@ -53,7 +53,7 @@ pub(super) fn glow(scene: &mut Scene) {
     }
 }
 
-/// The note stands in the lower part of a single cluster, or else outside all outlines.
+/// The note stands in the lower part of a single cluster. If it could cross a line there, it stands outside.
 pub(super) fn time_waits(subject: &Subject, scene: &Scene, placer: &mut Placer) {
     if !subject.cue.your_move.as_ref().is_some_and(|your_move| your_move.time_waits) {
         return;
@@ -62,7 +62,9 @@ pub(super) fn time_waits(subject: &Subject, scene: &Scene, placer: &mut Placer) 
         return;
     };
     let mut heights = vec![all.bottom() + NOTE_SIZE, all.y - NOTE_SIZE];
-    if scene.hulls().count() == 1 {
+    let has_rings =
+        scene.marks.iter().any(|mark| matches!(mark, Mark::Cut(cut) if !cut.enclosures.is_empty()));
+    if scene.hulls().count() == 1 && !has_rings {
         heights.splice(0..0, [all.y + 0.87 * all.h, all.y + 0.93 * all.h]);
     }
     let note =

@@ -13,7 +13,7 @@ use crate::task::Task;
 
 #[derive(Clone, Debug)]
 pub enum Line {
-    OfTask(task::Line),
+    OfTask(Box<task::Line>),
     Meanwhile,
     Learned(String),
     End,
@@ -37,7 +37,7 @@ pub(super) struct OpenChallenge {
 
 /// The line with which a challenge begins.
 pub(super) fn first_line(line: &mut lex::Line<'_>) -> Read<Statement> {
-    task::allow(line).map(|allow| Statement::Challenge(Line::OfTask(allow)))
+    task::allow(line).map(|allow| Statement::Challenge(Line::OfTask(Box::new(allow))))
 }
 
 /// Fails for a line that is no step. If it looks like a line of a challenge, the message says how a challenge begins.
@@ -57,7 +57,7 @@ pub(super) fn misplaced(line: &mut lex::Line<'_>, first_word: &str) -> Read<Stat
 /// Any line of a challenge that is no step.
 pub(super) fn line(line: &mut lex::Line<'_>) -> Read<Statement> {
     let own = if let Some(of_task) = maybe(line, task::line) {
-        Line::OfTask(of_task)
+        Line::OfTask(Box::new(of_task))
     } else if has(line, "meanwhile") {
         Line::Meanwhile
     } else if has(line, "learned") {
@@ -83,9 +83,9 @@ impl OpenChallenge {
 
     /// `number` is the number of the line.
     pub(super) fn add_line(&mut self, line: Line, number: usize) -> Result<(), String> {
-        self.section = match line {
+        self.section = match &line {
             Line::Meanwhile => Some(Section::Meanwhile),
-            Line::OfTask(task::Line::Solution) => Some(Section::Solution),
+            Line::OfTask(line) if matches!(**line, task::Line::Solution) => Some(Section::Solution),
             _ => None,
         };
         match line {
