@@ -64,7 +64,6 @@ impl App {
         let presenting = self.page.places.presenting;
         let floats = self.inspector_floats();
         let side = || self.side(width);
-        let has_task_beside = self.page.has_task_beside();
         let heading = if self.has_heading_in_header() { self.heading() } else { None };
         let work = self
             .work("div")
@@ -72,7 +71,7 @@ impl App {
             .child(div("stage-area").child(self.stage()).child(floats.then(side)))
             .child(questions(&self.stage, &self.page))
             .child(self.hall_view())
-            .child((!has_task_beside).then(|| self.card()))
+            .child((!self.page.has_task_beside()).then(|| self.card()))
             .child((presenting && self.panels.task.is_none()).then(|| hall::bar(&self.page)))
             .child(self.offers())
             .child(self.transport())
@@ -96,8 +95,7 @@ impl App {
                                     .then(|| p("awaited").role("status").child(t!("Opening…"))),
                             )
                             .child(work)
-                            .child((!floats).then(side))
-                            .child((floats && has_task_beside).then(|| div("side").child(self.card()))),
+                            .child((!floats).then(side)),
                     )
                     .child(self.narration()),
             )
@@ -176,7 +174,8 @@ impl App {
 
     /// Whether the inspector lies on the stage while it is needed, instead of having a column.
     fn inspector_floats(&self) -> bool {
-        !self.page.places.panels || self.follows_lesson()
+        let has_column = self.page.places.panels && !self.follows_lesson();
+        !has_column && !self.page.has_task_beside()
     }
 
     /// Whether the reader follows a lesson. Then a column for the inspector would be empty.
@@ -244,7 +243,7 @@ impl App {
             div("side")
                 .id("side")
                 .class_if("left", self.page.places.left && floats)
-                .child((!floats && self.page.has_task_beside()).then(|| self.card()))
+                .child(self.page.has_task_beside().then(|| self.card()))
                 .child(self.explained())
                 .child(el("section").label(t!("Inspector")).child(inspector))
                 .into(),

@@ -1,6 +1,6 @@
 //! The value that an offered write has. It is a colour, so that you see it on the stage.
 
-use recraft_script::model::Condition;
+use recraft_script::model::{Condition, NodeFact};
 
 use super::Session;
 
@@ -19,9 +19,13 @@ fn first(key: &str) -> usize {
 }
 
 /// The value that a condition asks for.
-fn asked_for<'a>(condition: &'a Condition, wanted: &str) -> Option<&'a String> {
+pub(super) fn asked_for<'a>(condition: &'a Condition, wanted: &str) -> Option<&'a String> {
     match condition {
-        Condition::Key { key, value, .. } if key == wanted => value.as_ref(),
+        Condition::Key { key, value, .. } | Condition::Node { fact: NodeFact::Key { key, value }, .. }
+            if key == wanted =>
+        {
+            value.as_ref()
+        }
         Condition::All(parts) | Condition::Any(parts) => {
             parts.iter().find_map(|part| asked_for(part, wanted))
         }

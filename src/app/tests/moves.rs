@@ -400,6 +400,21 @@ fn a_task_keeps_its_forms_if_a_press_could_mean_several_keys() {
     assert!(is_by_hand("key x = 1 in c1 and key x = 1 in n2"));
     assert!(!is_by_hand("key x = 1 in c1 and key y = 2 in c1"));
     assert!(!is_by_hand("key x = 1 in c1 and key y = 2 in n2"));
+    assert!(!is_by_hand("key x = 1 in n1 and key x = 2 in n2"));
+}
+
+#[test]
+fn a_press_writes_the_value_that_the_goal_names() {
+    for place in ["c1", "n2"] {
+        let lines = format!("allow write\ngoal key a = 7 in {place}\n");
+        let mut task = own_task(&format!("{OWN_START}task \"Write.\"\n{lines}"));
+        let mut lesson = own_lesson(&format!("your move \"Write.\"\n{lines}end\n"));
+        for session in [&mut task, &mut lesson] {
+            press(session, &[1]);
+            watch(session);
+        }
+        assert!(task.task().unwrap().is_solved && is_won(&lesson), "in {place}");
+    }
 }
 
 #[test]

@@ -9,14 +9,13 @@ use recraft_sim::command::Command;
 use crate::session::{Session, Travel};
 
 use super::MoveStep;
-use super::tools::{Reach, buttons_max, keys_of, side_of, with_node_switched};
+use super::tools::{Reach, buttons_max, has_one_request, side_of, with_node_switched};
 
 /// Whether presses are enough for a task. Changes of the members need a form: one action can add and remove several nodes.
 fn is_by_hand(task: &Task) -> bool {
     let has_press = |kind: &ActionKind| match kind {
         ActionKind::Members => false,
-        // A press cannot say which key is meant.
-        ActionKind::Write | ActionKind::Read => keys_of(task).len() <= 1,
+        ActionKind::Write | ActionKind::Read => has_one_request(task),
         // Single links stay for the panels. A cut around nodes does the usual work.
         ActionKind::Cut => task.allows(ActionKind::Partition),
         kind => kind.has_gesture(),

@@ -5,7 +5,7 @@ use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::model::{Condition, NodeFact};
 use recraft_script::moves::{cut_around, presses};
-use recraft_script::task::{ActionKind, Task};
+use recraft_script::task::{ActionKind, Goal, Task};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::flight::Fate;
 use recraft_sim::server::Server;
@@ -13,6 +13,7 @@ use recraft_sim::world::World;
 
 use crate::session::Session;
 use crate::session::commands::OWN_CLIENTS;
+use crate::session::next_value::asked_for;
 
 use super::Open;
 
@@ -141,27 +142,49 @@ impl Session {
 
     /// The request of a client. It is about the key that the goals name.
     fn request(&self, tool: Tool, task: &Task) -> Operation {
-        let named = keys_of(task).first().copied();
+        let named = task.goals.iter().flat_map(stored_by).next().map(|stored| stored.key);
         let latest = self.world().requests().iter().last().map(|(_, request)| &**request.operation.key());
         let key = named.or(latest).unwrap_or(USUAL_KEY);
         if tool == Tool::Read {
             return Operation::Get { key: key.into() };
         }
-        Operation::Put { key: key.into(), value: self.next_value(key).into() }
+        // A task knows which of its goals comes next.
+        let of_challenge = if self.has_task() {
+            None
+        } else {
+            task.goals.iter().find_map(|goal| asked_for(&goal.condition, key))
+        };
+        let value = of_challenge.cloned().unwrap_or_else(|| self.next_value(key));
+        Operation::Put { key: key.into(), value: value.into() }
     }
 }
 
-/// The keys that the goals name.
-pub(super) fn keys_of(task: &Task) -> Vec<&str> {
-    let mut keys = Vec::new();
-    for part in task.goals.iter().flat_map(|goal| goal.condition.parts()) {
-        if let Condition::Key { key, .. } | Condition::Node { fact: NodeFact::Key { key, .. }, .. } = part
-            && !keys.contains(&key.as_str())
+/// A key that a goal names. Without a value, it must be absent.
+struct Stored<'a> {
+    key: &'a str,
+    value: Option<&'a str>,
+}
+
+fn stored_by(goal: &Goal) -> Vec<Stored<'_>> {
+    let mut all = Vec::new();
+    for part in goal.condition.parts() {
+        if let Condition::Key { key, value, .. }
+        | Condition::Node { fact: NodeFact::Key { key, value }, .. } = part
         {
-            keys.push(key.as_str());
+            all.push(Stored { key, value: value.as_deref() });
         }
     }
-    keys
+    all
+}
+
+/// Whether a press can only mean one request: all goals name the same key, and none asks for two values.
+pub(super) fn has_one_request(task: &Task) -> bool {
+    let keys: Vec<&str> = task.goals.iter().flat_map(stored_by).map(|stored| stored.key).collect();
+    let has_one_value = |goal: &Goal| {
+        let values: Vec<&str> = stored_by(goal).into_iter().filter_map(|stored| stored.value).collect();
+        values.iter().all(|value| *value == values[0])
+    };
+    keys.iter().all(|key| *key == keys[0]) && task.goals.iter().all(has_one_value)
 }
 
 /// How many buttons a move can have below its instruction: its tools, and the commands that have no place on the stage.

@@ -40,18 +40,18 @@ pub(super) fn first_line(line: &mut lex::Line<'_>) -> Read<Statement> {
     task::allow(line).map(|allow| Statement::Challenge(Line::OfTask(Box::new(allow))))
 }
 
-/// Fails for a line that is no step. If it looks like a line of a challenge, the message says how a challenge begins.
-pub(super) fn misplaced(line: &mut lex::Line<'_>, first_word: &str) -> Read<Statement> {
-    if !["allow", "goal", "hint", "meanwhile", "learned", "solution"].contains(&first_word) {
+/// Fails for a line that is no step. If it is a line of a challenge or a task, the message says how these begin.
+pub(super) fn misplaced(text: &mut lex::Line<'_>, first_word: &str) -> Read<Statement> {
+    // Other lines must not be offered these words.
+    if !["allow", "goal", "never", "hint", "meanwhile", "learned", "solution"].contains(&first_word) {
         return nodes::nothing();
     }
-    let from = line.current_token_start();
-    words(line, first_word)?;
+    let from = text.current_token_start();
+    line(text)?;
     let what = t!(
-        "`{word}` is a line of a challenge or a task. A challenge begins with `your move \"…\"`, and has `allow` in the next line",
-        word = first_word
+        "this line needs `task \"…\"` before it, or a challenge. A challenge begins with `your move \"…\"`, and has `allow` in the next line"
     );
-    lex::wrong(line, from, what)
+    lex::wrong(text, from, what.into())
 }
 
 /// Any line of a challenge that is no step.

@@ -84,6 +84,8 @@ fn a_wrong_challenge_says_where_and_what_to_do() {
         let errors = parse(&format!("{START}{}", STOP_THEM.replace(old, new))).unwrap_err();
         assert!(errors[0].line == line && errors[0].to_string().contains(what), "{old}: {}", errors[0]);
     }
+    let typo = parse(&format!("{START}let goal be n1\ngoal tims out\n")).unwrap_err();
+    assert!(!typo[0].to_string().contains("challenge"), "{}", typo[0]);
     let many = format!("{START}repeat 51 times\n{STOP_THEM}end\n");
     assert!(parse(&many).unwrap_err()[0].to_string().contains("at most 50 challenges"));
 }
