@@ -12,6 +12,8 @@ use recraft_script::{parse, play};
 use recraft_sim::command::Command;
 
 use crate::activity::Activity;
+use crate::features::sharing::address::OnStage;
+use crate::features::sharing::worksheet::Sheet;
 use crate::features::stage::picture::still;
 use crate::page::library::scenario;
 use crate::session::{
@@ -428,4 +430,11 @@ fn in_the_sandbox_the_run_of_a_story_goes_on_without_its_script() {
         assert_eq!((session.hold(), session.history().moment().given), (None, given), "step {step}");
         assert_eq!(session.world().clusters()[0].leader, Some(NodeId(4)), "step {step}");
     }
+}
+
+#[test]
+fn a_worksheet_has_the_caption_of_a_move() {
+    let session = at(CHAPTER, 18);
+    let sheet = Sheet::of(OnStage { activity: &Activity::Example, session: &session, logs: None });
+    assert!(sheet.question.contains("Cut n1 off from the others. What happens next?"), "{}", sheet.question);
 }

@@ -85,8 +85,13 @@ fn question(session: &Session) -> (String, Vec<String>) {
         ),
         // The empty rows are missing.
         _ if session.sees_only_own_node() => (t!("What happens next?").into(), Vec::new()),
-        _ => {
-            (t!("What happens next? Write the terms of the entries into the empty rows.").into(), Vec::new())
+        says => {
+            let next = t!("What happens next? Write the terms of the entries into the empty rows.");
+            // What comes next depends on the move, which the picture does not show.
+            if let Some(Says::Caption { text, your_move: Some(_), .. }) = says {
+                return (two_sentences(with_node_names(text, names), next), Vec::new());
+            }
+            (next.into(), Vec::new())
         }
     }
 }

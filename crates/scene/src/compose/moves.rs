@@ -62,9 +62,7 @@ pub(super) fn time_waits(subject: &Subject, scene: &Scene, placer: &mut Placer) 
         return;
     };
     let mut heights = vec![all.bottom() + NOTE_SIZE, all.y - NOTE_SIZE];
-    let has_rings =
-        scene.marks.iter().any(|mark| matches!(mark, Mark::Cut(cut) if !cut.enclosures.is_empty()));
-    if scene.hulls().count() == 1 && !has_rings {
+    if scene.hulls().count() == 1 && subject.partition.is_none() {
         heights.splice(0..0, [all.y + 0.87 * all.h, all.y + 0.93 * all.h]);
     }
     let note =
