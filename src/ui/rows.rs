@@ -28,7 +28,6 @@ pub struct Rows {
     pub ways: Ways,
 }
 
-/// Row 3.
 #[derive(Default)]
 pub struct Ways {
     /// Back or Undo, Hint, and Run or Pause.

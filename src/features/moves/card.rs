@@ -82,7 +82,7 @@ pub fn not_yet(text: Element) -> Element {
     div("verdict-line").child(text)
 }
 
-/// The instruction.
+/// `None` if nothing on the stage can be pressed.
 pub fn how(card: &MoveCard, names: Names<'_>) -> Option<Element> {
     let Instruction { verb, text } = words::instruction(card, names.session)?;
     Some(

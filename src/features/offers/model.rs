@@ -170,7 +170,8 @@ fn merge(facts: &Facts) -> Option<Act> {
     let ready = pairs.find(|pair| pair.iter().all(can_merge));
     let [first, second] = ready.or(running.get(..2))? else { return None };
     let busy = t!("Two clusters can merge as soon as both have a leader and no other change is in progress.");
-    Some(cluster::merge(first.cluster, second.cluster).unless(ready.is_none().then_some(busy)))
+    let why_not = if ready.is_none() { Some(busy) } else { None };
+    Some(cluster::merge(first.cluster, second.cluster).unless(why_not))
 }
 
 /// The first node that the user can restart.

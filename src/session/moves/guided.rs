@@ -118,9 +118,10 @@ impl Session {
 
     /// Whether the script gives this command at once after the shown caption. Then the reader stays in the story if they give it.
     pub(super) fn is_next_in_script(&self, command: &Command) -> bool {
-        let Some(card) = self.lesson().filter(|card| !card.moving && card.side_road().is_none()) else {
+        let Some(card) = self.lesson() else { return false };
+        if card.moving || card.side_road().is_some() {
             return false;
-        };
+        }
         let now = self.history.moment();
         let is_at_once = self.history.next_command().is_some_and(|next| next.at_us == now.at_us);
         let stands_there = card.lesson.script.beats.get(card.place).is_some_and(|beat| beat.at == now);

@@ -47,7 +47,10 @@ impl Session {
     }
 
     pub(super) fn presses_in_task(&self) -> Vec<Press> {
-        let Some(player) = self.task.as_ref().filter(|_| self.can_act_in_task()) else { return Vec::new() };
+        let Some(player) = &self.task else { return Vec::new() };
+        if !self.can_act_in_task() {
+            return Vec::new();
+        }
         let task = player.judge.task();
         let can_add = task.actions_left(&player.verdict) != Some(0) && player.verdict.faults.is_empty();
         self.presses_of_tool(&Reach { world: self.world(), task, cut: self.latest_cut(), can_add })
@@ -93,8 +96,8 @@ impl Session {
         if self.playback.is_moving() {
             return self.playback.pause();
         }
-        let Some(player) = self.task.as_ref().filter(|_| self.can_act_in_task()) else { return };
-        if player.verdict.faults.is_empty() {
+        let Some(player) = &self.task else { return };
+        if self.can_act_in_task() && player.verdict.faults.is_empty() {
             self.expect(Outlook::of(self.history.clone(), &player.judge));
             self.run_to_end();
         }

@@ -81,7 +81,10 @@ impl Session {
 
     pub(super) fn tool(&self) -> Option<Tool> {
         let tools = self.tools();
-        self.moves.tool.filter(|chosen| tools.contains(chosen)).or_else(|| tools.first().copied())
+        match self.moves.tool {
+            Some(chosen) if tools.contains(&chosen) => Some(chosen),
+            _ => tools.first().copied(),
+        }
     }
 
     /// The presses of the present tool, and the button that heals the network.

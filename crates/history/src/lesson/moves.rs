@@ -43,7 +43,6 @@ pub enum Verb {
     Other,
 }
 
-/// Where the reader presses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spot {
     Node(NodeId),

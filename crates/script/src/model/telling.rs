@@ -15,7 +15,7 @@ pub struct Caption {
     pub see: Vec<lesson::Link>,
     /// The words on the button that goes on.
     pub button: Option<String>,
-    /// `None` after `say`.
+    /// `None` for a caption of `say`, at which the reader only reads.
     pub your_move: Option<Move>,
 }
 

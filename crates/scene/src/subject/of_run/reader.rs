@@ -146,7 +146,8 @@ fn known_vote(me: &Node, turn: Option<&Turn>) -> Option<Vote> {
     }
     let is_new_term = turn.is_some_and(|turn| turn.at() > me.at());
     match me.voted_for() {
-        Some(to) if !is_new_term => (to != me.id()).then_some(Vote::Given { to }),
+        Some(to) if !is_new_term && to == me.id() => None,
+        Some(to) if !is_new_term => Some(Vote::Given { to }),
         _ => Some(Vote::Unused),
     }
 }
