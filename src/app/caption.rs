@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::activity::Activity;
 use crate::features::lessons::card::{self, After, Around};
-use crate::features::lessons::stairs::Stairs;
 use crate::features::lessons::{map, onward, room};
 use crate::features::stage::view::tools;
 use crate::features::{practice, tasks, you};
@@ -129,9 +128,6 @@ impl App {
         let activity = self.page.activity();
         if let Some(bars) = &self.stage.waits {
             return bars.addition(names.on);
-        }
-        if let Some(stairs) = Stairs::of(card, names.session) {
-            return Addition::of_text(stairs.draw(names.theme, names.session.names()));
         }
         if card.is_over()
             && let Some(chapter) = self.course.finished_chapter(activity)

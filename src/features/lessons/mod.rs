@@ -10,7 +10,6 @@ pub mod onward;
 mod progress;
 mod report;
 pub mod room;
-pub mod stairs;
 mod standing;
 
 use std::rc::Rc;
