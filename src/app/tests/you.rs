@@ -15,12 +15,13 @@ use recraft_words::NUMBERS;
 use recraft_worker::Request;
 
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
-use crate::features::introductions::FIRST_LEVEL;
+use crate::features::introductions::{FIRST_LEVEL, SPLIT};
 use crate::features::stage::cue::cue;
 use crate::features::tasks::work::on_stage;
 use crate::features::you::level::LEVELS;
 use crate::features::you::verdict;
 use crate::msg::Tab;
+use crate::page::library::scenario;
 use crate::session::{Action, Event, HarmSearch, LessonStep, Preset, Session, Travel, YouCard, YouStep};
 use crate::ui::names::{Look, look};
 
@@ -95,6 +96,20 @@ fn the_verdict_names_who_lost_the_entry_and_the_stage_lights_them() {
     let cue = cue(&Activity::Course(level.name().into()), &session, Default::default());
     assert!(cue.names(Shown::Index(2)) && losers.iter().all(|node| cue.names(Shown::Node(*node))));
     assert_eq!(look("x = 2", Shown::Index(2), &session), Look::Harm);
+}
+
+#[test]
+fn the_scissors_wait_until_the_reader_leaves_the_script() {
+    let mut session = game(&levels()[0], 1);
+    let turn = next_turn(&mut session).expect("a turn");
+    assert!(session.follows_script());
+    answer(&mut session, &turn, false);
+    assert!(session.follows_script(), "a wrong answer belongs to the level");
+
+    session.play_lesson(scenario(SPLIT).expect("the story").lesson().clone(), 0);
+    assert!(session.follows_script());
+    session.act(Action::Do(Command::Crash { node: NodeId(2) }));
+    assert!(!session.follows_script());
 }
 
 #[test]

@@ -21,7 +21,7 @@ use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
 use crate::session::draft::Draft;
 use crate::session::{Action, Hold, Selection, Session};
-use crate::ui::element::{Element, button, div, el, span};
+use crate::ui::element::{Element, button, div, el, fragment, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, acting, carry_out, icon_button, press, send, unless, word_button};
 use crate::ui::words::keys;
@@ -254,10 +254,25 @@ fn toolbar(label: &'static str, hand: &Hand, on: &Callback<Msg>) -> Element {
 pub fn tools(stage: &Stage, page: &Page) -> Html {
     let hand = &stage.hand;
     let on = &page.on;
+    // The key X picks up the scissors anywhere, and then their button shows it.
+    let has_network_tools = hand.cutting || page.places.panels || !page.session.follows_script();
+    toolbar(t!("Zoom and network tools"), hand, on)
+        .child(if has_network_tools { Some(network_tools(hand, page)) } else { None })
+        .child(page.embedded.is_none().then(|| {
+            word_button("button quiet icon", Icon::Legend, t!("Legend"), t!("What am I looking at? (K)"))
+                .id("legend-button")
+                .on_click(press(on, Msg::Legend))
+        }))
+        .children(zoom_buttons(hand, on))
+        .into()
+}
+
+fn network_tools(hand: &Hand, page: &Page) -> Element {
+    let on = &page.on;
     // A node does not know whether the network is cut.
     let shows_cut = page.session.is_cut() && !page.session.sees_only_own_node();
     let heal = if shows_cut { page.session.act_on(None, "heal") } else { None };
-    toolbar(t!("Zoom and network tools"), hand, on)
+    fragment()
         .child(heal.map(|heal| acting(button("button quiet").id("stage-heal").child(&heal.name), &heal, on)))
         .child(
             word_button(
@@ -273,13 +288,6 @@ pub fn tools(stage: &Stage, page: &Page) -> Html {
             .truth("aria-pressed", hand.cutting)
             .on_click(press(on, Msg::Stage(StageMsg::Scissors))),
         )
-        .child(page.embedded.is_none().then(|| {
-            word_button("button quiet icon", Icon::Legend, t!("Legend"), t!("What am I looking at? (K)"))
-                .id("legend-button")
-                .on_click(press(on, Msg::Legend))
-        }))
-        .children(zoom_buttons(hand, on))
-        .into()
 }
 
 fn zoom_buttons(hand: &Hand, on: &Callback<Msg>) -> [Element; 3] {
