@@ -189,7 +189,7 @@ impl Reader<'_> {
                 .into());
             }
             text if means_empty(text) => self.has_ended = true,
-            "log" | "follower" | "followers" | "日志" | "跟随者" | "的" => {}
+            "log" | "follower" | "followers" | "日志" | "跟随者" | "追随者" | "的" => {}
             // “Server 1 1 1 2”
             "server" | "node" | "peer" | "replica" | "servidor" | "nodo" | "服务器" | "节点"
                 if !self.has_begun() =>

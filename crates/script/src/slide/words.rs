@@ -43,7 +43,7 @@ pub(super) fn words(mut line: &str) -> Vec<Word<'_>> {
 
 /// The Chinese word with which a text begins, if it has a meaning in a line. No space needs to stand around it.
 fn chinese_word(text: &str) -> Option<&'static str> {
-    ["任期", "领导人", "领导者", "已宕机", "宕机", "已崩溃", "崩溃", "的", "图"]
+    ["任期", "领导人", "领导者", "跟随者", "追随者", "已宕机", "宕机", "已崩溃", "崩溃", "的", "图"]
         .into_iter()
         .find(|word| text.starts_with(word))
 }

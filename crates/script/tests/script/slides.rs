@@ -370,4 +370,7 @@ fn chinese_rows_need_no_spaces_between_their_words() {
     for leader in ["S1（领导人，任期3）", "任期3的领导人S1"] {
         assert_eq!(setup(&format!("{leader}：1 1 2。\nS2已宕机：1 1\nS3：无")), plain, "{leader}");
     }
+    for follower in ["跟随者S3：无", "追随者S3：无", "S3：无 追随者"] {
+        assert_eq!(setup(&format!("任期3的领导人：1 1 2\n宕机：1 1\n{follower}")), plain, "{follower}");
+    }
 }
