@@ -23,6 +23,7 @@ use crate::session::Session;
 use crate::ui::colour::css;
 use crate::ui::element::{Element, el, fragment, p, span};
 use crate::ui::press::send;
+use crate::ui::words::with_whole_logs;
 
 /// A caption with more letters than this does not fit into two large lines.
 pub const LARGE_LETTERS_MAX: usize = 170;
@@ -96,7 +97,7 @@ impl Names<'_> {
         let parts = pieces.iter().enumerate().map(|(place, piece)| {
             let words = match piece.names {
                 Some(shown) => self.name(piece.text, shown, Some(place) == first).into(),
-                None => Html::from(piece.text.to_owned()),
+                None => Html::from(with_whole_logs(piece.text)),
             };
             with_emphasis(words, piece.emphasis)
         });
@@ -137,7 +138,9 @@ impl Names<'_> {
 /// An author's text whose names do not point at the stage, such as an answer on a button.
 pub fn styled(text: &str, names: &NodeNames) -> Element {
     let pieces = pieces(text, &[]);
-    fragment().children(pieces.iter().map(|piece| with_emphasis(piece.shown(names).into(), piece.emphasis)))
+    fragment().children(
+        pieces.iter().map(|piece| with_emphasis(with_whole_logs(&piece.shown(names)).into(), piece.emphasis)),
+    )
 }
 
 fn with_emphasis(mut words: Html, emphasis: Emphasis) -> Html {

@@ -44,6 +44,17 @@ pub fn keys_alone(ranges: &KeyRanges) -> String {
     }
 }
 
+/// Keeps each log such as `[1 2 2]` in one line. The texts themselves have plain spaces, because programs read them, too.
+pub fn with_whole_logs(text: &str) -> String {
+    let mut whole = String::new();
+    let mut is_in_log = false;
+    for letter in text.chars() {
+        is_in_log = letter == '[' || (is_in_log && matches!(letter, '0'..='9' | ' ' | '…'));
+        whole.push(if is_in_log && letter == ' ' { '\u{a0}' } else { letter });
+    }
+    whole
+}
+
 /// Converts a title to a part of a file name.
 pub fn file_part(title: &str) -> String {
     let mut name = String::new();
@@ -72,6 +83,12 @@ pub fn target(target: &Selection, names: &NodeNames) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_line_can_break_between_logs_but_not_inside_one() {
+        let text = with_whole_logs("[1 2 2] (n1), [… 3 4] 5 6 [two words]");
+        assert_eq!(text.replace('\u{a0}', "_"), "[1_2_2] (n1), […_3_4] 5 6 [two words]");
+    }
 
     #[test]
     fn key_ranges_are_described_in_words() {

@@ -12,6 +12,7 @@ use crate::ui::earlier::earlier_text;
 use crate::ui::element::{Element, button, div, el, p, section};
 use crate::ui::icon::Icon;
 use crate::ui::press::{grey, press, send};
+use crate::ui::words::with_whole_logs;
 
 use super::FIELD;
 use super::model::{Draft, Problem};
@@ -73,7 +74,7 @@ pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Eleme
 }
 
 fn verdict(draft: &Draft) -> Element {
-    let words = p("can-exist").child(draft.slide.verdict());
+    let words = p("can-exist").child(with_whole_logs(&draft.slide.verdict()));
     match &draft.history {
         Err(why_not) if draft.slide.has_history() => words.child(signs().space).child(why_not),
         _ => words,
@@ -91,11 +92,13 @@ fn problem(problem: &Problem, draft: &Draft) -> Element {
     let line =
         |name: &'static str, text: &String| div("").child(el("dt").child(name)).child(el("dd").child(text));
     match problem {
-        Problem::Impossible(objection) if draft.slide.nodes() == 0 => div("refusal").child(&objection.why),
+        Problem::Impossible(objection) if draft.slide.nodes() == 0 => {
+            div("refusal").child(with_whole_logs(&objection.why))
+        }
         Problem::Impossible(objection) => div("refusal")
             .child(el("strong").child(t!("This state cannot exist.")))
             .child(" ")
-            .child(&objection.why),
+            .child(with_whole_logs(&objection.why)),
         Problem::Unreadable(Unreadable { line: number, what, wrong, right }) => {
             let lines = el("dl").child(line(t!("Wrong"), wrong));
             div("refusal")
