@@ -65,6 +65,8 @@ pub enum Presence {
     Kept,
     /// In a log, but not carried out.
     Open,
+    /// Committed and on the disk of a node, which must learn this again after a restart. Only lessons tell it from `Open`.
+    Saved,
     /// Not here yet.
     Coming,
     /// There is no value any more.

@@ -6,7 +6,7 @@ use recraft_sim::flight::Cargo;
 use recraft_sim::stage::STAGED_ENTRIES_MAX;
 use recraft_sim::world::World;
 use recraft_words::punctuation::two_sentences;
-use recraft_words::{NodeNames, t, tn};
+use recraft_words::{NodeNames, t};
 
 use crate::facts::{Facts, NodeFacts, Standing};
 
@@ -83,12 +83,9 @@ impl SafeEntries {
         let holder = self.holder();
         let safe = match self.last() {
             0 => t!("No entry is safe.").to_owned(),
-            last => tn!(
-                last,
-                "Entry {count} of {holder} is safe.",
-                "Entries 1–{count} of {holder} are safe.",
-                holder = names.of(holder)
-            ),
+            // Not a plural: a language with one form would have to say “the first 1 entries”.
+            1 => t!("Entry 1 of {holder} is safe.", holder = names.of(holder)),
+            last => t!("Entries 1–{last} of {holder} are safe.", last, holder = names.of(holder)),
         };
         let Some(Threat { node, can_win_now }) = self.safety.threat else { return safe };
         let node = self.rows.nodes[node];

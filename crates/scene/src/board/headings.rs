@@ -34,7 +34,9 @@ impl PlacedBoard<'_> {
             let y = self.top_of_columns(nth) + 0.6 * LINE * self.grid.letters;
             let mut texts = self.indexes(group, y);
             if nth == 0 {
-                texts.extend(self.names_of_columns(group, y));
+                // The word before the first index must not run into a heading.
+                let before_indexes = texts.first().map_or(f32::MAX, |first| first.bounds().x - first.size);
+                texts.extend(self.names_of_columns(group, before_indexes.min(self.grid.logs_left), y));
             }
             texts.extend(self.title(group, y));
             scene.marks.push(Mark::Board(BoardMark::Head(group.name.cluster, texts)));
@@ -86,10 +88,36 @@ impl PlacedBoard<'_> {
             }
             texts.push(words);
         }
+        if self.view.width < SMALL {
+            self.name_indexes(&mut texts);
+        }
         texts
     }
 
-    fn names_of_columns(&self, group: &Group<'_>, y: f32) -> Vec<Words> {
+    /// On a narrow stage, the indexes follow the heading “term” so closely that they would read as terms. So the first has a word,
+    /// or else each has a sign.
+    fn name_indexes(&self, indexes: &mut [Words]) {
+        let fits = |words: &Words, text: &str| {
+            let column = self.columns.all.iter().find(|column| words.at.x < column.right());
+            // A lit index has its own word, if there is room.
+            !words.bold && column.is_some_and(|column| width(text, words.size) + 2.0 <= column.w)
+        };
+        let Some(first) = indexes.first_mut() else { return };
+        let named = t!("index {index}", index = first.text);
+        if fits(first, &named) {
+            first.text = named;
+            return;
+        }
+        for words in indexes {
+            let signed = format!("#{}", words.text);
+            if fits(words, &signed) {
+                words.text = signed;
+            }
+        }
+    }
+
+    /// The headings before the logs end at `right`.
+    fn names_of_columns(&self, group: &Group<'_>, mut right: f32, y: f32) -> Vec<Words> {
         let grid = self.grid;
         let mut texts = Vec::new();
         // Then the columns are empty.
@@ -97,7 +125,6 @@ impl PlacedBoard<'_> {
             return texts;
         }
         // From the right, because a heading that is wider than its column reaches over the nodes.
-        let mut right = grid.logs_left;
         for (x, name) in self.term_and_vote().into_iter().zip([t!("term"), t!("vote")]).rev() {
             let Some(x) = x else { continue };
             let mut words = self.small(name, x, y, Align::Middle);

@@ -3,7 +3,7 @@
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::ClientId;
 use recraft_telling::data::LONG_US;
-use recraft_words::t;
+use recraft_words::{t, tn};
 
 use crate::geometry::Bow;
 use crate::layout::{Guest, LEAST_LETTERS, Places};
@@ -34,13 +34,14 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
     let places = motion.seen();
     let groups = &subject.groups;
     let mut speeches = subject.clients.iter().filter_map(|client| client.speech.as_ref());
-    let has_times = speeches.any(|speech| speech.waited_us.is_some());
+    // A lesson says that a client waits, but not for how long.
+    let has_times = !subject.cue.is_sparing && speeches.any(|speech| speech.waited_us.is_some());
     for seat in &places.seats {
         let Some(at) = motion.guest_at(seat.guest) else { continue };
         let Some(group) = groups.get(seat.group) else { continue };
         let speaker = match seat.guest {
             Guest::One(id) => {
-                subject.clients.iter().find(|client| client.id == id).and_then(|it| one(it, view))
+                subject.clients.iter().find(|client| client.id == id).and_then(|it| one(it, view, has_times))
             }
             Guest::Crowd(_) => crowd(subject, group, places),
         };
@@ -116,14 +117,16 @@ pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
 }
 
 /// What a client says: its request, the answer, and how long it waited or what is wrong.
-fn one(client: &Client, view: &View) -> Option<Speaker> {
+fn one(client: &Client, view: &View, has_times: bool) -> Option<Speaker> {
     let speech = client.speech.as_ref()?;
     let mut says = speech.parts.clone();
     if let Some(fault) = speech.fault {
         says.push(Part::Word(fault.to_owned()));
-    } else if let Some(us) = speech.waited_us {
+    } else if has_times && let Some(us) = speech.waited_us {
         let step = if view.reduced_motion && speech.is_late { CALM_STEP_MS } else { 1 };
         says.push(Part::Word(t!("{count} ms", count = us / 1_000 / step * step)));
+    } else if speech.is_late {
+        says.push(Part::Word(t!("waiting").to_owned()));
     }
     let voice = if speech.is_wrong {
         Voice::Wrong
@@ -149,8 +152,11 @@ fn crowd(subject: &Subject, group: &Group, places: &Places) -> Option<Speaker> {
     let Some(&(longest, since_us)) = waiting.iter().min_by_key(|(_, since_us)| *since_us) else {
         return Some(speaker(silent.first()?.id, t!("clients").to_owned(), Voice::Calm));
     };
-    let text =
-        t!("{count} wait, {time} ms", count = waiting.len(), time = (subject.now_us - since_us) / 1_000);
+    let text = if subject.cue.is_sparing {
+        tn!(waiting.len(), "{count} is waiting", "{count} are waiting")
+    } else {
+        t!("{count} wait, {time} ms", count = waiting.len(), time = (subject.now_us - since_us) / 1_000)
+    };
     Some(speaker(longest, text, Voice::Waits))
 }
 

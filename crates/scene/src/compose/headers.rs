@@ -61,9 +61,14 @@ impl Header<'_> {
         let group = &self.groups[place];
         let (ranges, service) = (group.keys.as_ref()?, group.service.as_ref()?);
         let borders = self.borders(place);
+        // A letter alone on a border would need an explanation. But the user who plans a split drags it.
+        let is_plain = self.subject.cue.is_sparing && group.proposed.is_none();
+        let letters = if is_plain { first_letters(ranges) } else { None };
         let name = if let Some(part) = group.proposed {
             let cluster = self.subject.name(group.nodes.cluster);
             tn!(part.members, "{cluster}: {count} node", "{cluster}: {count} nodes", cluster)
+        } else if let Some(letters) = &letters {
+            t!("keys {letters}", letters)
         } else if !borders.tell_its_keys {
             ranges.to_string()
         } else if place == 0 {
@@ -76,7 +81,7 @@ impl Header<'_> {
         let mut piece = Keys::named(service.cluster, self.room_on_key_line(place), name, hue);
         piece.planned = group.is_future;
         piece.served = service.is_served;
-        piece.from = borders.from.cloned();
+        piece.from = if letters.is_some() { None } else { borders.from.cloned() };
         piece.grip = grip(self.view, group, &piece);
         add_values(&mut piece, service);
         Some(piece)
@@ -98,6 +103,22 @@ impl Header<'_> {
         };
         Borders { from: continues.then_some(&own.start), tell_its_keys: is_start_clear && is_end_clear }
     }
+}
+
+/// The letters with which the keys of a part begin, such as “a–l”. `None` for all keys, and unless the borders are single letters.
+fn first_letters(ranges: &KeyRanges) -> Option<String> {
+    let [range] = ranges.ranges() else { return None };
+    let first = match range.start.as_bytes() {
+        [] if range.end.is_some() => b'a',
+        [letter @ b'a'..=b'z'] => *letter,
+        _ => return None,
+    };
+    let last = match range.end.as_deref().map(str::as_bytes) {
+        None => b'z',
+        Some([letter @ b'b'..=b'z']) => letter - 1,
+        Some(_) => return None,
+    };
+    Some(format!("{}–{}", char::from(first), char::from(last)))
 }
 
 /// What the key line tells about a piece by its place alone.

@@ -49,6 +49,8 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
     let symbols: Vec<(FlightId, Rect)> =
         scene.flights().map(|flight| (flight.id, Rect::square(flight.at, 0.8 * flight.size))).collect();
     space.take(scene.flights().filter_map(FlightMark::hold_box));
+    // In a lesson, the messages are few enough to be seen, and a number would read as a part of their words.
+    let has_counts = !scene.cue.is_sparing;
     let mut flights = labelled(scene);
     let was_shown = |flight: &FlightMark| matches!(before.get(&flight.id), Some(Fate::Shown(_)));
     flights.sort_by_key(|flight| (rank(flight), !was_shown(flight)));
@@ -64,7 +66,7 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
         // Messages that say the same have one label. But votes can go to different candidates, so only ballots count them.
         let is_vote = flight.glyph == Glyph::Vote;
         let count = counts.get(&text).copied().unwrap_or(1);
-        if count > 1 && !is_wanted && !is_vote {
+        if has_counts && count > 1 && !is_wanted && !is_vote {
             text = format!("{count} \u{d7} {text}");
         }
         let fate = before.get(&flight.id).copied();

@@ -107,7 +107,9 @@ fn value_in_words(view: &View, node: &Node) -> String {
     let has_high_contrast = matches!(view.theme, Theme::LightContrast | Theme::DarkContrast);
     match thing.presence {
         Presence::Gone => t!("none").to_owned(),
-        Presence::Kept | Presence::Open if has_high_contrast && !thing.is_written() => thing.value.clone(),
+        Presence::Kept | Presence::Open | Presence::Saved if has_high_contrast && !thing.is_written() => {
+            thing.value.clone()
+        }
         _ => String::new(),
     }
 }

@@ -11,6 +11,7 @@ use crate::scene::{Align, BOLD, Band, BoardCell, BoardMark, CellKind, Crown, Row
 use crate::text::width;
 
 use super::faces::{corner, inscription};
+use super::logs::shade_on_disk;
 use super::words::words;
 use super::{Brush, Face, Faint, Stroke};
 
@@ -209,6 +210,7 @@ fn block(cells: &[BoardCell], brush: &mut dyn Brush) {
     } else {
         let line = (0.04 * frame.h).clamp(1.2, 2.2);
         brush.plate(frame.grown(-line / 2.0), corner, Ink::OnSolid, 1.0);
+        shade_on_disk(ink, brush);
         brush.stroke(Stroke::new(ink, line));
     }
     if cells.len() > 1 {

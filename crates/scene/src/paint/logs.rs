@@ -91,10 +91,18 @@ fn bodies(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
             Look::Compacted => brush.fill(first.ink, 0.6),
             Look::Open => {
                 brush.fill(Ink::OnSolid, 1.0);
+                shade_on_disk(first.ink, brush);
                 brush.stroke(Stroke::new(first.ink, line));
             }
             Look::Missing => brush.stroke(Stroke::new(first.ink, 1.0).alpha(0.85).dashed(1.5, 3.0)),
         }
+    }
+}
+
+/// A node that is down knows nothing, but its disk has its entries. Hollow cells would look lost, so they are as grey as the node.
+pub(super) fn shade_on_disk(ink: Ink, brush: &mut dyn Brush) {
+    if ink == Ink::Down {
+        brush.fill(Ink::Down, 0.3);
     }
 }
 

@@ -214,12 +214,15 @@ fn draw_fruit(fruit: Fruit, thing: &Thing, place: Place, brush: &mut dyn Brush) 
             brush.line(place.at.minus(corner), place.at.plus(corner));
             return brush.stroke(Stroke::new(place.ghost, pen).alpha(alpha));
         }
-        Presence::Kept | Presence::Open => {}
+        Presence::Kept | Presence::Open | Presence::Saved => {}
     }
     brush.stroke(Stroke::new(Ink::OnSolid, 0.2 * place.size).alpha(alpha));
     let colour = thing.colour.map_or(Ink::OnSolid, Ink::Value);
-    let open = thing.presence == Presence::Open;
+    let open = thing.presence != Presence::Kept;
     brush.fill(if open { Ink::OnSolid } else { colour }, alpha);
+    if thing.presence == Presence::Saved {
+        brush.fill(colour, 0.55 * alpha);
+    }
     let pale = matches!(thing.colour, None | Some(Colour::White));
     brush.stroke(match (open, pale) {
         (true, true) => Stroke::new(Ink::Muted, 2.2 * pen).alpha(alpha),
@@ -272,7 +275,7 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
         a.plus(pt(0.0, cut)),
     ]);
     let pen = (0.065 * high).max(1.4);
-    let is_there = matches!(thing.presence, Presence::Kept | Presence::Open);
+    let is_there = matches!(thing.presence, Presence::Kept | Presence::Open | Presence::Saved);
     let dark = thing.look == 1 && thing.presence == Presence::Kept;
     let (paper, ink) = if dark { (Ink::Text, Ink::OnSolid) } else { (Ink::OnSolid, Ink::Text) };
     let ink = if thing.presence == Presence::Kept { ink } else { Ink::Muted };
@@ -283,7 +286,7 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
     let line = Stroke::new(if is_there { Ink::Text } else { place.ghost }, pen).alpha(alpha);
     brush.stroke(match thing.presence {
         Presence::Kept | Presence::Gone => line,
-        Presence::Open => Stroke { ink: Ink::Muted, ..line },
+        Presence::Open | Presence::Saved => Stroke { ink: Ink::Muted, ..line },
         Presence::Coming => line.dashed(3.0 * pen, 3.0 * pen),
     });
     if thing.presence == Presence::Gone {

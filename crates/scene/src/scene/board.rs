@@ -233,6 +233,7 @@ impl BoardMark {
                 CellKind::Fold { .. } | CellKind::Snapshot | CellKind::Merged => Sign::Fold,
                 CellKind::Missing => Sign::Believed,
                 CellKind::Entry if cell.is_filled => Sign::Committed,
+                CellKind::Entry if cell.ink == Ink::Down => Sign::Down,
                 CellKind::Entry => Sign::Uncommitted,
             };
             let is_config = cell.face.as_ref().is_some_and(|it| it.face.is_config());

@@ -5,6 +5,7 @@ use recraft_protocol::table::SmallSet;
 use recraft_telling::words::legend::Mark as Sign;
 
 use crate::face::CellFace;
+use crate::palette::Ink;
 
 use super::{Face, Fare, LinkKind, Look, Mark, NodeMark, Scene, Strip};
 
@@ -79,6 +80,7 @@ fn add_log(signs: &mut SmallSet<Sign>, strip: &Strip) {
     for cell in &strip.cells {
         signs.insert(match cell.look {
             Look::Committed | Look::Compacted => Sign::Committed,
+            Look::Open if cell.ink == Ink::Down => Sign::Down,
             Look::Open => Sign::Uncommitted,
             Look::Missing => Sign::Missing,
         });

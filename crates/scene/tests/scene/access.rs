@@ -17,6 +17,7 @@ use crate::stage::{Stage, at_beat, played, script};
 #[derive(Default)]
 pub(crate) struct Painted {
     strokes: Vec<Stroke>,
+    pub(crate) fills: Vec<Ink>,
     pub(crate) texts: Vec<(String, Point, Face)>,
 }
 
@@ -27,7 +28,9 @@ impl Brush for Painted {
     fn quad_to(&mut self, _: Point, _: Point) {}
     fn arc(&mut self, _: Point, _: f32, _: f32, _: f32) {}
     fn close(&mut self) {}
-    fn fill(&mut self, _: Ink, _: f32) {}
+    fn fill(&mut self, ink: Ink, _: f32) {
+        self.fills.push(ink);
+    }
     fn stroke(&mut self, stroke: Stroke) {
         self.strokes.push(stroke);
     }

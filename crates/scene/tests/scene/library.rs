@@ -11,7 +11,7 @@ use recraft_history::lesson::Cue;
 
 use crate::check::Check;
 use crate::steps::{self, STAGES};
-use crate::{ballots, board, labels, light, lines, names, outlines, overlaps, truth};
+use crate::{ballots, board, labels, light, lines, names, outlines, overlaps, plain, truth};
 
 /// A check lists so many complaints, unless `CHECK` names it.
 const LISTED_MAX: usize = 25;
@@ -47,6 +47,7 @@ impl Pass {
                 outlines::no_outline_of_several_crosses_a_cell(),
                 outlines::no_arrow_of_a_vote_crosses_a_title_or_a_status(),
                 overlaps::no_text_covers_anything(),
+                plain::no_message_of_a_lesson_speaks_of_what_is_not_shown(),
             ],
             Self::AllMarks => vec![
                 truth::a_node_shows_or_counts_each_value_that_a_client_has_written(),

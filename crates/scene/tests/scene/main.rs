@@ -22,6 +22,7 @@ mod names;
 mod outlines;
 mod overlaps;
 mod places;
+mod plain;
 mod signs;
 mod stage;
 mod stages;

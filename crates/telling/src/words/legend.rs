@@ -133,14 +133,14 @@ fn nodes_and_logs() -> [Item; 16] {
             Mark::Data,
             t!(in "legend": "Data"),
             t!(
-                "A fruit or a label is a value that the node has carried out. Hollow: it is only in the log. Dotted: it is not here yet. Crossed out: there is no value. “+1”: the node has one more value."
+                "A fruit or a label is a value that the node has carried out. Hollow: it is only in the log. Lightly filled, in lessons: it is safe on the disk of a node that has restarted. Dotted: it is not here yet. Crossed out: there is no value. “+1”: the node has one more value."
             ),
         ),
         item(
             Mark::Down,
             t!("Down"),
             t!(
-                "Grey, with the word “down” or a cross. Its disk is kept. After a restart, it must learn again how much of its log is committed."
+                "Grey, with the word “down” or a cross. Its entries are grey too: they are still on its disk. After a restart, it must learn again how much of its log is committed."
             ),
         ),
         item(
@@ -271,7 +271,7 @@ fn clusters_and_faults() -> [Item; 16] {
             Mark::Keys,
             t!("Key line"),
             t!(
-                "All keys in order. Each cluster owns the part in its colour. A letter is the first key of the part to its right. A part is not filled while no leader answers for its keys. Click a key to see it in the nodes."
+                "All keys in order. Each cluster owns the part in its colour. A letter is the first key of the part to its right. “a–l” means the keys that begin with these letters. A part is not filled while no leader answers for its keys. Click a key to see it in the nodes."
             ),
         ),
         item(

@@ -1,6 +1,6 @@
 //! Texts about messages: the name and the meaning of each symbol, and a short label for each message.
 
-use recraft_protocol::config::Outcome;
+use recraft_protocol::config::{ConfigEntry, Outcome};
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::log::Entry;
 use recraft_protocol::message::{AppendRefusal, Body, Candidacy, MergeVote, Message, VoteRefusal};
@@ -186,14 +186,17 @@ pub fn remark(flight: &Flight, names: &NodeNames) -> Option<String> {
 
 /// The configuration change in a message, if any. The stage always shows this label.
 pub fn carried_change(cargo: &Cargo) -> Option<&'static str> {
+    last_change(cargo).map(config_on_stage)
+}
+
+pub(super) fn last_change(cargo: &Cargo) -> Option<&ConfigEntry> {
     let Cargo::Message(Message {
         body: Body::Append { entries, .. } | Body::PulledLog { entries, .. }, ..
     }) = cargo
     else {
         return None;
     };
-    let change = entries.iter().rev().find_map(|entry| entry.config())?;
-    Some(config_on_stage(change))
+    entries.iter().rev().find_map(|entry| entry.config())
 }
 
 fn entries_label(list: &[std::sync::Arc<Entry>]) -> String {

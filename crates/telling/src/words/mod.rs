@@ -29,6 +29,7 @@ pub mod roles;
 pub mod rules;
 mod run_rules;
 pub mod settings;
+pub mod spoken;
 pub mod turn;
 pub mod violations;
 pub mod worlds;

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use recraft_history::lesson::{Cue, Kind};
 use recraft_protocol::io::{ClientReply, ClientResult};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::{Entry, Payload};
@@ -11,18 +12,36 @@ use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, Loss};
 use recraft_telling::data::written;
 use recraft_telling::glyph::Glyph;
 use recraft_telling::words::messages::{carried_change, label, remark};
+use recraft_telling::words::spoken::{self, InSight};
 
 use crate::facts::Facts;
 use crate::subject::{Contents, Message, Origin, Transit};
 use crate::thing::{Presence, Thing};
+use crate::view::View;
 
 /// A message carries at most this many things.
 const THINGS_MAX: usize = 3;
 
-pub(super) fn all<'a>(facts: &'a Facts<'a>) -> Vec<Message<'a>> {
+pub(super) fn all<'a>(facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Vec<Message<'a>> {
     // Scenarios drop messages to prepare a situation, so these messages are not shown.
     let is_dropped = |flight: &Flight| matches!(flight.fate, Fate::Lost { why: Loss::Dropped, .. });
-    facts.flights.iter().filter(|flight| !is_dropped(flight)).map(|flight| message(facts, flight)).collect()
+    let flights = facts.flights.iter().filter(|flight| !is_dropped(flight));
+    if !cue.is_sparing {
+        return flights.map(|flight| message(facts, flight)).collect();
+    }
+    let in_sight = InSight {
+        terms: view.terms || cue.shows(Kind::Terms),
+        entries: view.board.is_some() || cue.shows(Kind::Entries),
+    };
+    flights.map(|flight| in_plain_words(facts, flight, in_sight)).collect()
+}
+
+fn in_plain_words<'a>(facts: &'a Facts<'a>, flight: &'a Flight, in_sight: InSight) -> Message<'a> {
+    Message {
+        change: spoken::carried_change(&flight.cargo),
+        text: Box::new(move || spoken::label(&flight.cargo, in_sight, facts.names)),
+        ..message(facts, flight)
+    }
 }
 
 fn message<'a>(facts: &'a Facts<'a>, flight: &'a Flight) -> Message<'a> {

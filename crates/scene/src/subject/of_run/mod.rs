@@ -71,7 +71,7 @@ impl<'a> RunSource<'a> {
         let Self { world, view, facts, knowledge, cue } = self;
         let mut subject = Subject {
             now_us: facts.now_us,
-            nodes: nodes::all(facts),
+            nodes: nodes::all(facts, cue),
             names: facts.names,
             clusters: clusters::all(facts, view),
             groups: groups::all(facts),
@@ -81,7 +81,7 @@ impl<'a> RunSource<'a> {
             clients: clients::followed(facts, cue),
             all_clients: clients::all(facts),
             is_under_load: facts.is_under_load(),
-            messages: messages::all(facts),
+            messages: messages::all(facts, view, cue),
             partition: facts.partition,
             cut_links: facts.cut_links.clone(),
             elections: elections::all(facts, view),

@@ -1,5 +1,6 @@
 //! The nodes of a run, with their data and their logs.
 
+use recraft_history::lesson::Cue;
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Payload;
@@ -12,15 +13,23 @@ use crate::face::CellFace;
 use crate::facts::{Facts, NodeFacts, Standing};
 use crate::short_names::ShortNames;
 use crate::subject::{Entry, Log, Node, Origin, Role};
-use crate::thing::Thing;
+use crate::thing::{Presence, Thing};
 
-pub(super) fn all<'a>(facts: &'a Facts<'a>) -> Vec<Node<'a>> {
+pub(super) fn all<'a>(facts: &'a Facts<'a>, cue: &Cue) -> Vec<Node<'a>> {
     let names = ShortNames::usual(facts.names);
-    facts.nodes.iter().map(|one| node(facts, one, &names)).collect()
+    facts.nodes.iter().map(|one| node(facts, one, &names, cue)).collect()
 }
 
-fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames) -> Node<'a> {
+fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames, cue: &Cue) -> Node<'a> {
     let held = facts.held(node, &facts.asked);
+    let mut things: Vec<Thing> =
+        held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect();
+    // To a beginner, hollow values would look as if the crash had emptied them.
+    if cue.is_sparing && has_forgotten_commits(facts, node) {
+        for thing in things.iter_mut().filter(|thing| thing.presence == Presence::Open) {
+            thing.presence = Presence::Saved;
+        }
+    }
     let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
     let has_lease =
         |node: &protocol::Node| node.settings().extensions.reads == Reads::Lease && node.has_lease();
@@ -34,7 +43,7 @@ fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames) -
         term: Some(node.at.term.into()),
         follows: follows(facts, node),
         log: Some(log(facts, node)),
-        things: held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect(),
+        things,
         more_things: facts.held_besides(node, &facts.asked, &held),
         timer: if can_time_out { node.timer } else { None },
         parts: parts(facts, node, &held),
@@ -45,6 +54,17 @@ fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames) -
         is_alarmed: facts.alarmed.contains(node.id),
         is_in_focus: false,
     }
+}
+
+/// Whether the whole log of a node is committed, but it knows nothing of this, and has no leader that could tell it.
+fn has_forgotten_commits(facts: &Facts, node: &NodeFacts) -> bool {
+    let Some(cluster) = node.cluster else { return false };
+    let is_alone = matches!(node.standing, Standing::Follower { leader: None } | Standing::Candidate { .. });
+    let last = node.log.last();
+    is_alone
+        && node.commit == node.log.base().index
+        && last.index <= facts.committed_up_to(cluster)
+        && !facts.is_outvoted(cluster, last)
 }
 
 fn role(node: &NodeFacts) -> Role {
