@@ -185,6 +185,32 @@ fn all_texts_of_a_lesson_are_short() {
     assert!(long.is_empty(), "{long:#?}");
 }
 
+/// A reader who always takes the longest choice, or the shortest one, must not do better than one who guesses.
+#[test]
+fn the_length_of_a_choice_does_not_give_the_answer_away() {
+    let (mut longest, mut shortest, mut by_chance) = (0.0, 0.0, 0.0_f64);
+    let mut striking = Vec::new();
+    for entry in lessons().iter().filter(|entry| entry.part() != Some(Part::Levels)) {
+        for pair in entry.lesson().script.beats.windows(2) {
+            let Says::Question { choices, .. } = &pair[0].says else { continue };
+            let Says::Answer { text, .. } = &pair[1].says else { continue };
+            let right = text.chars().count();
+            let wrong = || choices.iter().filter(|it| *it != text).map(|it| it.chars().count());
+            let (Some(least), Some(most)) = (wrong().min(), wrong().max()) else { continue };
+            longest += f64::from(right > most);
+            shortest += f64::from(right < least);
+            by_chance += 1.0 / f64::from(u8::try_from(choices.len()).expect("a few choices"));
+            // About one word.
+            if right > most + 5 || right + 5 < least {
+                striking.push(format!("{}: {text}", entry.name()));
+            }
+        }
+    }
+    assert!(striking.is_empty(), "{striking:#?}");
+    assert!(by_chance > 35.0, "{by_chance}");
+    assert!(longest <= by_chance && shortest <= by_chance, "{longest} and {shortest} against {by_chance}");
+}
+
 #[test]
 fn links_in_captions_lead_to_existing_targets() {
     let (lessons, library) = (lessons(), library(Entry::all()));
