@@ -1,6 +1,7 @@
 //! Which presses give a command.
 
 use recraft_history::lesson::{Press, Spot, Verb};
+use recraft_protocol::io::Timer;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeSet;
@@ -18,7 +19,9 @@ pub fn presses(command: &Command, world: &World) -> Vec<Press> {
         Command::Restart { node } => press(Verb::Restart, Spot::Node(*node)),
         Command::Pause { node } => press(Verb::Pause, Spot::Node(*node)),
         Command::Resume { node } => press(Verb::Resume, Spot::Node(*node)),
-        Command::Timeout { node } => press(Verb::EndTimer, Spot::Node(*node)),
+        Command::Timeout { node } | Command::FireTimer { node, timer: Timer::Election } => {
+            press(Verb::EndTimer, Spot::Node(*node))
+        }
         Command::CrashManager => press(Verb::Crash, Spot::Manager),
         Command::RestartManager => press(Verb::Restart, Spot::Manager),
         Command::Request { client, .. } | Command::RequestAt { client, .. } => {

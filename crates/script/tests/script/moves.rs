@@ -51,6 +51,7 @@ fn a_guided_move_has_the_commands_of_one_kind_that_follow_it_at_once() {
     }
     assert_eq!(presses("cut off n3\nyour move \"\"\nheal"), [(Verb::Heal, Spot::Cut(NodeId(3)))]);
     assert_eq!(presses("your move \"\"\nk2 gets apple"), [(Verb::Send, Spot::Client(ClientId(2)))]);
+    assert_eq!(presses("your move \"\"\nfire election timer of n2"), [(Verb::EndTimer, node(2))]);
     assert_eq!(presses("your move \"\"\nadd n6 to c1"), [(Verb::Add, node(6))]);
     assert_eq!(presses("your move \"\"\nload 1 clients, pausing 20ms"), [(Verb::Other, Spot::Button)]);
 }
