@@ -18,6 +18,7 @@ const LAB: &str = "https://lab.example/";
 const HAND_INS: &str = "crates/cli/tests/saved/hand-ins.txt";
 const OWN_LESSON: &str = "crates/cli/tests/saved/own-lesson.scenario";
 const OWN_LEVEL: &str = "crates/cli/tests/saved/own-level.scenario";
+const CORRECTED_MOMENTS: &str = include_str!("../../../script/tests/script/corrected_moments.txt");
 
 /// The words of each line, without the first line, which describes the file.
 fn rows(file: &str) -> impl Iterator<Item = Vec<&str>> {
@@ -206,7 +207,14 @@ fn the_library_still_plays_its_runs_of_edition_3() {
         let place = SCENARIOS.iter().position(|(path, _)| *path == row[0]).expect(row[0]);
         let earlier = entries[place].with_earlier_start();
         let entry = earlier.as_ref().unwrap_or(&entries[place]).in_edition(Edition::RECOVERY);
-        let moments: Vec<Moment> = entry.lesson().script.beats.iter().map(|beat| beat.at).collect();
+        let mut moments: Vec<Moment> = entry.lesson().script.beats.iter().map(|beat| beat.at).collect();
+        // The hash is of the recorded moments. `step_numbers.rs` checks the corrected ones.
+        for corrected in rows(CORRECTED_MOMENTS).filter(|words| words[0] == row[0] && words[1] == "3") {
+            let step: usize = corrected[2].parse().expect("a number");
+            let (at_us, given) = corrected[3].split_once('+').expect("a moment");
+            moments[step - 1] =
+                Moment { at_us: at_us.parse().expect("a time"), given: given.parse().expect("a number") };
+        }
         let hashes =
             [code::write_run(entry.run()), code::write(&moments)].map(|code| format!("{:016x}", hash(&code)));
         let is_guided = entry.beats() > 0 || entry.scenario().task.is_some();

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Lesson, Link, Part, Says, Shown, VIEWS};
+use recraft_history::lesson::{Beat, Lesson, Link, Part, Says, Shown, Spot, VIEWS, YourMove};
 use recraft_history::{History, Moment};
 use recraft_script::library::{Entry, course, library};
 use recraft_script::model::{Instruction, Scenario};
@@ -77,8 +77,16 @@ fn captions_point_only_to_things_that_exist_at_that_time() {
         for Beat { at, says } in &lesson.script.beats {
             history.seek(*at);
             assert_eq!(history.moment(), *at, "{}", lesson.name);
-            let Says::Caption { text, shows, .. } = says else { continue };
-            let absent = shows.iter().filter(|&&shown| !is_there(history.world(), shown));
+            let Says::Caption { text, shows, your_move, .. } = says else { continue };
+            // The stage draws a client that the reader must press, even before its first request.
+            let is_target = |shown: Shown| match (shown, your_move) {
+                (Shown::Client(client), Some(YourMove::Guided(presses))) => {
+                    presses.iter().any(|press| press.spot == Spot::Client(client))
+                }
+                _ => false,
+            };
+            let absent =
+                shows.iter().filter(|&&shown| !is_there(history.world(), shown) && !is_target(shown));
             missing.extend(absent.map(|shown| format!("{}: {shown:?}: {text}", lesson.name)));
         }
     }

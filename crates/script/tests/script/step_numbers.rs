@@ -4,6 +4,9 @@
 //! `step_numbers.txt` has what [`steps`] gave for the scenario texts of commit ecf027c4, played in edition 3, which that
 //! commit had. Four scenarios needed another text for edition 4. Their rows for this edition come from the texts of commit
 //! 43841d98. Add rows for a new scenario, but never make the present ones again.
+//!
+//! A caption can move if its picture did not show what it says, or if the reader now gives the command that it reported.
+//! Its run must stay the same. `corrected_moments.txt` lists each such step.
 
 use recraft_history::lesson::{Part, Says, Script};
 use recraft_protocol::edition::Edition;
@@ -28,7 +31,24 @@ fn rows() -> impl Iterator<Item = Row> {
     })
 }
 
+fn corrections() -> impl Iterator<Item = Vec<&'static str>> {
+    include_str!("corrected_moments.txt").lines().skip(1).map(|line| line.split(' ').collect())
+}
+
 impl Row {
+    /// The recorded steps, with the moments that were corrected since then.
+    fn corrected_steps(&self) -> Vec<String> {
+        let mut steps: Vec<String> = self.steps.iter().map(|step| (*step).to_owned()).collect();
+        let edition = self.edition.to_string();
+        for words in corrections().filter(|words| words[0] == self.path && words[1] == edition) {
+            let place = words[2].parse::<usize>().expect("a number") - 1;
+            let kind = kind(self.steps[place]);
+            assert_eq!(steps[place], format!("{kind}@{}", words[3]), "{words:?}");
+            steps[place] = format!("{kind}@{}", words[4]);
+        }
+        steps
+    }
+
     /// The steps that the present text has in this edition.
     fn steps_now(&self, edition: Edition) -> Vec<String> {
         let place = SCENARIOS.iter().position(|(path, _)| *path == self.path).expect(self.path);
@@ -70,7 +90,7 @@ fn kind(step: &str) -> &str {
 fn each_step_number_keeps_its_moment() {
     for row in rows() {
         let now = row.steps_now(row.edition);
-        for (number, (now, then)) in (1..).zip(now.iter().zip(&row.steps)) {
+        for (number, (now, then)) in (1..).zip(now.iter().zip(&row.corrected_steps())) {
             assert_eq!(now, then, "step {number} of {}, seed {:?}", row.path, row.seed);
         }
         assert_eq!(now.len(), row.steps.len(), "the steps of {}, seed {:?}", row.path, row.seed);
