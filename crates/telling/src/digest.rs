@@ -23,7 +23,7 @@ impl<'a> Facts<'a> {
         let nodes: Vec<NodeFacts<'a>> = world.servers().map(|server| node_facts(server, world)).collect();
         let clusters = cluster_facts(world);
         let newest = world.checks().violations().max_by_key(|violation| violation.at_us);
-        Self {
+        let mut facts = Self {
             now_us: world.now_us(),
             nodes,
             names: world.names(),
@@ -38,7 +38,14 @@ impl<'a> Facts<'a> {
             cut_links: world.cut_links().collect(),
             refused: refused(world),
             alarmed: newest.iter().flat_map(|violation| violation.nodes.iter().copied()).collect(),
+        };
+        // The checks name the nodes at which they have noticed it. But it is a conflict of the two leaders.
+        if newest.is_some()
+            && let Some((_, leaders)) = facts.torn(&facts.asked_keys())
+        {
+            facts.alarmed = leaders.iter().map(|(leader, _)| *leader).collect();
         }
+        facts
     }
 }
 

@@ -101,7 +101,7 @@ pub struct Facts<'a> {
     pub cut_links: Vec<(NodeId, NodeId)>,
     /// The clusters that have just voted against a merge.
     pub refused: Vec<ClusterId>,
-    /// The nodes that are involved in the latest violation.
+    /// The nodes that are involved in the latest violation, or two leaders with different values for a key.
     pub alarmed: NodeSet,
 }
 

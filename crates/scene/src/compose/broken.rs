@@ -1,5 +1,6 @@
 //! Draws a key with two values in the middle of the cut, between the two leaders.
 
+use crate::geometry::{Point, pt};
 use crate::motion::Motion;
 use crate::scene::{Broken, Mark, Scene};
 use crate::subject::Subject;
@@ -26,13 +27,19 @@ pub(super) fn broken(
     let between = (leaders[0].0, leaders[1].0);
     let values = leaders.map(|(_, value)| value);
     let cut = division.and_then(|division| longest(&division.lines(motion, scene)));
-    let lines = cut.into_iter().chain([between]);
-    let places = lines.flat_map(|(from, to)| from_the_middle(from, to));
     let mut choices = Vec::new();
-    for size in SIZES.map(|size| size * scene.unit) {
-        let mark = |at| Mark::Broken(Broken { at, size, values: values.clone(), parted: 1.0 });
-        choices.extend(places.clone().map(mark));
-    }
+    let mut offer = |places: Vec<Point>| {
+        for size in SIZES.map(|size| size * scene.unit) {
+            let mark = |&at| Mark::Broken(Broken { at, size, values: values.clone(), parted: 1.0 });
+            choices.extend(places.iter().map(mark));
+        }
+    };
+    // A smaller apple among the nodes is better than a large one at the end of the cut, where the clients are.
+    let on_cut: Vec<Point> = cut.into_iter().flat_map(|(from, to)| from_the_middle(from, to)).collect();
+    let (inner, outer) = on_cut.split_at(on_cut.len() / 2);
+    offer(inner.to_vec());
+    let middle = pt(scene.width / 2.0, scene.height / 2.0);
+    offer(from_the_middle(between.0, between.1).chain([middle]).chain(outer.iter().copied()).collect());
     placer.offer(Rank::Harm, choices);
 }
 
