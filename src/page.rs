@@ -116,6 +116,8 @@ impl Page {
             self.session.leave_attempt();
         }
         let side = self.session.side_road_of(&action).and_then(|name| library::scenario(&name));
+        // A kept run can be from an earlier edition, in which the side road had another text.
+        let side = side.map(|side| side.for_setup(&self.session.history().run().setup));
         let is_done = side.is_some_and(|side| self.session.take_side_road(&side.lesson().script));
         let closes = !is_done && self.activities.act(action, &mut self.session);
         if self.device.is_still() {

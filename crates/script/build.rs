@@ -16,9 +16,12 @@ const FOLDERS: [&str; 7] = [
     "levels",
 ];
 
+const EARLIER_FOLDERS: [&str; 4] =
+    ["scenarios/edition-3", "scenarios/edition-4", "lessons/edition-3", "levels/earlier"];
+
 fn main() -> Result<(), Box<dyn Error>> {
     write("scenarios.rs", &FOLDERS)?;
-    write("earlier_texts.rs", &["scenarios/edition-3", "lessons/edition-3", "levels/earlier"])?;
+    write("earlier_texts.rs", &EARLIER_FOLDERS)?;
     write("experiments.rs", &["experiments"])?;
     write("practice.rs", &["practice"])
 }

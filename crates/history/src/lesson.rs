@@ -133,10 +133,17 @@ impl Script {
     /// up to there, the side road goes on from that moment. Otherwise, it begins at its first beat.
     #[must_use]
     pub fn shared_beats(&self, side: &Self, at: Moment) -> usize {
+        if !self.begins_like(side, at) {
+            return 0;
+        }
+        side.beats.iter().take_while(|beat| beat.at <= at).count()
+    }
+
+    /// Whether both runs are the same up to this moment.
+    #[must_use]
+    pub fn begins_like(&self, side: &Self, at: Moment) -> bool {
         let (own, other) = (&self.run, &side.run);
-        let same =
-            own.setup.is_like(&other.setup) && own.commands.get(..at.given) == other.commands.get(..at.given);
-        side.beats.iter().take_while(|beat| same && beat.at <= at).count()
+        own.setup.is_like(&other.setup) && own.commands.get(..at.given) == other.commands.get(..at.given)
     }
 }
 

@@ -67,7 +67,7 @@ impl Shelf {
 }
 
 /// The shelf for each scenario. The first entry that matches the beginning of its name decides.
-const SHELVES: [(&str, Shelf); 22] = [
+const SHELVES: [(&str, Shelf); 23] = [
     ("raft-in-five-minutes", Shelf::Start),
     ("watch-a-split", Shelf::Start),
     ("watch-a-merge", Shelf::Start),
@@ -79,7 +79,8 @@ const SHELVES: [(&str, Shelf); 22] = [
     ("an-old-value", Shelf::Mistakes),
     ("figure-8-mistake", Shelf::Mistakes),
     ("single-server-change-bug", Shelf::Mistakes),
-    ("chapter-1", Shelf::Raft),
+    ("chapter-4", Shelf::Members),
+    ("chapter", Shelf::Raft),
     ("election", Shelf::Raft),
     ("split-vote", Shelf::Raft),
     ("log-repair", Shelf::Raft),

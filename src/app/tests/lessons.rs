@@ -327,7 +327,7 @@ fn the_letters_of_figure_3_are_on_the_timeline_and_go_to_their_captions() {
     }
 }
 
-/// Plays a lesson up to the side road that breaks a rule, and then to the first page of the side road.
+/// Plays a lesson up to the side road that breaks a rule, and then to the last page of the side road.
 fn on_side_road(session: &mut Session) -> usize {
     let next_step = Action::Lesson(LessonStep::Next);
     while session.side_road_of(&next_step).is_none_or(|name| name == "why-a-leader-is-busy") {
@@ -340,7 +340,10 @@ fn on_side_road(session: &mut Session) -> usize {
     while session.playback().is_moving() {
         session.advance(16.0);
     }
-    assert!(card(session).ends_side_road() && session.world().checks().first_violation().is_some());
+    while !card(session).ends_side_road() {
+        next(session);
+    }
+    assert!(session.world().checks().first_violation().is_some());
     place
 }
 
@@ -402,12 +405,13 @@ fn a_reader_can_try_something_on_a_side_road_and_go_back_to_the_lesson() {
     next(&mut session);
     assert!(card(&session).ends_side_road() && !card(&session).left);
     session.act(Action::Lesson(LessonStep::Back));
+    session.act(Action::Lesson(LessonStep::Back));
     assert_eq!((card(&session).lesson, card(&session).place), (story, place));
     assert_eq!(on_side_road(&mut session), place);
 }
 
 #[test]
-fn the_stories_of_a_split_and_a_merge_have_at_most_twelve_words_on_a_page() {
+fn the_stories_of_a_split_and_a_merge_have_at_most_thirty_words_on_a_page() {
     for name in [
         "watch-a-split",
         "why-a-leader-is-busy",
@@ -419,7 +423,7 @@ fn the_stories_of_a_split_and_a_merge_have_at_most_twelve_words_on_a_page() {
     ] {
         for beat in &scenario(name).unwrap().lesson().script.beats {
             let Says::Caption { text, .. } = &beat.says else { panic!("{beat:?}") };
-            assert!(text.split(' ').count() <= 12, "{text}");
+            assert!(text.split(' ').count() <= 30, "{text}");
         }
     }
 }

@@ -19,6 +19,8 @@ pub(in crate::session) struct Home {
     pub(in crate::session) player: LessonPlayer,
     /// How many beats of the side road the reader has not needed.
     shared: usize,
+    /// Whether its run is that of the lesson up to the fork. Only then can time run back to it.
+    begins_alike: bool,
     /// `None` unless time runs back.
     rewinds: Option<Rewinding>,
 }
@@ -56,7 +58,9 @@ impl Home {
 impl LessonPlayer {
     /// The player of the side road that begins at the shown beat. `None` if it has no beat that is new.
     pub(in crate::session) fn onto_side_road(&self, side: &Script) -> Option<Self> {
-        let shared = self.lesson.script.shared_beats(side, self.moment_of(self.reading.place));
+        let fork = self.moment_of(self.reading.place);
+        let shared = self.lesson.script.shared_beats(side, fork);
+        let begins_alike = self.lesson.script.begins_like(side, fork);
         let last = side.beats.get(shared..)?.last()?;
         // For the reader, it is a part of the lesson.
         let script = Script { end: last.at, ..side.clone() };
@@ -65,7 +69,7 @@ impl LessonPlayer {
         // The marks of the lesson keep their room, so that the nodes stay where they are.
         let used = self.cues.first()?.used;
         aside.cues = aside.cues.iter().map(|cue| Cue { used: cue.used.union(used), ..cue.clone() }).collect();
-        aside.home = Some(Box::new(Home { player: self.clone(), shared, rewinds: None }));
+        aside.home = Some(Box::new(Home { player: self.clone(), shared, begins_alike, rewinds: None }));
         Some(aside)
     }
 
@@ -165,7 +169,7 @@ impl Session {
         let Some(home) = self.player.as_mut().and_then(|player| player.home.as_mut()) else { return false };
         let Some(Rewinding { from_us, passed_ms }) = &mut home.rewinds else { return false };
         *passed_ms += real_ms;
-        if *passed_ms >= REWIND_MS || home.shared == 0 {
+        if *passed_ms >= REWIND_MS || !home.begins_alike {
             self.go_home();
             self.play_to_next_beat();
         } else {

@@ -10,8 +10,8 @@ use crate::failure::{OrFail, Outcome};
 use crate::project;
 
 /// The folders of each text.
-pub const LIBRARY: [&str; 4] =
-    ["scenarios", "scenarios/earlier", "scenarios/edition-3", "scenarios/mistakes"];
+pub const LIBRARY: [&str; 5] =
+    ["scenarios", "scenarios/earlier", "scenarios/edition-3", "scenarios/edition-4", "scenarios/mistakes"];
 pub const COURSE: [&str; 7] =
     ["lessons", "lessons/edition-3", "tasks", "levels", "levels/earlier", "practice", "experiments"];
 
@@ -30,7 +30,7 @@ pub type Translations = BTreeMap<String, String>;
 /// All texts for readers in English. Scenarios of deliberate mistakes have none: the page describes them itself.
 pub fn texts() -> Outcome<BTreeSet<String>> {
     let mut texts = BTreeSet::new();
-    for (_, source) in sources(&[&LIBRARY[..3], &COURSE].concat())? {
+    for (_, source) in sources(&[&LIBRARY[..4], &COURSE].concat())? {
         let _ = with_texts(&source, |text| {
             texts.insert(text.to_owned());
             None

@@ -1,10 +1,10 @@
 //! Texts of lessons and scenarios must fit the moment at which readers see them. A program cannot read them, but
 //! it can check names, and a few sentences with a fixed form.
 
-use recraft_history::lesson::{Beat, Says, Shown};
+use recraft_history::lesson::{Beat, Says, Shown, Spot, YourMove};
 use recraft_protocol::message::Body;
 use recraft_protocol::node::Role;
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::flight::{Cargo, Fate};
 use recraft_sim::world::World;
 
@@ -51,9 +51,16 @@ fn names_node(text: &str, node: NodeId) -> bool {
 
 #[test]
 fn texts_name_only_nodes_and_clients_that_exist() {
-    let (wrong, texts) = complaints(|world, _, text| {
+    let (wrong, texts) = complaints(|world, says, text| {
         let is_there = |node: u32| world.server(NodeId(node)).is_some();
-        let client = |client: u32| world.clients().any(|view| view.client.0 == client);
+        // The stage draws a client that the reader must press, even before its first request.
+        let is_target = |client: u32| match says {
+            Says::Caption { your_move: Some(YourMove::Guided(presses)), .. } => {
+                presses.iter().any(|press| press.spot == Spot::Client(ClientId(client)))
+            }
+            _ => false,
+        };
+        let client = |client: u32| world.clients().any(|view| view.client.0 == client) || is_target(client);
         let node = names(text, 'n').find(|(node, _)| !is_there(*node)).map(|(node, _)| format!("no n{node}"));
         node.or_else(|| names(text, 'k').find(|(it, _)| !client(*it)).map(|(it, _)| format!("no k{it}")))
     });
@@ -137,6 +144,9 @@ fn messages_that_a_text_names_are_on_their_way() {
             })
         };
         let is_missing = |sentence: &str| {
+            if sentence.contains("reply") {
+                return !world.flights().any(|flight| matches!(flight.cargo, Cargo::Reply { .. }));
+            }
             let told = MESSAGES.iter().find(|(word, _)| sentence.contains(word));
             told.is_none_or(|(_, is_meant)| !flying().any(is_meant))
         };

@@ -254,8 +254,11 @@ fn side_roads_go_on_from_the_moment_of_their_caption() {
             let Some((name, _)) = beat.side_road() else { continue };
             let side = &library.iter().find(|entry| entry.name() == name).unwrap().lesson().script;
             let shared = lesson.script.shared_beats(side, beat.at);
-            assert!((1..side.beats.len()).contains(&shared), "{name}: {shared}");
-            assert_eq!(side.beats[shared - 1].at, beat.at, "{name}");
+            assert!(lesson.script.begins_like(side, beat.at) && shared < side.beats.len(), "{name}");
+            // A first caption that the reader must not skip stands a microsecond after the fork.
+            let first = side.beats[shared.saturating_sub(1)].at;
+            let later_us = u64::from(shared == 0);
+            assert_eq!(first, Moment { at_us: beat.at.at_us + later_us, ..beat.at }, "{name}");
             roads += 1;
         }
     }

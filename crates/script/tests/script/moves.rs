@@ -282,3 +282,54 @@ fn four_timers_always_spoil_the_election_and_one_never_does() {
         assert_eq!(is_won, nodes.len() == 4, "{nodes:?}");
     }
 }
+
+#[test]
+fn with_votes_for_old_logs_the_apple_is_lost_only_if_a_node_without_it_wins() {
+    let challenge = challenge("chapter-2", 0);
+    for node in [1, 2, 3, 5].map(NodeId) {
+        let played = challenge.play(&at(challenge.begins().at_us, [Command::Timeout { node }]));
+        let is_won = played.outlook.ending == Ending::Won;
+        let is_harmed = last_world(&challenge, &played).checks().first_violation().is_some();
+        assert_eq!([is_won, is_harmed], [node.0 <= 2; 2], "{node}");
+    }
+}
+
+#[test]
+fn an_old_apple_is_read_only_from_a_leader_that_has_missed_a_write() {
+    let challenge = challenge("chapter-3", 0);
+    let [_, write, read] = challenge.solution().unwrap() else { panic!("a cut, a write and a read") };
+    let leader = challenge.world().clusters()[0].leader.unwrap();
+    for side in sets(5).filter(|side| side.len() <= 2) {
+        for requests in [[write, read], [read, write]] {
+            // The reader presses when the run rests.
+            let mut actions =
+                at(challenge.begins().at_us, [Command::Partition { groups: vec![side.clone()] }]);
+            for request in requests {
+                actions.extend(at(challenge.play(&actions).outlook.end_us, [request.command.clone()]));
+            }
+            let is_won = challenge.play(&actions).outlook.ending == Ending::Won;
+            assert_eq!(is_won, side.contains(leader) && requests[0] == write, "{side:?}");
+        }
+    }
+}
+
+#[test]
+fn four_crashes_stop_seven_nodes_and_three_never_do() {
+    let challenge = challenge("chapter-4", 0);
+    for nodes in sets(7).filter(|nodes| matches!(nodes.len(), 3 | 4)) {
+        let ending = challenge.play(&at(challenge.begins().at_us, crashes(&nodes))).outlook.ending;
+        assert_eq!(ending == Ending::Won, nodes.len() == 4, "{nodes:?}");
+    }
+}
+
+#[test]
+fn with_a_plain_majority_each_cut_between_three_old_members_and_the_leader_breaks_the_apple() {
+    let challenge = challenge("chapter-4", 1);
+    let leader = challenge.world().clusters()[0].leader.unwrap();
+    for side in sets(7).filter(|side| !side.contains(leader)) {
+        let played = challenge
+            .play(&at(challenge.begins().at_us, [Command::Partition { groups: vec![side.clone()] }]));
+        let is_old_majority = side.len() == 3 && side.iter().all(|node| node.0 <= 5);
+        assert_eq!(played.outlook.ending == Ending::Won, is_old_majority, "{side:?}");
+    }
+}
