@@ -149,7 +149,7 @@ let isPressed = false;
 const earlyButton = () => {
   const button = document.createElement("button");
   button.className = "first-button";
-  button.textContent = /=[^0]/.test(recall("recraft-lessons") ?? "") ? t("Continue") : t("Be n3, and vote");
+  button.textContent = /=[^0]/.test(recall("recraft-lessons") ?? "") ? t("Continue") : t("Start");
   button.addEventListener("click", () => {
     isPressed = true;
     button.textContent = t("Starting…");

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::activity::Activity;
 use crate::features::lessons::card::{self, After, Around};
-use crate::features::lessons::{map, onward, room};
+use crate::features::lessons::{course, map, onward, room};
 use crate::features::stage::view::tools;
 use crate::features::{practice, tasks, you};
 use crate::msg::{Dialog, LessonsMsg, Msg};
@@ -38,7 +38,8 @@ impl App {
     }
 
     fn steps(&self, card: &LessonCard) -> Vec<Room> {
-        let has_links = !self.page.embedded.as_ref().is_some_and(|options| options.bare);
+        let is_bare = self.page.embedded.as_ref().is_some_and(|options| options.bare);
+        let has_links = !is_bare && !self.course.is_on_path(self.page.activity());
         room::steps(card, has_links, self.page.session.names())
     }
 
@@ -102,7 +103,8 @@ impl App {
         let steps = self.steps(card);
         let around = Around {
             activity,
-            kept: page.activities.own_run().is_some(),
+            offers_own_run: page.activities.own_run().is_some() && course::stop_of(activity).is_none(),
+            hands_in: self.course.is_set_work(activity),
             way_back: page.activities.came_from(),
             hands: page.places.presenting.then_some(&self.hands),
             now: &self.panels.now.what,
@@ -126,14 +128,6 @@ impl App {
 
     fn addition(&self, card: &LessonCard, names: Names<'_>) -> Addition {
         let activity = self.page.activity();
-        if let Some(bars) = &self.stage.waits {
-            return bars.addition(names.on);
-        }
-        if card.is_over()
-            && let Some(chapter) = self.course.finished_chapter(activity)
-        {
-            return map::end_of_chapter(chapter, names.on);
-        }
         let mut addition = you::level::below(&self.you, card, names.on)
             .or_else(|| practice::view::below(&self.practice, card, &self.page))
             .unwrap_or_default();

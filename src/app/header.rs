@@ -35,6 +35,8 @@ pub struct Props {
     pub log: bool,
     /// Whether a story, a lesson or a level is on the stage.
     pub story: bool,
+    /// Whether the card says what has gone wrong, for a reader who does not know the words of the checks.
+    pub is_harm_told: bool,
     /// The title and the progress of the caption below the stage.
     pub heading: Option<Html>,
     pub on: Callback<Msg>,
@@ -54,7 +56,10 @@ pub fn header(props: &Props) -> Html {
         return bar
             .child(props.heading.clone())
             .child(span("gap"))
-            .child(((props.violations > 0 || props.has_lost) && !props.log).then(|| verdict(props)))
+            .child(
+                ((props.violations > 0 || props.has_lost) && !props.log && !props.is_harm_told)
+                    .then(|| verdict(props)),
+            )
             .child((props.room == Room::Sandbox).then_some(panels))
             .child(doors(props.room, on))
             .into();

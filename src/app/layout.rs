@@ -18,6 +18,7 @@ use crate::features::inspector::view as inspector;
 use crate::features::inspector::view::node::node_of_story;
 use crate::features::introductions;
 use crate::features::legend;
+use crate::features::lessons::ending::{self, Ending};
 use crate::features::moves::targets::targets;
 use crate::features::now::now;
 use crate::features::offers::view::offers;
@@ -59,6 +60,9 @@ impl App {
         }
         if let Some(draft) = self.start_logs.draft() {
             return self.editor_of_logs(draft);
+        }
+        if let Some(ending) = &self.course.ending {
+            return self.last_page(ending);
         }
         let width = self.page.device.width();
         let presenting = self.page.places.presenting;
@@ -133,6 +137,15 @@ impl App {
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, self.header_props()))
             .child(first_screen(stage, self.course.progress.has_begun(), &self.page));
+        fragment().child(page).child(self.dialog()).into()
+    }
+
+    fn last_page(&self, ending: &Ending) -> Html {
+        let header = header::Props { panels: false, is_harm_told: true, ..self.header_props() };
+        let page = div("app calm")
+            .attr("inert", self.page.places.dialog.is_some())
+            .child(memo(header::header, header))
+            .child(ending::view::ending(ending, &self.course, &self.page));
         fragment().child(page).child(self.dialog()).into()
     }
 
@@ -263,6 +276,7 @@ impl App {
             room: if self.page.is_sandbox() { Room::Sandbox } else { Room::Other },
             log: !self.page.has_run(),
             story: self.page.is_calm_story(),
+            is_harm_told: self.page.is_calm_story() && self.course.is_on_path(self.page.activity()),
             heading: None,
             on: self.page.on.clone(),
         }

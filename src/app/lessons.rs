@@ -2,9 +2,10 @@
 
 use recraft_words::t;
 
+use crate::features::introductions::STORIES;
 use crate::features::lessons::{course, keys};
 use crate::features::tasks::handed_in;
-use crate::msg::LessonsMsg;
+use crate::msg::{Dialog, LessonsMsg};
 use crate::page::Page;
 use crate::page::library::{Loading, scenarios, unknown};
 use crate::session::{Action, LessonStep};
@@ -32,9 +33,20 @@ impl App {
         match msg {
             LessonsMsg::Fetch => page.fetch_library(),
             LessonsMsg::Fetched(file) => self.receive_library(file.as_deref()),
-            LessonsMsg::Begin(name) if course::STORIES.contains(&name.as_str()) => {
+            LessonsMsg::Begin(name) if STORIES.contains(&name.as_str()) => {
                 self.course.begin(&name, page, works);
             }
+            LessonsMsg::Continue if let Some(stop) = self.course.next_stop() => {
+                self.carry_out_or_wait(LessonsMsg::Begin(stop.into()));
+            }
+            LessonsMsg::WantMore(chapter) => {
+                page.places.open(Some(Dialog::Course));
+                // The map opens at what comes next.
+                self.hear_events();
+                self.course.show_depth(chapter, &mut self.page);
+            }
+            LessonsMsg::TryChallenge => self.course.try_challenge(page),
+            LessonsMsg::Dare | LessonsMsg::SaveCard | LessonsMsg::SayAtEnding(_) => self.update_ending(msg),
             _ if page.library.loading() != Loading::Done => {
                 self.waits_for_library = Some(msg);
                 page.fetch_library();
@@ -50,16 +62,22 @@ impl App {
                     self.page.refuse(why);
                 }
             }
-            LessonsMsg::Continue => match self.course.next_stop() {
-                Some(stop) => self.course.begin(stop, page, works),
-                None => self.practice.begin(&[], page, works),
-            },
             LessonsMsg::ShowChapter(chapter) => self.course.show_chapter(chapter, page),
-            LessonsMsg::PractiseEverything => self.practice.begin(&[], page, works),
-            LessonsMsg::PractiseChapter(chapter) => self.practice.begin(course::stops(chapter), page, works),
+            LessonsMsg::Continue | LessonsMsg::PractiseEverything => self.practice.begin(&[], page, works),
+            LessonsMsg::PractiseChapter(chapter) => self.practice.begin(course::depth(chapter), page, works),
             LessonsMsg::GoBack(number) => page.go_back(number),
             LessonsMsg::Practise(question) => self.practice.ask(question.as_deref(), page, works),
             LessonsMsg::ShowWork(text) => handed_in::show(&text, page),
+        }
+    }
+
+    fn update_ending(&mut self, msg: LessonsMsg) {
+        let Some(ending) = self.course.shown_ending(&self.page) else { return };
+        match msg {
+            LessonsMsg::Dare => ending.dare(&self.page),
+            LessonsMsg::SaveCard => ending.save(&self.page),
+            LessonsMsg::SayAtEnding(said) => ending.said = said,
+            _ => {}
         }
     }
 
@@ -107,6 +125,8 @@ impl App {
         let is_over = card.place >= card.lesson.script.beats.len();
         if goes_on && is_explained {
             self.practice.ask(None, page, self.hand_in.works());
+        } else if goes_on && self.course.ending.is_some() {
+            self.carry_out_or_wait(LessonsMsg::Continue);
         } else if goes_on && is_over {
             if let Some(next) = self.course.next(page) {
                 self.course.begin(next.name(), page, self.hand_in.works());

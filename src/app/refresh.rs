@@ -35,7 +35,6 @@ impl App {
         self.timeline.place_thumb(&self.page);
         let has_changed = self.compute_panels();
         self.embedding.report(&mut self.page);
-        self.stage.show_waits_of(self.panels.lesson.as_ref(), &self.page);
         self.narrate();
         let has_new_symbol = self.legend.add_symbols_of(&self.stage.scene);
         has_changed || has_moved || has_new_symbol

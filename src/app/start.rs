@@ -180,6 +180,11 @@ impl App {
 
     /// Opens what the options of the address ask for.
     fn open_address(&mut self, start: &Start) {
+        if let Some(name) = start.lesson.as_ref().or(start.story.as_ref())
+            && self.page.embedded.is_none()
+        {
+            self.course.note_set_work(name);
+        }
         self.open_scenario_of(start);
         let question = start.practice.clone().map(|question| LessonsMsg::Practise(Some(question)));
         if let Some(wanted) = question.or_else(|| start.lesson.clone().map(LessonsMsg::Begin)) {

@@ -32,7 +32,9 @@ pub const PROGRESS: MergedKey = MergedKey("recraft-lessons");
 pub const GAMES: MergedKey = MergedKey("recraft-games");
 /// How well the reader knows each kind of question. The latest answer counts.
 pub const BOXES: MergedKey = MergedKey("recraft-practice");
-pub(super) const ALL_MERGED: [MergedKey; 4] = [WORK, PROGRESS, GAMES, BOXES];
+/// How the reader has won the last challenge of each chapter. The latest win counts.
+pub const WINS: MergedKey = MergedKey("recraft-wins");
+pub(super) const ALL_MERGED: [MergedKey; 5] = [WORK, PROGRESS, GAMES, BOXES, WINS];
 
 /// The text in **Write a lesson**.
 pub const LESSON_TEXT: TextKey = TextKey::named("recraft-writing");
@@ -46,6 +48,8 @@ pub fn rule_text(rule: Rule) -> TextKey {
     TextKey(format!("{RULE_TEXTS}{}", rule.name()).into())
 }
 
+/// The lesson or level that the address of the tab has asked for.
+pub const SET_WORK: OfTab = OfTab::named("recraft-set-work");
 /// What **Start from logs** has besides its text.
 pub const LOGS_FORM: OfTab = OfTab::named("recraft-logs-form");
 /// The lines in the field of **Open a log**. A log can be private, so it never outlasts its tab.

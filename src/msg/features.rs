@@ -35,6 +35,16 @@ pub enum LessonsMsg {
     Continue,
     /// Open this chapter on the map.
     ShowChapter(super::Chapter),
+    /// Open the map at the optional stops of this chapter.
+    WantMore(super::Chapter),
+    /// Open the challenge of the shown ending.
+    TryChallenge,
+    /// Copy the address of this challenge.
+    Dare,
+    /// Save the card of the shown ending.
+    SaveCard,
+    /// Say what has become of one of these two.
+    SayAtEnding(String),
     /// Ask the practice questions of one chapter from now on.
     PractiseChapter(super::Chapter),
     PractiseEverything,
@@ -407,8 +417,6 @@ pub enum StageMsg {
     Key(String),
     /// The reader points at a name in the caption, or has stopped.
     Point(Option<Shown>),
-    /// Save the waiting times as a picture.
-    SaveBars,
 }
 
 /// A request of the embedding page that waits for the worker or for a link.

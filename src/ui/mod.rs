@@ -16,6 +16,7 @@ pub mod memo;
 pub mod menu;
 pub mod names;
 pub mod notice;
+pub mod picture;
 pub mod place;
 pub mod press;
 pub mod rows;

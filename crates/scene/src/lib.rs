@@ -31,7 +31,6 @@
 //!   [`Light`](scene::Light) says what its caption names, and all else is painted faintly.
 //! - The [`board`] is a second layout: the logs as rows below each other.
 //! - A [`thing`] is the look of a key with its value, and a [`face`] is what a cell says about its entry.
-//! - [`waits`] compares how long clients waited during a split.
 //! - A [`proposal`] is a split or a merge that the user is still planning. It is drawn like one in progress.
 //! - [`spacetime`] draws the past: all messages, and which events could have influenced which others.
 //! - [`palette`] gives each meaning a colour, in OKLCH ([`color`]), for light and dark mode. Tests check the
@@ -79,4 +78,3 @@ pub mod text;
 pub mod thing;
 pub mod travel;
 pub mod view;
-pub mod waits;

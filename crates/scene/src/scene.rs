@@ -83,7 +83,6 @@ pub enum Mark {
     Loose(Loose),
     /// With reduced motion: a ring around data that has just changed, with its middle and its radius.
     Changed(Point, f32),
-    Wait(Wait),
     /// The switch of a rule that is off, with its middle and the size of the text beside it.
     Switch(Point, f32),
 }
@@ -498,17 +497,6 @@ pub struct Loose {
     pub size: f32,
     /// The opacity, from 0 to 1.
     pub alpha: f32,
-}
-
-/// A bar for the time of a client: first it waits, then it has its answer.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Wait {
-    pub frame: Rect,
-    /// The share of the bar in which the client waits.
-    pub share: f32,
-    pub text: String,
-    /// The colour of the cluster that answers.
-    pub hue: u16,
 }
 
 /// The name and the epoch of a cluster, inside its outline.

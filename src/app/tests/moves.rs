@@ -12,6 +12,7 @@ use recraft_script::{parse, play};
 use recraft_sim::command::Command;
 
 use crate::activity::Activity;
+use crate::features::introductions::STORIES;
 use crate::features::sharing::address::OnStage;
 use crate::features::sharing::worksheet::Sheet;
 use crate::features::stage::picture::still;
@@ -101,13 +102,23 @@ fn chapter_1_has_24_steps_of_which_15_are_moves_or_decisions() {
 #[test]
 fn the_presses_of_each_guided_move_lead_to_the_next_step_of_the_script_in_any_order() {
     let mut count = 0;
-    for name in [CHAPTER, MERGE, "why-no-manager"] {
+    let side_roads = [
+        "why-a-leader-is-busy",
+        "why-a-split-is-hard",
+        "why-an-epoch",
+        "why-a-merge-needs-promises",
+        "why-no-manager",
+    ];
+    for name in STORIES.into_iter().chain(side_roads) {
         for (place, beat) in lesson(name).script.beats.iter().enumerate() {
             let Some(YourMove::Guided(presses)) = beat.your_move() else { continue };
             let mut session = at(name, place + 1);
             for press in presses.iter().rev() {
                 let scene = still(&Activity::Example, &session, &View::sized(390.0, 540.0));
-                assert!(scene.area_of(press.spot).is_some(), "{name} {place}: {press:?}");
+                assert!(
+                    press.spot == Spot::Button || scene.area_of(press.spot).is_some(),
+                    "{name} {place}: {press:?}"
+                );
                 assert!(!session.playback().is_moving());
                 step(&mut session, MoveStep::Press(press.spot));
             }
@@ -116,7 +127,7 @@ fn the_presses_of_each_guided_move_lead_to_the_next_step_of_the_script_in_any_or
             count += 1;
         }
     }
-    assert_eq!(count, 12);
+    assert_eq!(count, 56);
 }
 
 #[test]

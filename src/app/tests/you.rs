@@ -15,7 +15,7 @@ use recraft_words::NUMBERS;
 use recraft_worker::Request;
 
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
-use crate::features::introductions::{FIRST_LEVEL, SPLIT};
+use crate::features::introductions::SPLIT;
 use crate::features::stage::cue::cue;
 use crate::features::tasks::work::on_stage;
 use crate::features::you::level::LEVELS;
@@ -115,7 +115,7 @@ fn the_scissors_wait_until_the_reader_leaves_the_script() {
 #[test]
 fn all_levels_can_be_finished_and_only_first_answers_count() {
     let levels = levels();
-    assert_eq!((levels.len(), levels[0].name()), (LEVELS, FIRST_LEVEL));
+    assert_eq!((levels.len(), levels[0].name()), (LEVELS, "level-1-one-vote"));
     for level in &levels {
         let (mut session, mut traps, mut turns) = (game(level, 5), 0, 0);
         while let Some(turn) = next_turn(&mut session) {

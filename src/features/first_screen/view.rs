@@ -35,7 +35,7 @@ fn ways_in(has_begun: bool, on: &Callback<Msg>) -> Element {
     let begin = button("first-button")
         .id("start")
         .on_click(press(on, Msg::Lessons(LessonsMsg::Continue)))
-        .child(if has_begun { t!("Continue") } else { t!("Be n3, and vote") });
+        .child(if has_begun { t!("Continue") } else { t!("Start") });
     let split = button("link")
         .id("start-split")
         .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(SPLIT.into()))))

@@ -72,8 +72,10 @@ pub struct NowYou {
 #[derive(Clone, Copy)]
 pub struct Around<'a> {
     pub activity: &'a Activity,
-    /// Whether the user's own run is kept.
-    pub kept: bool,
+    /// Whether the end leads back to the user's own run.
+    pub offers_own_run: bool,
+    /// Whether the end offers to hand in the answers.
+    pub hands_in: bool,
     /// The lesson or scenario whose caption led here.
     pub way_back: Option<&'a Kept>,
     /// The raised hands, if there is a room.
@@ -170,7 +172,8 @@ pub fn lesson(
 /// The buttons that lead out of the lesson.
 fn other_ways(card: &LessonCard, after: After<'_>, around: Around<'_>) -> Element {
     let on = around.names.on;
-    let hands_in = card.is_over() && around.activity.takes_answers(card) && !matches!(after, After::Again);
+    let takes_answers = around.activity.takes_answers(card) && !matches!(after, After::Again);
+    let hands_in = around.hands_in && card.is_over() && takes_answers;
     fragment()
         .child(around.way_back.map(|kept| {
             button("button")
@@ -190,7 +193,7 @@ fn other_ways(card: &LessonCard, after: After<'_>, around: Around<'_>) -> Elemen
                 .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
                 .child(t!("Hand in…"))
         }))
-        .child((around.kept && card.is_over()).then(|| way_home(on)))
+        .child((around.offers_own_run && card.is_over()).then(|| way_home(on)))
 }
 
 /// How many pages come before the shown one, and how many there are. Those of side roads count, too.
@@ -333,6 +336,8 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             p("caption-text").child(t!("This scenario has no captions. Press Play to run it."))
         }
         _ if lesson.script.is_level() => p("asks").child(t!("You have finished this level.")),
+        // The chapter goes on, so this is no end for the reader.
+        _ if introductions::has(activity) && after.is_on_path() && !lesson.learned.is_empty() => fragment(),
         _ if introductions::has(activity) => p("asks").child(t!("This is the end of the story.")),
         _ if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
         _ => p("asks").child(t!("You have finished this lesson.")),

@@ -1,4 +1,6 @@
-//! The course: six chapters, and the one path through their stories, levels and lessons. Each of these is a *stop*.
+//! The course: six chapters with stories, levels and lessons. Each of these is a *stop*.
+//!
+//! The *path* has the few stops that every reader takes. The others are the *depth* of their chapter, and are optional.
 
 use std::rc::Rc;
 
@@ -6,12 +8,9 @@ use recraft_script::library::Entry;
 use recraft_words::t;
 
 use crate::activity::Activity;
-use crate::features::introductions::{FIRST_LEVEL, MERGE, RAFT, SPLIT};
+use crate::features::introductions::{MERGE, RAFT, SPLIT, STORIES};
 use crate::msg::Chapter;
 use crate::page::library::{Library, scenario};
-
-/// The stops that are scenarios of the library.
-pub const STORIES: [&str; 3] = [RAFT, SPLIT, MERGE];
 
 /// The titles under which earlier versions of the lab have stored the progress in a story.
 pub const STORED_TITLES: [(&str, &str); 4] = [
@@ -47,10 +46,27 @@ pub fn title(chapter: Chapter) -> &'static str {
     }
 }
 
+/// The stops of a chapter on the path.
 pub const fn stops(chapter: Chapter) -> &'static [&'static str] {
     match chapter {
+        Chapter::Elect => &["chapter-1"],
+        Chapter::Copy => &["chapter-2"],
+        Chapter::Keep => &["chapter-3"],
+        Chapter::Members => &["chapter-4"],
+        Chapter::Split => &[SPLIT, "level-5-in-a-split"],
+        Chapter::Merge => &[MERGE, "level-6-in-a-merge"],
+    }
+}
+
+/// The story with which a chapter begins. Its last challenge gives the chapter its ending.
+pub const fn story(chapter: Chapter) -> &'static str {
+    stops(chapter)[0]
+}
+
+pub const fn depth(chapter: Chapter) -> &'static [&'static str] {
+    match chapter {
         Chapter::Elect => {
-            &[FIRST_LEVEL, RAFT, "01-what-consensus-is-for", "02-leader-election", "03-split-votes"]
+            &["level-1-one-vote", RAFT, "01-what-consensus-is-for", "02-leader-election", "03-split-votes"]
         }
         Chapter::Copy => &[
             "04-replication",
@@ -74,21 +90,15 @@ pub const fn stops(chapter: Chapter) -> &'static [&'static str] {
             "13-recraft-membership-change",
         ],
         Chapter::Split => &[
-            SPLIT,
             "14-epochs",
             "15-splitting-a-cluster",
-            "level-5-in-a-split",
             "16-when-a-split-fails",
             "19-who-catches-up-and-how",
             "22-puzzle-the-split-nobody-knew-of",
         ],
-        Chapter::Merge => &[
-            MERGE,
-            "17-merging-clusters",
-            "level-6-in-a-merge",
-            "18-when-the-coordinator-dies",
-            "23-puzzle-the-impatient-participant",
-        ],
+        Chapter::Merge => {
+            &["17-merging-clusters", "18-when-the-coordinator-dies", "23-puzzle-the-impatient-participant"]
+        }
     }
 }
 
@@ -124,28 +134,39 @@ pub fn offered_task(lesson: &str) -> Option<&'static str> {
     }
 }
 
-/// The stops of a chapter, each with its tasks after it.
-pub fn items(chapter: Chapter) -> impl Iterator<Item = &'static str> {
-    stops(chapter).iter().flat_map(|&stop| std::iter::once(stop).chain(tasks(stop).iter().copied()))
-}
-
-/// All stops in their order.
+/// The stops of the path in their order.
 pub fn path() -> impl Iterator<Item = &'static str> + Clone {
     Chapter::ALL.into_iter().flat_map(stops).copied()
 }
 
+pub fn is_on_path(stop: &str) -> bool {
+    path().any(|own| own == stop)
+}
+
+/// The stops of each chapter: first those on the path, then its depth.
+pub fn all_stops() -> impl Iterator<Item = &'static str> {
+    Chapter::ALL.into_iter().flat_map(|chapter| stops(chapter).iter().chain(depth(chapter))).copied()
+}
+
 pub fn chapter_of(stop: &str) -> Option<Chapter> {
-    Chapter::ALL.into_iter().find(|&chapter| stops(chapter).contains(&stop))
+    Chapter::ALL.into_iter().find(|&chapter| stops(chapter).contains(&stop) || depth(chapter).contains(&stop))
 }
 
+/// The path leads past the depth. The depth of a chapter leads back to the path, in the next chapter.
 pub fn stop_after(stop: &str) -> Option<&'static str> {
-    path().skip_while(|&own| own != stop).nth(1)
+    if is_on_path(stop) {
+        path().skip_while(|&own| own != stop).nth(1)
+    } else {
+        all_stops().skip_while(|&own| own != stop).nth(1)
+    }
 }
 
-/// The stop on the stage, or the one below which the task on the stage hangs. What a teacher has written is never on the path.
+/// The stop on the stage, or the one below which the task on the stage hangs. What a teacher has written is no stop.
 pub fn stop_of(activity: &Activity) -> Option<&'static str> {
     match activity {
-        Activity::Course(name) => path().find(|stop| stop == name || tasks(stop).contains(&name.as_str())),
+        Activity::Course(name) => {
+            all_stops().find(|stop| stop == name || tasks(stop).contains(&name.as_str()))
+        }
         Activity::Library(name) => STORIES.into_iter().find(|story| story == name),
         _ => None,
     }
@@ -162,7 +183,7 @@ mod tests {
     /// These limits do not count the side roads.
     #[test]
     fn the_stories_are_short() {
-        for (name, minutes, steps) in [(RAFT, 5, 12), (SPLIT, 2, 8), (MERGE, 2, 8)] {
+        for (name, minutes, steps) in [(RAFT, 5, 12), (SPLIT, 3, 8), (MERGE, 2, 8)] {
             let entry = scenario(name).unwrap();
             assert!(entry.minutes() <= minutes, "{name} takes {} minutes", entry.minutes());
             assert!(entry.beats() <= steps, "{name} has {} steps", entry.beats());
@@ -171,11 +192,42 @@ mod tests {
         }
     }
 
+    /// The steps of a stop as the reader meets them, with those of its side roads. A step is `true` if they act or decide in it.
+    fn steps_of(stop: &str) -> Vec<bool> {
+        let entry = Entry::all().into_iter().find(|entry| entry.name() == stop).unwrap();
+        let script = &entry.lesson().script;
+        let acts = |beat: &Beat| beat.your_move().is_some() || matches!(beat.says, Says::Question { .. });
+        let mut steps = Vec::new();
+        for beat in &script.beats {
+            steps.push(acts(beat));
+            if let Some(side) = beat.side_road().and_then(|(name, _)| scenario(name)) {
+                let side = &side.lesson().script;
+                steps.extend(side.beats[script.shared_beats(side, beat.at)..].iter().map(acts));
+            }
+        }
+        steps
+    }
+
+    #[test]
+    fn on_the_path_the_reader_acts_at_least_at_every_third_step() {
+        for stop in path() {
+            let steps = steps_of(stop);
+            let idle = steps.windows(3).position(|three| !three.contains(&true));
+            assert_eq!(idle, None, "{stop}: {steps:?}");
+        }
+    }
+
+    #[test]
+    fn the_path_has_at_most_150_steps_with_the_last_page_of_each_stop() {
+        let steps: usize = path().map(|stop| steps_of(stop).len() + 1).sum();
+        assert!((120..=150).contains(&steps), "{steps}");
+    }
+
     #[test]
     fn every_story_level_lesson_and_task_is_in_exactly_one_chapter() {
         let course = course(Entry::all());
         let mut all: Vec<&str> = course.iter().map(Entry::name).chain(STORIES).collect();
-        let mut on_map: Vec<&str> = Chapter::ALL.into_iter().flat_map(items).collect();
+        let mut on_map: Vec<&str> = all_stops().chain(all_stops().flat_map(tasks).copied()).collect();
         all.sort_unstable();
         on_map.sort_unstable();
         assert_eq!(on_map, all);
@@ -195,11 +247,15 @@ mod tests {
     }
 
     #[test]
-    fn the_path_leads_on_after_a_task_and_into_the_next_chapter() {
+    fn the_path_leads_past_the_depth_and_the_depth_leads_back_to_it() {
         let after = |activity| stop_of(&activity).and_then(stop_after);
-        assert_eq!(after(Activity::Course(FIRST_LEVEL.into())), Some(RAFT));
+        assert_eq!(after(Activity::Library("chapter-1".into())), Some("chapter-2"));
+        assert_eq!(after(Activity::Library(SPLIT.into())), Some("level-5-in-a-split"));
+        assert_eq!(after(Activity::Course("level-5-in-a-split".into())), Some(MERGE));
+        assert_eq!(after(Activity::Course("level-6-in-a-merge".into())), None);
+        assert_eq!(after(Activity::Course("level-1-one-vote".into())), Some(RAFT));
         assert_eq!(after(Activity::Library(RAFT.into())), Some("01-what-consensus-is-for"));
-        assert_eq!(after(Activity::Course("no-winner".into())), Some("04-replication"));
+        assert_eq!(after(Activity::Course("no-winner".into())), Some("chapter-2"));
         assert_eq!(after(Activity::Course("23-puzzle-the-impatient-participant".into())), None);
         assert_eq!(after(Activity::Library("election".into())), None);
     }

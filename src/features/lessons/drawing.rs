@@ -8,29 +8,25 @@ use recraft_sim::turn::{Answer, Turn};
 /// At least a third of the games of each level fit.
 const TRIES: usize = 32;
 
-/// The first of these seeds whose game fits. `is_first_game` says that the reader comes from the first screen.
-pub fn seed_of_game(level: &Entry, is_first_game: bool, seeds: impl Iterator<Item = u64>) -> u64 {
+/// The first of these seeds whose game fits.
+pub fn seed_of_game(level: &Entry, seeds: impl Iterator<Item = u64>) -> u64 {
     let mut chosen = 0;
     for seed in seeds.take(TRIES) {
         chosen = seed;
-        if level.game(seed).is_none_or(|game| fits(&game.lesson().script, is_first_game)) {
+        if level.game(seed).is_none_or(|game| fits(&game.lesson().script)) {
             break;
         }
     }
     chosen
 }
 
-fn fits(script: &Script, is_first_game: bool) -> bool {
+fn fits(script: &Script) -> bool {
     let turns: Vec<Turn> = script
         .beats
         .iter()
         .filter_map(|beat| beat.you().and_then(|you| script.run.world_at(beat.at).next_turn(you)))
         .collect();
     let Some(first) = turns.first() else { return true };
-    // The first screen has promised a vote.
-    if is_first_game && first.me.voted_for().is_some() {
-        return false;
-    }
     // The ring shows data in the place of logs.
     if script.asks_in_ring(0) && first.me.machine().data.is_empty() {
         return false;
@@ -48,8 +44,6 @@ fn is_majority_too_few(turn: &Turn) -> bool {
 mod tests {
     use recraft_history::lesson::Says;
 
-    use crate::features::introductions::FIRST_LEVEL;
-
     use super::*;
 
     fn level(name: &str) -> Entry {
@@ -57,17 +51,10 @@ mod tests {
     }
 
     #[test]
-    fn the_first_game_begins_before_the_reader_has_voted() {
-        let level = level(FIRST_LEVEL);
-        assert_eq!([1, 2, 3, 4, 5].map(|from| seed_of_game(&level, true, from..)), [3, 3, 3, 4, 6]);
-        assert_eq!([1, 2, 3, 4, 5].map(|from| seed_of_game(&level, false, from..)), [1, 2, 3, 4, 5]);
-    }
-
-    #[test]
     fn in_a_drawn_game_of_a_split_four_of_six_votes_are_too_few() {
         let level = level("level-5-in-a-split");
         for from in 1..=20 {
-            let game = level.game(seed_of_game(&level, false, from..)).unwrap();
+            let game = level.game(seed_of_game(&level, from..)).unwrap();
             let script = &game.lesson().script;
             let turn = script.cue_at(1).turn.unwrap();
             assert_eq!(turn.votes.len(), 4, "from {from}");

@@ -3,6 +3,7 @@
 pub mod card;
 pub mod course;
 mod drawing;
+pub mod ending;
 mod games;
 pub mod keys;
 pub mod map;
@@ -11,6 +12,7 @@ mod progress;
 mod report;
 pub mod room;
 mod standing;
+mod wins;
 
 use std::rc::Rc;
 
@@ -21,18 +23,20 @@ use recraft_words::t;
 
 use crate::activity::Opening;
 use crate::browser;
-use crate::features::introductions::FIRST_LEVEL;
+use crate::features::introductions::STORIES;
 use crate::keep::{self, Merged};
-use crate::msg::{Chapter, Tab};
+use crate::msg::{Chapter, Dialog, Tab};
 use crate::page::Page;
 use crate::page::library::unknown;
 use crate::session::{Action, LessonStep};
 
-use course::{STORIES, chapter_of};
+use course::chapter_of;
 use drawing::seed_of_game;
+use ending::Ending;
 use games::Games;
 use progress::Progress;
 use standing::Standing;
+use wins::Wins;
 
 #[derive(Default)]
 pub struct Course {
@@ -40,8 +44,15 @@ pub struct Course {
     /// The stop that the reader has read last.
     latest: Option<&'static str>,
     games: Merged<Games>,
-    /// The chapter whose path the map shows.
+    wins: Merged<Wins>,
+    /// It takes the place of the stage when the reader has come to the end of a chapter.
+    pub ending: Option<Ending>,
+    /// The chapter whose stops the map shows.
     open_chapter: Chapter,
+    /// The ending of that chapter, if it is finished.
+    ending_on_map: Option<Ending>,
+    /// The lesson or level that the address has asked for, as the link of a teacher does.
+    set_work: Option<String>,
     /// Whether a page around the lab has chosen the lesson, as a learning platform does. Then each lesson leads to the one
     /// with the next number, and not along the path.
     pub is_assigned: bool,
@@ -63,6 +74,8 @@ impl Course {
         let mut course = Self {
             progress: Merged::stored(),
             games: Merged::stored(),
+            wins: Merged::stored(),
+            set_work: keep::SET_WORK.text(),
             shown: (0, f64::NEG_INFINITY),
             ..Self::default()
         };
@@ -74,8 +87,9 @@ impl Course {
     pub fn read_progress(&mut self) {
         self.progress.refresh();
         self.games.refresh();
+        self.wins.refresh();
         if let Some(latest) = keep::LATEST_STOP.get() {
-            self.latest = course::path().find(|&stop| stop == latest);
+            self.latest = course::all_stops().find(|&stop| stop == latest);
         }
     }
 
@@ -86,13 +100,46 @@ impl Course {
     /// The map opens at the chapter of what comes next.
     pub fn open_map(&mut self) {
         self.read_progress();
-        self.open_chapter = self.next_stop().and_then(chapter_of).unwrap_or_default();
+        self.choose_chapter(self.next_stop().and_then(chapter_of).unwrap_or_default());
+    }
+
+    fn choose_chapter(&mut self, chapter: Chapter) {
+        self.open_chapter = chapter;
+        self.ending_on_map =
+            if self.progress.has_finished(chapter) { Ending::of(chapter, &self.wins) } else { None };
     }
 
     pub fn show_chapter(&mut self, chapter: Chapter, page: &mut Page) {
-        self.open_chapter = chapter;
-        // On a small screen, this also scrolls to the path.
-        page.places.focus(format!("lesson-{}", course::stops(chapter)[0]));
+        self.choose_chapter(chapter);
+        // On a small screen, this also scrolls to its stops.
+        page.places.focus(format!("lesson-{}", course::story(chapter)));
+    }
+
+    pub fn show_depth(&mut self, chapter: Chapter, page: &mut Page) {
+        self.choose_chapter(chapter);
+        page.places.focus(format!("lesson-{}", course::depth(chapter)[0]));
+    }
+
+    /// The ending that the reader sees: on the map, or else in the place of the stage.
+    pub fn shown_ending(&mut self, page: &Page) -> Option<&mut Ending> {
+        if page.places.dialog == Some(Dialog::Course) {
+            self.ending_on_map.as_mut()
+        } else {
+            self.ending.as_mut()
+        }
+    }
+
+    /// Opens the challenge of the shown ending.
+    pub fn try_challenge(&mut self, page: &mut Page) {
+        let Some(ending) = self.shown_ending(page) else { return };
+        if page.open_library(course::story(ending.chapter)) {
+            page.act(Action::Lesson(LessonStep::To(ending.place())));
+        }
+    }
+
+    pub fn note_set_work(&mut self, name: &str) {
+        keep::SET_WORK.set_text(name);
+        self.set_work = Some(name.to_owned());
     }
 
     /// Starts the stop or the task with this name, at the beat where the reader stopped. `works` has their answers.
@@ -119,10 +166,7 @@ impl Course {
             return;
         }
         let edition = edition.unwrap_or(Edition::LATEST);
-        let is_first_game = name == FIRST_LEVEL && !self.progress.has_begun();
-        let seed = seed.unwrap_or_else(|| {
-            seed_of_game(&entry, is_first_game, std::iter::repeat_with(browser::fresh_seed))
-        });
+        let seed = seed.unwrap_or_else(|| seed_of_game(&entry, std::iter::repeat_with(browser::fresh_seed)));
         let place = self.progress.place(name);
         page.open(Opening::of_course(&entry, edition, seed, place));
         if place > 0

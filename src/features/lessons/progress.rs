@@ -5,7 +5,7 @@ use recraft_protocol::table::Table;
 use crate::keep::{self, Merge, MergedKey};
 use crate::msg::Chapter;
 
-use super::course::{STORED_TITLES, path, stops};
+use super::course::{STORED_TITLES, all_stops, chapter_of, depth, is_on_path, path, stops, story};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reached {
@@ -91,19 +91,30 @@ impl Progress {
     }
 
     pub fn has_begun(&self) -> bool {
-        path().any(|stop| self.has_read(stop))
+        all_stops().any(|stop| self.has_read(stop))
     }
 
-    /// Whether all stops of the chapter are done. Tasks are optional.
+    /// Whether the stops of the chapter on the path are done.
     pub fn has_finished(&self, chapter: Chapter) -> bool {
-        stops(chapter).iter().all(|stop| self.is_done(stop))
+        let has_taken_path = stops(chapter).iter().all(|stop| self.is_done(stop));
+        // Earlier versions had no story for chapters 1 to 4. Their path was what is now their depth.
+        let had_no_story = !matches!(chapter, Chapter::Split | Chapter::Merge);
+        has_taken_path || (had_no_story && depth(chapter).iter().all(|stop| self.is_done(stop)))
     }
 
-    /// The stop that the reader has read last, or else the next unfinished one. What they have skipped comes at the end.
+    /// The first open stop on the path, from the chapter that the reader has read last. What they have skipped comes at the
+    /// end.
     pub fn next_stop(&self, latest: Option<&'static str>) -> Option<&'static str> {
-        let latest = latest.or_else(|| path().filter(|stop| self.has_read(stop)).last());
-        let onward = path().skip_while(|&stop| Some(stop) != latest);
-        onward.chain(path()).find(|stop| !self.is_done(stop))
+        let latest = latest.or_else(|| all_stops().filter(|stop| self.has_read(stop)).last());
+        let from = match latest {
+            Some(stop) if is_on_path(stop) => Some(stop),
+            Some(stop) => chapter_of(stop).map(story),
+            None => None,
+        };
+        let is_open = |stop: &&str| {
+            !self.is_done(stop) && !chapter_of(stop).is_some_and(|chapter| self.has_finished(chapter))
+        };
+        path().skip_while(|&stop| Some(stop) != from).chain(path()).find(is_open)
     }
 
     /// The beat at which to continue. New and finished lessons start at the beginning.
@@ -118,21 +129,31 @@ impl Progress {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::features::introductions::{FIRST_LEVEL, RAFT, SPLIT};
+    use crate::features::introductions::{MERGE, RAFT, SPLIT};
 
     #[test]
     fn the_next_stop_is_the_started_one_or_the_next_unfinished_one() {
         let next = |stored: &str, latest| Progress::read(stored).next_stop(latest);
-        assert_eq!(next("", None), Some(FIRST_LEVEL));
-        assert_eq!(next("level-1-one-vote=end;stop-a-cluster=0", None), Some(RAFT));
-        assert_eq!(next("05-repairing-logs=3", None), Some("05-repairing-logs"));
+        assert_eq!(next("", None), Some("chapter-1"));
+        assert_eq!(next("chapter-1=end;stop-a-cluster=0", None), Some("chapter-2"));
+        assert_eq!(next("05-repairing-logs=3", None), Some("chapter-2"));
         assert_eq!(next("05-repairing-logs=3;watch-a-split=2", Some(SPLIT)), Some(SPLIT));
-        assert_eq!(next("watch-a-split=end;14-epochs=end", Some(SPLIT)), Some("15-splitting-a-cluster"));
-        assert_eq!(next("watch-a-split=0", None), Some(FIRST_LEVEL));
+        assert_eq!(next("watch-a-split=end;14-epochs=2", Some("14-epochs")), Some("level-5-in-a-split"));
+        assert_eq!(next("watch-a-split=end;level-5-in-a-split=end", Some(SPLIT)), Some(MERGE));
+        assert_eq!(next("watch-a-split=0", None), Some("chapter-1"));
+        assert_eq!(next("watch-a-merge=end;level-6-in-a-merge=end", Some(MERGE)), Some("chapter-1"));
         let last = path().last();
-        assert_eq!(next(&format!("{}=end", last.unwrap()), last), Some(FIRST_LEVEL));
         let all: Vec<String> = path().map(|stop| format!("{stop}=end")).collect();
         assert_eq!(next(&all.join(";"), last), None);
+    }
+
+    #[test]
+    fn a_chapter_that_was_finished_without_its_story_stays_finished() {
+        let first = "level-1-one-vote=end;raft-in-five-minutes=end;01-what-consensus-is-for=end;02-leader-election=end";
+        assert!(!Progress::read(first).has_finished(Chapter::Elect));
+        let progress = Progress::read(&format!("{first};03-split-votes=end"));
+        assert!(progress.has_finished(Chapter::Elect) && !progress.has_finished(Chapter::Copy));
+        assert_eq!(progress.next_stop(Some("03-split-votes")), Some("chapter-2"));
     }
 
     #[test]

@@ -5,16 +5,20 @@ use recraft_history::lesson::{Link, Part};
 
 use crate::activity::{Activity, Asker};
 use crate::browser;
+use crate::features::introductions::STORIES;
 use crate::keep;
 use crate::msg::Tab;
 use crate::page::Page;
 use crate::page::library::Loading;
+use crate::page::opening::FORWARD;
 use crate::session::{Action, LessonCard, LessonStep, YouStep};
 
 use super::Course;
-use super::course::{STORIES, stop_of};
+use super::course::stop_of;
+use super::ending::Ending;
 use super::games::Game;
 use super::standing::Standing;
+use super::wins::Win;
 
 /// For this long after the card has changed, clicks on an answer are ignored. They were meant for the Next
 /// button, which was there before.
@@ -49,6 +53,10 @@ impl Course {
         {
             self.note(usize::from(task.has_solution), 1, page);
         }
+        if let Some(card) = &card {
+            self.note_win(card, page);
+        }
+        self.follow_ending(card.as_ref(), page);
         // Its captions lead to lessons, whose titles are shown.
         if card.is_some() && page.activity().is_scenario() && page.library.loading() == Loading::NotBegun {
             page.fetch_library();
@@ -97,6 +105,28 @@ impl Course {
             answers: session.answers(),
         };
         self.games.change(|games| games.note(level, game));
+    }
+
+    fn note_win(&mut self, card: &LessonCard, page: &Page) {
+        let (Some(story), Some(actions)) = (stop_of(page.activity()), page.session.winning_actions()) else {
+            return;
+        };
+        if page.embedded.is_none() && card.challenges.last_place() == Some(card.place) {
+            let win = Win { story: story.into(), edition: page.session.edition(), actions: actions.to_vec() };
+            self.wins.change(|wins| wins.note(win));
+        }
+    }
+
+    fn follow_ending(&mut self, card: Option<&LessonCard>, page: &mut Page) {
+        let ended = card.and_then(|card| self.ended_chapter(card, page.activity()));
+        if ended == self.ending.as_ref().map(|ending| ending.chapter) {
+            return;
+        }
+        self.ending = ended.and_then(|chapter| Ending::of(chapter, &self.wins));
+        if card.is_some() {
+            // The page is another one, but the main button keeps the focus.
+            page.places.focus(FORWARD);
+        }
     }
 
     fn tell_standing(&mut self, now: Option<Standing>) {

@@ -19,6 +19,15 @@ pub fn start(practice: &Practice, page: &Page) -> Html {
     if names.is_empty() {
         return Html::default();
     }
+    let about = match practice.boxes.known(&names) {
+        0 => t!("Endless questions, each about a new run.").to_owned(),
+        count => tn!(
+            count,
+            "Endless questions, each about a new run. You can do {count} of {all} kinds.",
+            "Endless questions, each about a new run. You can do {count} of {all} kinds.",
+            all = names.len()
+        ),
+    };
     div("practise")
         .child(
             button("button")
@@ -26,12 +35,7 @@ pub fn start(practice: &Practice, page: &Page) -> Html {
                 .on_click(press(&page.on, Msg::Lessons(LessonsMsg::PractiseEverything)))
                 .child(t!("Practise everything")),
         )
-        .child(p("dim small").child(tn!(
-            practice.boxes.known(&names),
-            "Endless questions, each about a new run. You can do {count} of {all} kinds.",
-            "Endless questions, each about a new run. You can do {count} of {all} kinds.",
-            all = names.len()
-        )))
+        .child(p("dim small").child(about))
         .into()
 }
 

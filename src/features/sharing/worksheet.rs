@@ -5,7 +5,6 @@ use recraft_scene::board::worksheet as pictures;
 use recraft_scene::compose::still_at;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
-use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View};
 use recraft_telling::words::turn as words;
 use recraft_words::punctuation::two_sentences;
@@ -17,6 +16,7 @@ use crate::features::stage::cue::cue;
 use crate::page::Page;
 use crate::session::{Session, YouCard};
 use crate::ui::element::{Element, button, div, el, p};
+use crate::ui::picture::picture;
 
 use super::address::{OnStage, Purpose};
 use super::qr;
@@ -126,10 +126,6 @@ pub fn worksheet(form: &Form, page: &Page) -> Html {
         .into()
 }
 
-/// As an image, the picture cannot bring anything but pixels into the page.
 fn figure(title: &'static str, scene: &Scene) -> Element {
-    let address = format!("data:image/svg+xml,{}", svg(scene).replace('%', "%25").replace('#', "%23"));
-    el("figure")
-        .child(el("figcaption").child(title))
-        .child(el("img").attr("src", address).attr("alt", t!("The logs as rows")))
+    el("figure").child(el("figcaption").child(title)).child(picture(scene, t!("The logs as rows").into()))
 }

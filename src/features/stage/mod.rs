@@ -11,7 +11,6 @@
 //! | `tips` | texts that explain a badge or a tool |
 //! | `questions` | the questions about a slide, below the board |
 
-mod bars;
 mod cells;
 mod covered;
 pub mod cue;
@@ -40,8 +39,6 @@ use crate::features::stage::questions::Answers;
 use crate::msg::Msg;
 use crate::page::Page;
 
-use bars::Bars;
-
 pub use pointer::Change;
 
 #[derive(Default)]
@@ -60,8 +57,6 @@ pub struct Stage {
     /// Whether the reader wants all terms. `None` leaves this to the lesson or task.
     terms: Option<bool>,
     answers: Answers,
-    /// The waiting times, while they are in the place of the clusters.
-    pub waits: Option<Bars>,
     /// The logs that the user is typing, while they are in the place of the run.
     pub preview: Option<Preview>,
     /// The last index of the fold that the user has opened on the board.
@@ -101,7 +96,6 @@ impl Stage {
         self.hand = Hand::default();
         self.terms = None;
         self.answers = Answers::default();
-        self.waits = None;
         self.unfolded = None;
         self.pointed = None;
     }

@@ -12,15 +12,14 @@ use recraft_words::t;
 
 use crate::activity::Activity;
 use crate::browser;
-use crate::features::introductions::{YOU, shows_waits};
+use crate::features::introductions::YOU;
 use crate::features::moves::targets;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::msg::StageMsg;
 use crate::page::Page;
-use crate::session::{LessonCard, Session};
+use crate::session::Session;
 
 use super::Stage;
-use super::bars::Bars;
 use super::covered::covered;
 use super::cue::cue;
 
@@ -57,20 +56,15 @@ impl Stage {
     }
 
     fn scene_of_run(&mut self, real_ms: f64, view: &View, page: &Page) -> Scene {
-        // The nodes also move while the bars hide them. Otherwise, the stage would never settle.
         let mut cue = Cue { pointed: self.pointed, ..cue(page.activity(), &page.session, view.theme) };
         if self.answers(page).safe {
             cue = cue.showing(Kind::Band);
         }
-        let scene = scene_of(&page.session, view, &cue, &mut self.motion, seconds(real_ms));
-        match &mut self.waits {
-            Some(bars) => bars.draw(real_ms, view),
-            None => scene,
-        }
+        scene_of(&page.session, view, &cue, &mut self.motion, seconds(real_ms))
     }
 
     pub fn is_settled(&self) -> bool {
-        self.motion.is_settled() && self.waits.as_ref().is_none_or(Bars::is_settled)
+        self.motion.is_settled()
     }
 
     /// What the picture shows, and how.
@@ -182,16 +176,6 @@ impl Stage {
         self.preview.as_ref().map_or_else(|| page.session.world(), |preview| &preview.world)
     }
 
-    /// Shows the waiting times in the place of the clusters, if this caption is about them.
-    pub fn show_waits_of(&mut self, card: Option<&LessonCard>, page: &Page) {
-        match card.filter(|card| shows_waits(card, page.activity())) {
-            // Measuring plays the whole run, and the bars would begin to grow again.
-            Some(_) if self.waits.is_some() => {}
-            Some(card) => self.waits = Bars::of(card),
-            None => self.waits = None,
-        }
-    }
-
     /// Moves what lies on top of the picture to its place: the targets of a move, the ring of the first screen, and the buttons of
     /// the selected message.
     pub fn pin(&self, page: &Page) {
@@ -236,10 +220,6 @@ fn scene_of(session: &Session, view: &View, cue: &Cue, motion: &mut Motion, seco
 
 /// What the stage shows when nothing moves any more.
 pub fn still(activity: &Activity, session: &Session, view: &View) -> Scene {
-    let card = session.lesson().filter(|card| shows_waits(card, activity));
-    if let Some(mut bars) = card.as_ref().and_then(Bars::of) {
-        return bars.draw(f64::INFINITY, view);
-    }
     scene_of(session, view, &cue(activity, session, view.theme), &mut Motion::new(), 0.0)
 }
 

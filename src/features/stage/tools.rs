@@ -51,11 +51,6 @@ impl Stage {
             StageMsg::Cell(..) | StageMsg::Winners | StageMsg::Safe => {}
             StageMsg::Terms => self.terms = Some(!self.shows_terms(page)),
             StageMsg::Key(key) => self.motion.choose_key(&key),
-            StageMsg::SaveBars => {
-                if let Some(bars) = &self.waits {
-                    bars.save(page);
-                }
-            }
         }
         page.frames.request();
         was_whole != self.hand.camera.is_whole()

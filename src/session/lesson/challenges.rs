@@ -11,7 +11,7 @@ use recraft_script::moves::Challenge;
 pub struct Challenges(Rc<Table<usize, Rc<Challenge>>>);
 
 impl Challenges {
-    pub(super) fn of(lesson: &Lesson) -> Self {
+    pub fn of(lesson: &Lesson) -> Self {
         let script = &lesson.script;
         let is_challenge = |place: &usize| script.beats[*place].your_move() == Some(&YourMove::Challenge);
         let places: Vec<usize> = (0..script.beats.len()).filter(is_challenge).collect();
@@ -34,6 +34,10 @@ impl Challenges {
 
     pub fn at(&self, place: usize) -> Option<&Rc<Challenge>> {
         self.0.get(&place)
+    }
+
+    pub fn last_place(&self) -> Option<usize> {
+        self.0.keys().copied().max()
     }
 }
 

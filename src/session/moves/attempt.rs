@@ -42,6 +42,12 @@ impl Session {
         self.is_in_attempt() && self.moves.attempt.is_solution
     }
 
+    /// The reader's own actions, if they have just won a challenge with them.
+    pub fn winning_actions(&self) -> Option<&[TimedCommand]> {
+        let has_won = self.is_in_attempt() && self.ending() == Some(&Ending::Won);
+        if has_won && !self.shows_solution() { Some(self.actions()) } else { None }
+    }
+
     /// Whether the next press begins a new attempt. One that only rests goes on, as long as it has actions left.
     fn starts_again(&self, challenge: &Challenge) -> bool {
         let only_watched = self.actions().is_empty() && !challenge.is_toy();

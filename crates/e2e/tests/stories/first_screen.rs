@@ -1,4 +1,4 @@
-//! The one way in: the first screen, the three doors, and the path through the course.
+//! The one way in: the first screen, and the three doors.
 
 use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser, in_each_browser_as, key};
 
@@ -15,14 +15,6 @@ const TOO_WIDE: &str = "
         .filter((it) => it.checkVisibility() && !it.closest('.outline, .strip, .pane'))
         .filter((it) => it.getBoundingClientRect().right > innerWidth + 0.5 || it.getBoundingClientRect().left < -0.5)
         .map((it) => it.id || it.textContent);";
-
-/// Presses an answer if one is needed, or else the main button. Returns whether the chapter is done.
-const GO_ON: &str = "
-    if (document.getElementById('chapter-done')) return true;
-    const answers = [...document.querySelectorAll('#you [data-choice]')];
-    const answer = answers[Math.floor(performance.now() / 700) % answers.length];
-    (answer ?? document.getElementById('lesson-next'))?.click();
-    return false;";
 
 fn without_motion(size: Size) -> Look {
     Look { size, reduced_motion: true, ..Look::default() }
@@ -96,48 +88,21 @@ fn the_next_visit_begins_in_the_sandbox_until_the_visitor_presses_learn() {
 }
 
 #[test]
-fn the_main_button_leads_through_the_first_chapter_on_a_phone() {
-    in_each_browser_as(&without_motion(Size::PHONE), |page| {
-        first_visit(page)?;
-        page.find("#start")?.click()?;
-        page.find("#lesson")?;
-        let heading = || page.script::<String>("return document.getElementById('heading').textContent;");
-        while page.all("#chapter-done")?.is_empty() {
-            let before = heading()?;
-            assert!(!before.contains("Replication"), "the first chapter had no end");
-            page.wait_until(&format!("the step after {before}"), || {
-                Ok(page.script::<bool>(GO_ON)? || heading()? != before)
-            })?;
-        }
-        page.find("#practise-chapter")?.click()?;
-        page.wait_until("a question", || page.script("return /practice=0[125]-/.test(location.search);"))?;
-        page.find("#lessons-button")?.click()?;
-        assert_eq!(page.find("#map-done")?.text()?, "5 of 48 done");
-        assert_eq!(page.find("#continue")?.text()?, "Continue: Replication");
-        page.find("#chapter-2[aria-expanded=true]")?;
-        page.expect_accessible("the map on a phone")?;
-        page.open("")?;
-        page.by_role("button", "Continue")?.click()?;
-        page.wait_until("lesson 4", || page.script("return location.search === '?lesson=04-replication';"))
-    });
-}
-
-#[test]
 fn a_story_leaves_its_moment_to_the_sandbox_and_continues_in_another_language() {
     in_each_browser(|page| {
         first_visit(page)?;
-        page.open_as_is("scenario=raft-in-five-minutes&step=5")?;
+        page.open_as_is("scenario=chapter-2&step=6")?;
         let now = || page.find("#outline")?.attribute("data-now-us");
         let before = now()?;
         page.find("#sandbox-button")?.click()?;
         page.find("#offer-fault")?;
         assert_eq!(now()?, before);
         page.script::<()>("history.back();")?;
-        page.find("#lesson[data-place='4']")?;
+        page.find("#lesson[data-place='5']")?;
         page.open_as_is("lang=es")?;
         page.find("#lessons-button")?.click()?;
         page.find("#continue")?.click()?;
-        page.find("#lesson[data-place='4']").map(drop)
+        page.find("#lesson[data-place='5']").map(drop)
     });
 }
 

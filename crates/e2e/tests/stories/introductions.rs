@@ -1,4 +1,4 @@
-//! The two short introductions: all of Raft, and a split that ends with the times that clients waited.
+//! The two short introductions: all of Raft, and a split.
 
 use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
@@ -26,29 +26,31 @@ fn read_to_the_end(page: &Page) -> Outcome<String> {
 }
 
 /// The buttons of the pages of the story about a split.
-const BUTTONS: [&str; 15] = [
+const BUTTONS: [&str; 17] = [
     "Add clients",
-    "Next",
+    "Show me",
     "Rewind, and go on",
-    "Cut it in two",
+    "Try it",
+    "Show me",
     "Go back, and do it right",
     "Next",
     "Show me",
-    "Next",
-    "Next",
-    "Next",
+    "Show me",
+    "Show me",
+    "Show me",
+    "Show me",
     "Rewind, and go on",
     "Next",
+    "Show me",
+    "Show me",
     "Next",
-    "Next",
-    "Merge them",
 ];
 
 /// The captions of these pages, with those of the three side roads.
 fn story() -> Vec<String> {
     let mut pages = texts::of("watch-a-split");
-    pages.splice(4..4, texts::of("why-an-epoch").split_off(1));
-    pages.splice(2..2, texts::of("why-a-split-is-hard").split_off(2));
+    pages.splice(4..4, texts::of("why-an-epoch"));
+    pages.splice(2..2, texts::of("why-a-split-is-hard").split_off(1));
     pages.splice(1..1, texts::of("why-a-leader-is-busy").split_off(1));
     pages
 }
@@ -89,23 +91,14 @@ fn the_stories_of_raft_and_of_a_split_can_be_read_to_their_ends() {
                 }
                 let count: String =
                     page.script("return document.querySelector('#heading .count').textContent;")?;
-                assert_eq!(count, format!("{} of 15", before + 1));
+                assert_eq!(count, format!("{} of 17", before + 1));
                 assert_eq!(page.find("#lesson-next")?.text()?.trim(), button);
             }
-            let waits: String = page.script("return document.getElementById('waits').textContent;")?;
-            assert!(
-                ["106 ms", "466 ms", "501 ms", "567 ms"].iter().all(|time| waits.contains(time)),
-                "{waits}"
-            );
-            page.expect_accessible(&format!("the four bars on a {}", size.name))?;
+            page.expect_accessible(&format!("the two queues on a {}", size.name))?;
         }
-        page.find("#share-waits")?.click()?;
-        page.wait_for_text("Saved to your downloads")?;
         hurry_to(page, "What you know now")?;
         page.find("#try-it")?.click()?;
-        page.find("#offer-split")?;
-        assert!(page.all("#waits")?.is_empty());
-        Ok(())
+        page.find("#offer-merge").map(drop)
     });
 }
 
@@ -127,7 +120,7 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         page.find("#start-split")?.click()?;
         page.find("#lesson-next:focus")?;
         let story = story();
-        for words in &story[1..7] {
+        for words in &story[1..8] {
             hurry_to(page, words)?;
         }
         page.find("#move-hint")?.click()?;
@@ -138,11 +131,11 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         page.wait_for_text("A press switches it.")?;
         page.expect_accessible("a failed attempt")?;
         page.by_role("button", "Switch the AND off")?.click()?;
-        page.wait_for_text("Without the AND, one key got two values.")?;
+        page.wait_for_text("So in a split, a new leader needs votes from both halves.")?;
         assert_eq!(page.find("#lesson-next")?.text()?, "Continue");
-        assert_eq!(page.find("#verdict")?.text()?, "Which rule broke?");
+        assert!(page.all("#verdict")?.is_empty(), "the checks have words that the reader does not know");
         page.find("#lesson-next")?.click()?;
-        page.wait_for_text(&story[7])
+        page.wait_for_text(&story[8])
     });
 }
 
@@ -159,7 +152,7 @@ fn a_merge_outlasts_one_crash_and_a_manager_does_not() {
         page.expect_accessible("an attempt to stop a merge")?;
         page.find("#move-n5")?.click()?;
         page.find("#move-n6")?.click()?;
-        page.wait_for_text("Two crashes in the same cluster are enough.")?;
+        page.wait_for_text("After two crashes in the same cluster")?;
         page.find("#lesson-next")?.click()?;
         let manager = texts::of("why-no-manager");
         page.wait_for_text(&manager[1])?;

@@ -7,6 +7,7 @@ mod board;
 mod branches;
 mod by_hand;
 mod caption;
+mod chapters;
 mod contrast;
 mod controls;
 mod earlier_storage;

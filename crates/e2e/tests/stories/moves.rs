@@ -58,7 +58,7 @@ fn a_finger_makes_each_move_of_chapter_1() {
         loop {
             let step: usize = page.script(STEP)?;
             match moves.iter().find(|(own, _)| *own == step) {
-                Some((25, _)) => return page.wait_for_text("This is the end"),
+                Some((25, _)) => return page.wait_for_text("You broke the apple."),
                 Some((_, targets)) => {
                     for target in *targets {
                         tap(page, &format!("#move-{target}"))?;

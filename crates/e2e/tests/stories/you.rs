@@ -38,10 +38,10 @@ fn a_wrong_answer_shows_its_harm_and_the_keyboard_is_enough() {
 }
 
 #[test]
-fn the_first_screen_leads_to_the_levels() {
+fn the_map_leads_to_the_levels() {
     in_each_browser(|page| {
         page.open_as_is("")?;
-        page.find("#start")?.click()?;
+        page.find_on_map("level-1-one-vote")?.click()?;
         page.wait_for_text(&crate::texts::of("level-1-one-vote")[0])
     });
 }

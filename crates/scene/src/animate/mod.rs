@@ -241,7 +241,7 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Broken(broken) => ("broken".to_owned(), broken.at),
         Mark::Harm(harm) => (format!("harm {} {}", harm.node, harm.index), harm.frame.centre()),
         Mark::Loose(loose) => (format!("loose {}", loose.thing.value), loose.at),
-        Mark::Changed(..) | Mark::Wait(_) => (format!("{:?}", discriminant(mark)), Point::default()),
+        Mark::Changed(..) => (format!("{:?}", discriminant(mark)), Point::default()),
         Mark::Manager(manager) => ("manager".to_owned(), manager.frame.centre()),
         Mark::Tether(_) => ("tether".to_owned(), Point::default()),
         Mark::Refusal(words) => ("refusal".to_owned(), words.at),

@@ -9,6 +9,7 @@ mod ballots;
 mod bridge;
 mod broken;
 mod captions;
+mod card;
 mod changed;
 mod clients;
 mod crowd;
@@ -51,6 +52,7 @@ use crate::subject::of_run::RunSource;
 use crate::subject::{Reader, Subject};
 use crate::view::{Grip, View};
 
+pub use card::{CARD_SIZE, CardWords, card};
 use cut::Division;
 use labels::Placer;
 pub(crate) use message_labels::LabelSides;

@@ -309,7 +309,6 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Harm(harm) => harm::harm(harm, brush),
         Mark::Loose(loose) => things::loose(loose, brush),
         Mark::Changed(at, radius) => brush.ring(*at, *radius, Stroke::new(Ink::Text, 2.5)),
-        Mark::Wait(wait) => words::wait(wait, brush),
         Mark::Switch(at, size) => words::switch(*at, *size, brush),
     }
 }

@@ -2,8 +2,7 @@
 
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
-use crate::scene::{Align, BOLD, Pips, Pointer, Wait, Words};
-use crate::text::width;
+use crate::scene::{Pips, Pointer, Words};
 
 use super::{Brush, Face, Stroke};
 
@@ -61,22 +60,6 @@ pub(super) fn switch(at: Point, size: f32, brush: &mut dyn Brush) {
     brush.plate(body, half.y, Ink::Stage, 1.0);
     brush.stroke(stroke);
     brush.disc(pt(body.x + half.y, at.y), 0.32 * size, Ink::Alarm, 1.0);
-}
-
-/// A bar that is yellow while the client waits. The text is in the yellow part, if there is room.
-pub(super) fn wait(wait: &Wait, brush: &mut dyn Brush) {
-    let waits = Rect { w: wait.share * wait.frame.w, ..wait.frame };
-    let size = (0.48 * wait.frame.h).max(13.0);
-    brush.plate(wait.frame, 0.0, Ink::cluster(wait.hue, 0, Tone::Solid), 1.0);
-    brush.plate(waits, 0.0, Ink::Patience, 1.0);
-    brush.stroke(Stroke::new(Ink::PatienceLine, 2.0));
-    let face = Face::middle(Ink::Text, size).bold();
-    if BOLD * width(&wait.text, size) + 4.0 < waits.w {
-        brush.text(&wait.text, waits.centre(), face);
-    } else {
-        let beside = pt(waits.right() + 0.5 * size, waits.centre().y);
-        brush.text(&wait.text, beside, Face { align: Align::Start, ink: Ink::OnSolid, ..face });
-    }
 }
 
 /// A refusal is no harm, so it is yellow and not red.

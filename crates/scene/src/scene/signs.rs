@@ -71,7 +71,6 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         | Mark::Switch(..)
         | Mark::Loose(_)
         | Mark::Changed(..)
-        | Mark::Wait(_)
         | Mark::Broken(_) => {}
     }
 }

@@ -7,7 +7,6 @@ use recraft_scene::scene::{Align, Mark, Part, Scene, Trace, Voice};
 use recraft_scene::text::width;
 use recraft_scene::thing::Presence;
 use recraft_scene::view::View;
-use recraft_scene::waits::Waits;
 use recraft_sim::world::World;
 
 use crate::access::painted;
@@ -95,28 +94,6 @@ fn nothing_is_red_while_all_rules_hold() {
             assert!(red_words(&scene).is_empty() && broken(&scene).is_none(), "{name} {place}");
         }
     }
-}
-
-#[test]
-fn the_bars_have_the_times_that_the_clients_say_in_the_story() {
-    let story = script("watch-a-split");
-    let last = story.beats.len() - 1;
-    let waits = Waits::of(&story.run, story.beats[last].at).expect("the story has a split");
-    let bars = |scene: &Scene| -> Vec<String> {
-        let text = |mark: &Mark| if let Mark::Wait(wait) = mark { Some(wait.text.clone()) } else { None };
-        scene.marks.iter().filter_map(text).collect()
-    };
-    let view = View::sized(390.0, 400.0);
-    let times = bars(&waits.picture(&view, 1.0));
-    assert_eq!(times, ["106 ms", "466 ms", "501 ms", "567 ms"]);
-    for (client, time) in picture(&at_beat(&story, last)).clients().zip(&times) {
-        assert_eq!(client.says.last(), Some(&Part::Word(time.clone())));
-    }
-    assert_eq!(bars(&waits.picture(&view, 0.0)), ["0 ms"; 4]);
-    let card = waits.card(view.theme, Some("https://example.org/"));
-    assert_eq!((card.width, card.height, bars(&card)), (1200.0, 630.0, times));
-    assert!(card.words().any(|words| words.text.contains("https://example.org/")));
-    assert_eq!(Waits::of(&story.run, story.beats[1].at), None, "there is no split yet");
 }
 
 #[test]

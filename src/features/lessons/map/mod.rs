@@ -1,4 +1,4 @@
-//! The map of the course: its chapters, the path through the open one, and the reader's progress.
+//! The map of the course: its chapters, the stops of the open one, and the reader's progress.
 
 mod emblem;
 mod path;
@@ -11,12 +11,13 @@ use crate::features::practice::{self, Practice};
 use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::library::Loading;
-use crate::ui::caption::Addition;
 use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;
 
 use super::{Course, course};
+
+pub use emblem::apple;
 
 /// The map, or a message if the lessons are not loaded.
 pub fn map(course: &Course, practice: &Practice, page: &Page) -> Html {
@@ -49,10 +50,11 @@ fn missing(on: &Callback<Msg>) -> Element {
 }
 
 fn head(course: &Course, page: &Page) -> Element {
-    let items = Chapter::ALL.into_iter().flat_map(course::items);
+    let done = Chapter::ALL.into_iter().filter(|chapter| course.progress.has_finished(*chapter)).count();
+    let done = t!("{done} of {all} chapters done", done, all = Chapter::ALL.len());
     div("map-head")
         .child(el("h3").child(t!("From one vote to a merge")))
-        .child(span("dim").id("map-done").child(count_done(items, course)))
+        .child(span("dim").id("map-done").child(done))
         .child(continue_button(course, page).class("primary").id("continue"))
 }
 
@@ -69,15 +71,8 @@ pub fn continue_button(course: &Course, page: &Page) -> Element {
         .child(Icon::Forward.draw())
 }
 
-fn count_done(items: impl Iterator<Item = &'static str>, course: &Course) -> String {
-    let items: Vec<&str> = items.collect();
-    let done = items.iter().filter(|item| course.progress.is_done(item)).count();
-    t!("{done} of {all} done", done, all = items.len())
-}
-
 fn chapter_button(chapter: Chapter, course: &Course, theme: Theme, on: &Callback<Msg>) -> Element {
     let progress = &course.progress;
-    let dots = course::items(chapter).map(|item| el("i").class_if("done", progress.is_done(item)));
     let opens = button("chapter")
         .id(format!("chapter-{}", chapter.number()))
         .truth("aria-expanded", chapter == course.open_chapter)
@@ -85,23 +80,7 @@ fn chapter_button(chapter: Chapter, course: &Course, theme: Theme, on: &Callback
         .on_click(press(on, Msg::Lessons(LessonsMsg::ShowChapter(chapter))))
         .child(emblem::emblem(chapter, theme))
         .child(span("chapter-title").child(chapter.number()).child(" ").child(course::title(chapter)))
-        .child(
-            span("chapter-dots").role("img").label(count_done(course::items(chapter), course)).children(dots),
-        )
+        .child(apple(chapter, progress.has_finished(chapter)))
         .child((chapter == Chapter::Split).then(|| span("chapter-note").child(t!("Know Raft? Start here"))));
     el("li").class_if("done", progress.has_finished(chapter)).child(opens)
-}
-
-/// What the card of a chapter's last stop adds, when the reader has done all its stops.
-pub fn end_of_chapter(chapter: Chapter, on: &Callback<Msg>) -> Addition {
-    let done =
-        t!("Chapter {number} is done: {title}.", number = chapter.number(), title = course::title(chapter));
-    let practise = button("button")
-        .id("practise-chapter")
-        .on_click(press(on, Msg::Lessons(LessonsMsg::PractiseChapter(chapter))))
-        .child(t!("Practise this chapter"));
-    Addition {
-        text: p("came good").id("chapter-done").child(Icon::Check.draw()).child(done).into(),
-        buttons: practise.into(),
-    }
 }

@@ -1,4 +1,4 @@
-//! The path through one chapter: its stops with their tasks, and practice at its end.
+//! One chapter on the map: its stops on the path, the card of its ending, and its depth with tasks and practice.
 
 use recraft_history::lesson::Part;
 use recraft_script::library::Entry;
@@ -6,11 +6,12 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{self, Home};
+use crate::features::lessons::ending::{self, Ending};
 use crate::features::lessons::progress::Reached;
 use crate::features::lessons::{Course, course};
 use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::Page;
-use crate::ui::element::{Element, button, el, p, section, span, text};
+use crate::ui::element::{Element, button, div, el, p, section, span, text};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;
 
@@ -22,15 +23,30 @@ pub fn id(chapter: Chapter) -> String {
 }
 
 pub fn path(chapter: Chapter, course: &Course, page: &Page) -> Element {
-    let stops = course::stops(chapter).iter().map(|name| stop(name, course, page));
+    let stops = course::stops(chapter).iter().map(|name| el("li").child(item(name, course, page)));
+    let depth = course::depth(chapter).iter().map(|name| stop(name, course, page));
+    let mut main = div("path-main").child(el("ol").class("path-stops").children(stops));
+    if let Some(ending) = &course.ending_on_map
+        && ending.chapter == chapter
+    {
+        main = main.child(kept(ending, page));
+    }
     // The lab as one file has no other page beside it.
     let has_essay = chapter == Chapter::Split && browser::home() == Home::Folder;
     section("path")
         .id(id(chapter))
         .label(course::title(chapter))
         .attr("hidden", chapter != course.open_chapter)
-        .child(el("ol").class("stops").children(stops).child(practice(chapter, &page.on)))
+        .child(main)
+        .child(el("h4").class("path-more").child(t!("Want more?")))
+        .child(el("ol").class("stops").children(depth).child(practice(chapter, &page.on)))
         .child(has_essay.then(essay))
+}
+
+fn kept(ending: &Ending, page: &Page) -> Element {
+    div("path-card")
+        .child(ending::view::card(ending, page))
+        .child(ending::view::buttons(ending, "map", &page.on))
 }
 
 fn stop(name: &str, course: &Course, page: &Page) -> Element {

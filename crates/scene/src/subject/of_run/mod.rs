@@ -23,7 +23,7 @@ use recraft_telling::words::settings::missing_rule;
 
 use crate::board::{Board, Knowledge};
 use crate::face::CellFace;
-use crate::facts::Facts;
+use crate::facts::{Facts, Standing};
 use crate::proposal::Proposal;
 use crate::thing::{Presence, Thing};
 use crate::view::View;
@@ -112,6 +112,25 @@ impl<'a> RunSource<'a> {
             reader::add_to(&mut subject, facts, knowledge.as_ref(), view);
         }
         subject
+    }
+
+    /// After a violation: a leader, and a running node with another value for the same key. Unlike a conflict of two leaders,
+    /// this can also be a node that only lags behind. So it needs words beside the picture that say what has happened.
+    pub(crate) fn disagreement(&self) -> Option<[(NodeId, Thing); 2]> {
+        let facts = &self.facts;
+        self.world.checks().first_violation()?;
+        let key = *facts.asked.first()?;
+        let mut values = Vec::new();
+        for node in &facts.nodes {
+            if let Some(value) = node.node.and_then(|node| node.machine().data.get(key)) {
+                values.push((node, Thing::of_value(facts.requests, key, value, Presence::Kept)));
+            }
+        }
+        // Of two leaders, the later one comes first.
+        values.sort_by_key(|(node, _)| std::cmp::Reverse((node.standing == Standing::Leader, node.at)));
+        let (leader, own) = values.first()?;
+        let (other, different) = values.iter().find(|(_, thing)| thing.value != own.value)?;
+        Some([(leader.id, own.clone()), (other.id, different.clone())])
     }
 
     fn board(&self) -> Option<Board<'_>> {

@@ -1,0 +1,119 @@
+//! The path through the six chapters, their endings, and the map that keeps them.
+
+use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser, in_each_browser_as};
+
+/// Presses an answer if the page waits for one, or else the main button. Returns the ending on the page, if there is one.
+const GO_ON: &str = "
+    const ending = document.getElementById('chapter-done');
+    if (ending) return ending.textContent;
+    const answers = [...document.querySelectorAll('#you [data-choice]')];
+    const answer = answers[Math.floor(performance.now() / 700) % answers.length];
+    (answer ?? document.getElementById('lesson-next'))?.click();
+    return null;";
+
+/// Whether the card and the main button are whole in the window.
+const FITS: &str = "
+    return ['.ending-card', '#lesson-next', '#want-more'].every((it) => {
+        const { top, bottom, left, right } = document.querySelector(it).getBoundingClientRect();
+        return top >= 0 && left >= 0 && bottom <= innerHeight && right <= innerWidth;
+    });";
+
+fn without_motion(size: Size) -> Look {
+    Look { size, reduced_motion: true, ..Look::default() }
+}
+
+fn first_visit(page: &Page, query: &str) -> Outcome {
+    page.open("")?;
+    page.script::<()>("localStorage.clear();")?;
+    page.open_as_is(query)
+}
+
+/// Presses what the page offers until it shows the end of a chapter.
+fn go_to_ending(page: &Page) -> Outcome<String> {
+    let heading = || page.script::<Option<String>>("return document.getElementById('heading')?.textContent;");
+    loop {
+        let before = heading()?;
+        let mut ending = None;
+        page.wait_until(&format!("the step after {before:?}"), || {
+            ending = page.script::<Option<String>>(GO_ON)?;
+            Ok(ending.is_some() || heading()? != before)
+        })?;
+        if let Some(ending) = ending {
+            return Ok(ending);
+        }
+    }
+}
+
+#[test]
+fn the_main_button_leads_from_the_first_screen_to_the_end_of_the_merge_on_a_phone() {
+    in_each_browser_as(&without_motion(Size::PHONE), |page| {
+        first_visit(page, "")?;
+        page.find("#start")?.click()?;
+        for chapter in 1..=6 {
+            page.find("#lesson")?;
+            assert_eq!(go_to_ending(page)?, format!("Chapter {chapter} is done"));
+            let title = if chapter < 6 { "This is how it breaks." } else { "This is how a merge stops." };
+            assert_eq!(page.find("#ending h2")?.text()?, title);
+            assert!(page.script::<bool>(FITS)?, "chapter {chapter}");
+            if chapter < 6 {
+                page.find("#lesson-next")?.click()?;
+            }
+        }
+        page.expect_accessible("the end of a chapter on a phone")?;
+        assert_eq!(page.find("#lesson-next")?.text()?, "Practise everything");
+        page.find("#want-more")?.click()?;
+        page.find("#lesson-17-merging-clusters:focus")?;
+        assert_eq!(page.find("#map-done")?.text()?, "6 of 6 chapters done");
+        page.expect_accessible("the map on a phone")?;
+        page.find("#practise-6")?.click()?;
+        page.wait_until("a question", || page.script("return /practice=15-/.test(location.search);"))
+    });
+}
+
+#[test]
+fn the_ending_and_the_map_keep_the_apple_that_the_reader_has_broken() {
+    in_each_browser_as(&without_motion(Size::DESKTOP), |page| {
+        first_visit(page, "scenario=chapter-1&step=24")?;
+        let picture = |within: &str| page.find(&format!("{within} .ending-card"))?.attribute("src");
+        go_to_ending(page)?;
+        let solution = picture("#ending")?;
+
+        page.find("#ending-try")?.click()?;
+        for press in ["#move-n4", "#move-n5", "#move-run", "#lesson-next.primary"] {
+            page.find(press)?.click()?;
+        }
+        page.wait_for_text("You broke the apple.")?;
+        page.find("#lesson-next:focus")?;
+        let own = picture("#ending")?;
+        assert_ne!(own, solution);
+        page.find("#ending-save")?.click()?;
+        page.wait_for_text("Saved to your downloads.")?;
+        page.find("#ending-dare")?.click()?;
+        page.wait_for_text("to a friend")?;
+        crate::keeping::reload(page)?;
+        assert_eq!(picture("#ending")?, own);
+
+        page.open("")?;
+        page.find_on_map("chapter-1")?;
+        assert_eq!(picture(".map")?, own);
+        page.open("")?;
+        page.by_role("button", "Continue")?.click()?;
+        page.wait_until("chapter 2", || page.script("return location.search === '?scenario=chapter-2';"))
+    });
+}
+
+#[test]
+fn only_a_lesson_that_an_address_has_opened_ends_with_a_hand_in() {
+    in_each_browser(|page| {
+        first_visit(page, "lesson=03-split-votes&step=21")?;
+        page.find("#lesson-hand-in")?;
+        crate::keeping::reload(page)?;
+        page.find("#lesson-hand-in")?;
+        page.find_on_map("level-1-one-vote")?.click()?;
+        page.wait_until("the end of the level", || {
+            page.script(&format!("if (document.getElementById('level-score')) return true; (() => {{ {GO_ON} }})(); return false;"))
+        })?;
+        assert!(page.all("#lesson-hand-in")?.is_empty());
+        Ok(())
+    });
+}
