@@ -223,6 +223,7 @@ impl Session {
         }
         self.you.chosen = saved.you;
         self.you.latest = saved.choice.and_then(|choice| self.choice_of(&choice));
+        self.follow_moved_beat();
         self.restore_attempt(saved.attempt);
         self.catch_up_with_cursor();
         self.select(selection_of(&saved.selection));

@@ -207,7 +207,7 @@ fn the_split_keeps_the_cut_and_the_and_and_gives_a_hint_for_each_loss() {
     press(&mut session, &[3]);
     watch(&mut session);
     assert!(matches!(outcome(&session), Some(Outcome::NotWon(text)) if text.contains("fails at the")));
-    assert!(hint(&session).starts_with("You can win only"));
+    assert!(hint(&session).contains("any four votes elect n6"));
 
     step(&mut session, MoveStep::Press(Spot::And));
     step(&mut session, MoveStep::Press(Spot::And));
@@ -238,6 +238,27 @@ fn the_main_button_shows_each_solution_and_then_the_story_goes_on_as_it_is_writt
         assert!(is_won(&session) && card(&session).shows_solution, "{name} {number}");
         next(&mut session);
         assert_on_script(&session, name, number + 1);
+    }
+}
+
+#[test]
+fn a_saved_session_keeps_its_caption_if_that_has_moved_to_another_moment() {
+    for other in [1, 9] {
+        // In the earlier version, step 7 stood at the moment of another step.
+        let mut earlier = (*lesson(CHAPTER)).clone();
+        let beats = &mut earlier.script.beats;
+        let moment = beats[other - 1].at;
+        for beat in &mut beats[other.min(7) - 1..other.max(7)] {
+            beat.at = moment;
+        }
+        let mut session = Session::new(Preset::Five, 1);
+        session.play_lesson(Rc::new(earlier), 6);
+        let saved = session.save();
+        let mut back = at(CHAPTER, 1);
+        assert!(back.prepare_for(&saved, |_| None));
+        let history = saved.replay(Some(&back)).finish();
+        back.restore(saved, history);
+        assert_on_script(&back, CHAPTER, 7);
     }
 }
 

@@ -221,6 +221,21 @@ impl Session {
         }
     }
 
+    /// A later version of a lesson can have moved the saved beat to another moment. The reader stays at their caption, so the
+    /// cursor follows it.
+    pub(super) fn follow_moved_beat(&mut self) {
+        if !self.on_script() {
+            return;
+        }
+        let Some(player) = &mut self.player else { return };
+        let place = player.reading.place;
+        player.show_beat_at(self.history.moment());
+        if player.reading.place != place {
+            player.reading.place = place;
+            self.history.seek(player.moment_of(place));
+        }
+    }
+
     pub(super) fn shows_film(&self) -> bool {
         self.player.as_ref().is_some_and(LessonPlayer::is_film)
     }
