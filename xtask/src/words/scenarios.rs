@@ -30,7 +30,9 @@ pub type Translations = BTreeMap<String, String>;
 /// All texts for readers in English. Scenarios of deliberate mistakes have none: the page describes them itself.
 pub fn texts() -> Outcome<BTreeSet<String>> {
     let mut texts = BTreeSet::new();
-    for (_, source) in sources(&[&LIBRARY[..4], &COURSE].concat())? {
+    let mut folders = [&LIBRARY[..], &COURSE].concat();
+    folders.retain(|folder| *folder != "scenarios/mistakes");
+    for (_, source) in sources(&folders)? {
         let _ = with_texts(&source, |text| {
             texts.insert(text.to_owned());
             None

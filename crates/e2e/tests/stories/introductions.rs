@@ -131,7 +131,7 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         page.wait_for_text("A press switches it.")?;
         page.expect_accessible("a failed attempt")?;
         page.by_role("button", "Switch the AND off")?.click()?;
-        page.wait_for_text("So in a split, a new leader needs votes from both halves.")?;
+        page.wait_for_text("So in a split, a new leader needs a majority of each half.")?;
         assert_eq!(page.find("#lesson-next")?.text()?, "Continue");
         assert!(page.all("#verdict")?.is_empty(), "the checks have words that the reader does not know");
         page.find("#lesson-next")?.click()?;

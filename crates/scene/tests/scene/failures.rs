@@ -82,7 +82,10 @@ fn the_apple_breaks_only_when_two_leaders_have_carried_out_two_values() {
         assert_eq!(broken(&scene), (differ && is_found).then_some(["red", "green"]), "at {at_us}");
         assert_eq!(red_words(&scene), [""; 0], "at {at_us}");
     }
-    assert!(broken(&picture(&at_beat(&story, 2))).is_some());
+    let last = picture(&at_beat(&story, 2));
+    assert!(broken(&last).is_some());
+    let ringed: Vec<NodeId> = last.nodes().filter(|node| node.alarmed).map(|node| node.id).collect();
+    assert_eq!(ringed, [NodeId(1), NodeId(6)], "the caption speaks of both leaders");
 }
 
 #[test]
