@@ -14,8 +14,9 @@ use crate::work::Sent;
 
 pub use crate::activity::StartAt;
 pub use features::{
-    DiagramMsg, EditorMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg, OutageMsg, Pane,
-    RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits, WhatIfMsg,
+    DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
+    OutageMsg, Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits,
+    WhatIfMsg,
 };
 pub use places::{Chapter, Dialog, HallView, Tab};
 

@@ -39,7 +39,7 @@ impl App {
 
     fn steps(&self, card: &LessonCard) -> Vec<Room> {
         let is_bare = self.page.embedded.as_ref().is_some_and(|options| options.bare);
-        let has_links = !is_bare && !self.course.is_on_path(self.page.activity());
+        let has_links = !is_bare && !self.course.follows_path(self.page.activity());
         room::steps(card, has_links, self.page.session.names())
     }
 
@@ -104,7 +104,7 @@ impl App {
         let around = Around {
             activity,
             offers_own_run: page.activities.own_run().is_some() && course::stop_of(activity).is_none(),
-            hands_in: self.course.is_set_work(activity),
+            hands_in: self.course.may_be_set_work(activity),
             way_back: page.activities.came_from(),
             hands: page.places.presenting.then_some(&self.hands),
             now: &self.panels.now.what,

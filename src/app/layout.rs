@@ -61,7 +61,11 @@ impl App {
         if let Some(draft) = self.start_logs.draft() {
             return self.editor_of_logs(draft);
         }
-        if let Some(ending) = &self.course.ending {
+        // The presenter view and the legend need the stage.
+        if let Some(ending) = &self.course.ending
+            && !self.page.places.presenting
+            && !self.legend.is_open()
+        {
             return self.last_page(ending);
         }
         let width = self.page.device.width();
@@ -276,7 +280,7 @@ impl App {
             room: if self.page.is_sandbox() { Room::Sandbox } else { Room::Other },
             log: !self.page.has_run(),
             story: self.page.is_calm_story(),
-            is_harm_told: self.page.is_calm_story() && self.course.is_on_path(self.page.activity()),
+            is_harm_told: self.page.is_calm_story() && self.course.follows_path(self.page.activity()),
             heading: None,
             on: self.page.on.clone(),
         }

@@ -46,7 +46,11 @@ impl App {
                 self.course.show_depth(chapter, &mut self.page);
             }
             LessonsMsg::TryChallenge => self.course.try_challenge(page),
-            LessonsMsg::Dare | LessonsMsg::SaveCard | LessonsMsg::SayAtEnding(_) => self.update_ending(msg),
+            LessonsMsg::AtEnding(msg) => {
+                if let Some(ending) = self.course.shown_ending(page) {
+                    ending.update(msg, page);
+                }
+            }
             _ if page.library.loading() != Loading::Done => {
                 self.waits_for_library = Some(msg);
                 page.fetch_library();
@@ -68,16 +72,6 @@ impl App {
             LessonsMsg::GoBack(number) => page.go_back(number),
             LessonsMsg::Practise(question) => self.practice.ask(question.as_deref(), page, works),
             LessonsMsg::ShowWork(text) => handed_in::show(&text, page),
-        }
-    }
-
-    fn update_ending(&mut self, msg: LessonsMsg) {
-        let Some(ending) = self.course.shown_ending(&self.page) else { return };
-        match msg {
-            LessonsMsg::Dare => ending.dare(&self.page),
-            LessonsMsg::SaveCard => ending.save(&self.page),
-            LessonsMsg::SayAtEnding(said) => ending.said = said,
-            _ => {}
         }
     }
 

@@ -39,12 +39,7 @@ pub enum LessonsMsg {
     WantMore(super::Chapter),
     /// Open the challenge of the shown ending.
     TryChallenge,
-    /// Copy the address of this challenge.
-    Dare,
-    /// Save the card of the shown ending.
-    SaveCard,
-    /// Say what has become of one of these two.
-    SayAtEnding(String),
+    AtEnding(EndingMsg),
     /// Ask the practice questions of one chapter from now on.
     PractiseChapter(super::Chapter),
     PractiseEverything,
@@ -54,6 +49,16 @@ pub enum LessonsMsg {
     Practise(Option<String>),
     /// Show what a student has handed in. The text contains the code.
     ShowWork(String),
+}
+
+/// What the reader does with the ending of a chapter.
+#[derive(Clone, Debug)]
+pub enum EndingMsg {
+    /// Copy the address of its challenge.
+    Dare,
+    SaveCard,
+    /// Say what has become of one of these two.
+    Say(String),
 }
 
 #[derive(Clone, Debug)]

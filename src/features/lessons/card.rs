@@ -186,14 +186,16 @@ fn other_ways(card: &LessonCard, after: After<'_>, around: Around<'_>) -> Elemen
             (card.is_over() && after.is_on_path() && around.activity.is_scenario())
                 .then(|| try_it("button", on)),
         )
-        .child(hands_in.then(|| {
-            button("button")
-                .id("lesson-hand-in")
-                .title(t!("Get a code with your answers for your teacher"))
-                .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
-                .child(t!("Hand in…"))
-        }))
+        .child(hands_in.then(|| hand_in(on)))
         .child((around.offers_own_run && card.is_over()).then(|| way_home(on)))
+}
+
+pub fn hand_in(on: &Callback<Msg>) -> Element {
+    button("button")
+        .id("lesson-hand-in")
+        .title(t!("Get a code with your answers for your teacher"))
+        .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
+        .child(t!("Hand in…"))
 }
 
 /// How many pages come before the shown one, and how many there are. Those of side roads count, too.

@@ -28,7 +28,7 @@ impl Course {
             let link = Link::Lesson(lesson.to_owned());
             return vec![(link.clone(), title_of(&link, library))];
         }
-        if self.is_on_path(page.activity()) || (card.is_over() && self.next(page).is_some()) {
+        if self.follows_path(page.activity()) || (card.is_over() && self.next(page).is_some()) {
             // The path and the end of a stop have one way on.
             return Vec::new();
         }
@@ -36,7 +36,7 @@ impl Course {
     }
 
     /// Whether the reader follows the path. Then the page leaves out what leads away from it.
-    pub fn is_on_path(&self, activity: &Activity) -> bool {
+    pub fn follows_path(&self, activity: &Activity) -> bool {
         !self.is_assigned && stop_of(activity).is_some_and(course::is_on_path)
     }
 
@@ -57,22 +57,23 @@ impl Course {
     }
 
     /// Whether a teacher can have asked for the activity. A reader who has chosen a stop alone needs no way to hand it in.
-    pub fn is_set_work(&self, activity: &Activity) -> bool {
+    pub fn may_be_set_work(&self, activity: &Activity) -> bool {
         match activity.name_in_course() {
             Some(name) => self.is_assigned || self.set_work.as_deref() == Some(name),
             None => stop_of(activity).is_none(),
         }
     }
 
-    /// The chapter whose ending takes the place of this card. Set work ends with its score, and with the way to hand it in.
+    /// The chapter whose ending takes the place of this card.
     pub(super) fn ended_chapter(&self, card: &LessonCard, activity: &Activity) -> Option<Chapter> {
-        if !card.is_over() || self.is_assigned || self.is_set_work(activity) {
+        if !card.is_over() || !self.follows_path(activity) {
             return None;
         }
         let stop = stop_of(activity)?;
         let chapter = chapter_of(stop)?;
-        let is_last = course::stops(chapter).last() == Some(&stop);
-        if is_last && self.progress.has_finished(chapter) { Some(chapter) } else { None }
+        // A friend's link opens only the last challenge, which does not finish the chapter.
+        let is_only_stop = course::stops(chapter) == [stop];
+        if is_only_stop || self.progress.has_finished(chapter) { Some(chapter) } else { None }
     }
 }
 

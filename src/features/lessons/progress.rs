@@ -86,7 +86,7 @@ impl Progress {
     }
 
     /// Whether the reader has come beyond the first step.
-    fn has_read(&self, name: &str) -> bool {
+    pub fn has_read(&self, name: &str) -> bool {
         self.of(name).is_some_and(|reached| reached != Reached::Beat(0))
     }
 

@@ -14,7 +14,7 @@ use crate::page::opening::FORWARD;
 use crate::session::{Action, LessonCard, LessonStep, YouStep};
 
 use super::Course;
-use super::course::stop_of;
+use super::course::{is_on_path, stop_of};
 use super::ending::Ending;
 use super::games::Game;
 use super::standing::Standing;
@@ -79,6 +79,14 @@ impl Course {
         let story = stop.filter(|stop| STORIES.contains(stop)).map(str::to_owned);
         let Some(name) = story.or_else(|| page.activity().counts_as(&page.session)) else { return };
         self.read_progress();
+        // A friend's link opens the last step of a chapter. The reader still has the chapter before them.
+        if STORIES.contains(&name.as_str())
+            && is_on_path(&name)
+            && place + 1 >= end
+            && !self.progress.has_read(&name)
+        {
+            return;
+        }
         // A look at the first step does not change what comes next.
         let is_read = stop == Some(&name) && place > 0;
         if is_read && stop != self.latest && page.embedded.is_none() {

@@ -88,6 +88,8 @@ fn the_picture_keeps_its_size_while_the_run_plays_onto_a_side_road() {
                  .observe(document.body, { subtree: true, childList: true, attributes: true });",
         )?;
         page.find("#lesson-next")?.click()?;
+        page.find("#move-n1")?;
+        page.find("#lesson-next")?.click()?;
         page.find("#lesson[data-place='2'][data-moving=false]")?;
         let heights: Vec<f64> = page.script("return heights;")?;
         assert!(

@@ -75,7 +75,11 @@ fn the_ending_and_the_map_keep_the_apple_that_the_reader_has_broken() {
     in_each_browser_as(&without_motion(Size::DESKTOP), |page| {
         first_visit(page, "scenario=chapter-1&step=24")?;
         let picture = |within: &str| page.find(&format!("{within} .ending-card"))?.attribute("src");
-        go_to_ending(page)?;
+        // A friend has sent this address, so the chapter is still open.
+        assert_eq!(go_to_ending(page)?, "This is the last step of chapter 1");
+        assert_eq!(page.find("#lesson-next")?.text()?, "Start: Elect a leader");
+        page.open_as_is("scenario=chapter-1&step=23")?;
+        assert_eq!(go_to_ending(page)?, "Chapter 1 is done");
         let solution = picture("#ending")?;
 
         page.find("#ending-try")?.click()?;

@@ -24,7 +24,7 @@ fn open_chapter(page: &Page, step: usize, more: &str) -> Outcome {
 }
 
 /// The number in the heading. It is 25 at the end.
-const STEP: &str = "if (document.querySelector('#lesson[data-place=\"24\"]')) return 25;
+const STEP: &str = "if (document.getElementById('ending')) return 25;
     return Number(document.querySelector('#heading .count')?.textContent.match(/\\d+/)[0] ?? 0);";
 
 /// Presses the main button while the run plays to the next step, which skips the way.

@@ -10,10 +10,11 @@ use recraft_scene::scene::Scene;
 use recraft_script::library::Entry;
 use recraft_script::moves::{self, Challenge, Played};
 use recraft_sim::world::World;
+use recraft_words::punctuation::{paragraph, signs, with_colon, with_full_stop};
 use recraft_words::t;
 
 use crate::browser::{self, Home};
-use crate::msg::{Chapter, LessonsMsg, Msg};
+use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::library::scenario;
 use crate::session::Challenges;
@@ -27,7 +28,7 @@ const SAVED_SCALE: f64 = 2.0;
 pub struct Ending {
     pub chapter: Chapter,
     /// Whether the picture shows the reader's own attempt.
-    pub is_own: bool,
+    is_own: bool,
     /// The place of the challenge in its story.
     place: usize,
     /// Why the right rule is needed.
@@ -35,7 +36,7 @@ pub struct Ending {
     world: World,
     cue: Cue,
     /// What has become of the reader's wish to share or save it.
-    pub said: String,
+    said: String,
 }
 
 impl Ending {
@@ -96,6 +97,22 @@ impl Ending {
         CardWords { headline, note }
     }
 
+    /// What the picture shows, for screen readers.
+    fn apples(&self) -> String {
+        let mut nodes = Vec::new();
+        for server in self.world.servers() {
+            let state = match server.node() {
+                Some(node) => {
+                    let data = node.machine().data.iter().map(|(key, value)| format!("{key} = {value}"));
+                    data.collect::<Vec<_>>().join(signs().list)
+                }
+                None => t!("down").to_owned(),
+            };
+            nodes.push(with_full_stop(&with_colon(server.id(), state)));
+        }
+        paragraph(&nodes)
+    }
+
     fn card(&self, theme: Theme) -> Scene {
         card(&self.world, &self.cue, theme, &self.words())
     }
@@ -109,7 +126,15 @@ impl Ending {
         Some(format!("{}?scenario={story}&step={}", browser::address(), self.place + 1))
     }
 
-    pub fn dare(&self, page: &Page) {
+    pub fn update(&mut self, msg: EndingMsg, page: &Page) {
+        match msg {
+            EndingMsg::Dare => self.dare(page),
+            EndingMsg::SaveCard => self.save(page),
+            EndingMsg::Say(said) => self.said = said,
+        }
+    }
+
+    fn dare(&self, page: &Page) {
         let Some(address) = self.address() else { return };
         let on = page.on.clone();
         browser::copy(&address.clone(), move |is_copied| {
@@ -118,11 +143,11 @@ impl Ending {
             } else {
                 t!("Send this link to a friend: {address}", address)
             };
-            on.emit(Msg::Lessons(LessonsMsg::SayAtEnding(said)));
+            on.emit(Msg::Lessons(LessonsMsg::AtEnding(EndingMsg::Say(said))));
         });
     }
 
-    pub fn save(&self, page: &Page) {
+    fn save(&self, page: &Page) {
         let on = page.on.clone();
         let name = format!("recraft-chapter-{}.png", self.chapter.number());
         browser::save_png(&self.card(Theme::Light), SAVED_SCALE, name, move |is_saved| {
@@ -131,7 +156,7 @@ impl Ending {
             } else {
                 t!("This browser does not allow the page to save files.")
             };
-            on.emit(Msg::Lessons(LessonsMsg::SayAtEnding(said.into())));
+            on.emit(Msg::Lessons(LessonsMsg::AtEnding(EndingMsg::Say(said.into()))));
         });
     }
 
@@ -187,6 +212,7 @@ mod tests {
     fn the_picture_has_the_cut_with_which_the_reader_has_won() {
         let ending = Ending::of(Chapter::Elect, &with_cut(&[4, 5])).unwrap();
         assert_eq!((ending.title(), ending.place), ("You broke the apple.", 23));
+        assert!(ending.apples().contains("n3: apple = red. n4: apple = green."), "{}", ending.apples());
         let sides = ending.world.partition().unwrap();
         assert!(sides.contains(&[NodeId(4), NodeId(5)].into_iter().collect()), "{sides:?}");
     }

@@ -1,13 +1,14 @@
 //! The page at the end of a chapter, and the parts of it that the map shows, too.
 
 use recraft_scene::compose::CARD_SIZE;
-use recraft_words::punctuation::{signs, split_sentences, two_sentences};
+use recraft_words::punctuation::{paragraph, signs, split_sentences};
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::features::lessons::card::hand_in;
 use crate::features::lessons::map::{self, apple};
 use crate::features::lessons::{Course, course};
-use crate::msg::{Chapter, LessonsMsg, Msg};
+use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
 use crate::ui::element::{Element, button, div, el, p, span};
@@ -23,13 +24,22 @@ pub fn ending(ending: &Ending, course: &Course, page: &Page) -> Element {
         .id("want-more")
         .on_click(press(&page.on, Msg::Lessons(LessonsMsg::WantMore(chapter))))
         .child(t!("Lessons, tasks and practice"));
+    let done = if course.progress.has_finished(chapter) {
+        t!("Chapter {number} is done", number = chapter.number())
+    } else {
+        t!("This is the last step of chapter {number}", number = chapter.number())
+    };
     let words = div("ending-words")
         .id("ending-words")
-        .child(p("dim").id("chapter-done").child(t!("Chapter {number} is done", number = chapter.number())))
+        .child(p("dim").id("chapter-done").child(done))
         .child(el("h2").child(ending.title()))
         .child(learned(&ending.learned));
+    let mut row = buttons(ending, "ending", &page.on);
+    if course.may_be_set_work(page.activity()) {
+        row = row.child(hand_in(&page.on));
+    }
     let ways = div("ending-ways")
-        .child(buttons(ending, "ending", &page.on))
+        .child(row)
         .child(p("dim").child(t!("Want more?")).child(signs().space).child(more));
     let onward = map::continue_button(course, page)
         .class("primary")
@@ -55,7 +65,7 @@ fn learned(text: &str) -> Element {
 
 pub fn card(ending: &Ending, page: &Page) -> Element {
     let words = ending.words();
-    picture(&ending.card(page.device.palette()), two_sentences(words.headline, words.note))
+    picture(&ending.card(page.device.palette()), paragraph(&[words.headline, words.note, &ending.apples()]))
         .class("ending-card")
         .attr("width", CARD_SIZE.0.to_string())
         .attr("height", CARD_SIZE.1.to_string())
@@ -70,10 +80,18 @@ pub fn buttons(ending: &Ending, ids: &str, on: &Callback<Msg>) -> Element {
         row = row.child(one("try", LessonsMsg::TryChallenge).child(t!("Try it yourself")));
     }
     if ending.address().is_some() {
-        row = row.child(one("dare", LessonsMsg::Dare).child(Icon::Link.draw()).child(t!("Dare a friend")));
+        row = row.child(
+            one("dare", LessonsMsg::AtEnding(EndingMsg::Dare))
+                .child(Icon::Link.draw())
+                .child(t!("Dare a friend")),
+        );
     }
-    row.child(one("save", LessonsMsg::SaveCard).child(Icon::Save.draw()).child(t!("Save the picture")))
-        .child(p("ending-said").id(format!("{ids}-said")).role("status").child(ending.said.clone()))
+    row.child(
+        one("save", LessonsMsg::AtEnding(EndingMsg::SaveCard))
+            .child(Icon::Save.draw())
+            .child(t!("Save the picture")),
+    )
+    .child(p("ending-said").id(format!("{ids}-said")).role("status").child(ending.said.clone()))
 }
 
 fn chapters(present: Chapter, course: &Course) -> Element {
