@@ -8,7 +8,7 @@ use crate::features::moves::card::good;
 use crate::msg::{LessonsMsg, Msg};
 use crate::session::LessonCard;
 use crate::ui::caption::Addition;
-use crate::ui::element::{button, div, el, fragment, p};
+use crate::ui::element::{Element, button, div, el, fragment, p};
 use crate::ui::press::press;
 
 use super::You;
@@ -64,10 +64,14 @@ pub fn is_right_answer(card: &LessonCard) -> bool {
     follows_turn(card) && matches!(card.says(), Some(Says::Answer { text, .. }) if chosen == Some(text))
 }
 
-fn end(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Addition {
+pub fn score(card: &LessonCard) -> Element {
     let Score { right, all } = Score::of(card);
-    let score = el("strong").child(t!("{right} of {all} right at the first try.", right, all));
-    let mut end = div("level-end").child(p("came").id("level-score").child(score));
+    let words = t!("{right} of {all} right at the first try.", right, all);
+    p("came").id("level-score").child(el("strong").child(words))
+}
+
+fn end(you: &You, card: &LessonCard, on: &Callback<Msg>) -> Addition {
+    let mut end = div("level-end").child(score(card));
     let Some(number) = number(card) else { return Addition::of_text(end.into()) };
     let again = button("button")
         .id("level-again")

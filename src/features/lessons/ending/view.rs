@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::features::lessons::card::hand_in;
 use crate::features::lessons::map::{self, apple};
 use crate::features::lessons::{Course, course};
+use crate::features::you::level::score;
 use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
@@ -35,12 +36,14 @@ pub fn ending(ending: &Ending, course: &Course, page: &Page) -> Element {
         .child(el("h2").child(ending.title()))
         .child(learned(&ending.learned));
     let mut row = buttons(ending, "ending", &page.on);
-    if course.may_be_set_work(page.activity()) {
+    let mut ways = div("ending-ways");
+    if course.may_be_set_work(page.activity())
+        && let Some(level) = page.session.lesson()
+    {
+        ways = ways.child(score(&level));
         row = row.child(hand_in(&page.on));
     }
-    let ways = div("ending-ways")
-        .child(row)
-        .child(p("dim").child(t!("Want more?")).child(signs().space).child(more));
+    let ways = ways.child(row).child(p("dim").child(t!("Want more?")).child(signs().space).child(more));
     let onward = map::continue_button(course, page)
         .class("primary")
         .id(FORWARD)
