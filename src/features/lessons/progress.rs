@@ -102,8 +102,8 @@ impl Progress {
         has_taken_path || (had_no_story && depth(chapter).iter().all(|stop| self.is_done(stop)))
     }
 
-    /// The first open stop on the path, from the chapter that the reader has read last. What they have skipped comes at the
-    /// end.
+    /// The first open stop on the path, from the chapter that the reader has read last.
+    /// What they have skipped comes at the end.
     pub fn next_stop(&self, latest: Option<&'static str>) -> Option<&'static str> {
         let latest = latest.or_else(|| all_stops().filter(|stop| self.has_read(stop)).last());
         let from = match latest {

@@ -221,8 +221,8 @@ impl Session {
         }
     }
 
-    /// A later version of a lesson can have moved the saved beat to another moment. The reader stays at their caption, so the
-    /// cursor follows it.
+    /// A later version of a lesson can have moved the saved beat to another moment.
+    /// The reader stays at their caption, so the cursor follows it.
     pub(super) fn follow_moved_beat(&mut self) {
         if !self.on_script() {
             return;

@@ -39,7 +39,10 @@ pub(super) fn broken(
     let (inner, outer) = on_cut.split_at(on_cut.len() / 2);
     offer(inner.to_vec());
     let middle = pt(scene.width / 2.0, scene.height / 2.0);
-    offer(from_the_middle(between.0, between.1).chain([middle]).chain(outer.iter().copied()).collect());
+    let mut elsewhere: Vec<Point> = from_the_middle(between.0, between.1).collect();
+    elsewhere.push(middle);
+    elsewhere.extend(outer);
+    offer(elsewhere);
     placer.offer(Rank::Harm, choices);
 }
 

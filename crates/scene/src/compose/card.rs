@@ -34,7 +34,7 @@ pub fn card(world: &World, cue: &Cue, theme: Theme, words: &CardWords<'_>) -> Sc
     let source = RunSource::new(world, None, &view, cue, None);
     let mut subject = source.subject();
     subject.missing_rules.clear();
-    if subject.conflict.is_none() {
+    if subject.conflict.is_none() && world.checks().first_violation().is_some() {
         subject.conflict = source.disagreement();
         // The checks name witnesses, which a card cannot explain.
         for node in &mut subject.nodes {

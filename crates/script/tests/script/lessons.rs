@@ -208,7 +208,7 @@ fn the_length_of_a_choice_does_not_give_the_answer_away() {
             longest += f64::from(right > most);
             shortest += f64::from(right < least);
             by_chance += 1.0 / f64::from(u8::try_from(choices.len()).expect("a few choices"));
-            // About one word.
+            // A reader notices a difference of more than about one word.
             if right > most + 5 || right + 5 < least {
                 striking.push(format!("{}: {text}", entry.name()));
             }

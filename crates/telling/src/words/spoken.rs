@@ -57,7 +57,7 @@ pub fn label(cargo: &Cargo, in_sight: InSight, names: &NodeNames) -> String {
         Body::PullUnknown { .. } => t!("I do not know"),
         Body::AskPassed { cluster, .. } => return t!("have you left {cluster}?", cluster),
         Body::HavePassed { cluster } => return t!("I have left {cluster}", cluster),
-        Body::Prepare2PC { .. } => t!("shall we merge?"),
+        Body::Prepare2PC { .. } => t!("will you merge?"),
         Body::Commit2PC { outcome: Outcome::Committed(_), .. } => t!("we merge"),
         Body::Commit2PC { outcome: Outcome::Aborted(_), .. } => t!("we do not merge"),
         Body::QueryOutcome { .. } => t!("what is the decision?"),

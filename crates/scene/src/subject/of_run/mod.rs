@@ -114,11 +114,10 @@ impl<'a> RunSource<'a> {
         subject
     }
 
-    /// After a violation: a leader, and a running node with another value for the same key. Unlike a conflict of two leaders,
+    /// A leader, and a running node with another value for the same key. Unlike a conflict of two leaders,
     /// this can also be a node that only lags behind. So it needs words beside the picture that say what has happened.
     pub(crate) fn disagreement(&self) -> Option<[(NodeId, Thing); 2]> {
         let facts = &self.facts;
-        self.world.checks().first_violation()?;
         let key = *facts.asked.first()?;
         let mut values = Vec::new();
         for node in &facts.nodes {
