@@ -2,13 +2,12 @@
 
 use std::rc::Rc;
 
-use recraft_history::Moment;
-use recraft_history::lesson::{Beat, Lesson, Part, Says, Script};
+use recraft_history::lesson::{Lesson, Part, Script};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::settings::Settings;
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
-use recraft_script::moves::Challenge;
+use recraft_script::moves::first_toy;
 use recraft_script::task::Judge;
 use recraft_script::{parse, practice};
 use recraft_share::hand_in::Played;
@@ -26,9 +25,6 @@ const AHEAD_US: u64 = 60_000_000;
 
 /// With this seed, the first election has a winner at once, and so has the next one if the visitor crashes it.
 pub const FIRST_SEED: u64 = 3;
-
-/// The first screen, with the run of [`Preset::Five`] and [`FIRST_SEED`]. The page writes its sentences.
-const FIRST_TOY: &str = include_str!("first-screen.scenario");
 
 /// A request to open an activity, with everything that this needs.
 pub enum Opening {
@@ -119,7 +115,7 @@ impl Opening {
             Self::FirstScreen => {
                 session.start(Preset::Five, FIRST_SEED);
                 session.act(Action::SetAutoSpeed);
-                if let Some(toy) = Challenge::all_of_text(FIRST_TOY, Edition::LATEST).pop() {
+                if let Some(toy) = first_toy() {
                     session.play_toy(&Rc::new(toy));
                 }
                 (Activity::FirstScreen, None)
@@ -223,7 +219,9 @@ impl Setting {
         match self {
             _ if entry.beats() == 0 => None,
             Self::Page => Some(entry.lesson().clone()),
-            Self::Embedded { captions } => captions.then(|| with_opening(entry.lesson().clone())),
+            Self::Embedded { captions } => {
+                captions.then(|| Rc::new(Lesson::clone(entry.lesson()).with_opening()))
+            }
         }
     }
 }
@@ -254,7 +252,7 @@ impl Written {
         if is_embedded && self.played.title.is_none() && self.played.about.is_empty() {
             Rc::make_mut(&mut lesson).title.clear();
         } else if is_embedded {
-            lesson = with_opening(lesson);
+            lesson = Rc::new(Rc::unwrap_or_clone(lesson).with_opening());
         }
         let with_task = match parse(&self.played.text).ok() {
             Some(scenario) if scenario.task.is_some() => Some(scenario.as_of(self.edition())),
@@ -302,17 +300,4 @@ impl StartAt {
             }
         }
     }
-}
-
-/// If the first caption comes later, adds one with the title at the beginning. So the reader also sees what
-/// happens before the first caption.
-fn with_opening(mut lesson: Rc<Lesson>) -> Rc<Lesson> {
-    if lesson.script.beats.first().is_some_and(|beat| beat.at.at_us > 0) {
-        let lesson = Rc::make_mut(&mut lesson);
-        let text = if lesson.about.is_empty() { lesson.title.clone() } else { lesson.about.clone() };
-        let says = Says::plain(text);
-        lesson.script.begin_with(Beat { at: Moment { at_us: 0, given: 0 }, says });
-        lesson.has_opening = true;
-    }
-    lesson
 }

@@ -5,6 +5,7 @@ mod embedded;
 use std::rc::Rc;
 
 use recraft_history::lesson::{Layout, Spot};
+use recraft_telling::outline::Outline;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -22,7 +23,6 @@ use crate::features::lessons::ending::{self, Ending};
 use crate::features::moves::targets::targets;
 use crate::features::now::now;
 use crate::features::offers::view::offers;
-use crate::features::outline::model::Outline;
 use crate::features::outline::view as outline;
 use crate::features::rules::view as rules;
 use crate::features::settings::view as settings;

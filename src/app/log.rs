@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::app::embedding::bar::embed_bar;
 use crate::browser::whole_lab;
 use crate::features::log_reader::view;
-use crate::features::outline::model::Outline;
+use crate::features::outline;
 use crate::features::space_time;
 use crate::features::space_time::model::SpaceTime;
 use crate::features::stage::view::stage_to_watch;
@@ -27,7 +27,7 @@ impl App {
     pub fn refresh_log(&mut self) -> bool {
         let Some(shown) = self.page.log() else { return false };
         let timeline = Rc::new(Timeline::of_log(shown));
-        let outline = Rc::new(Outline::of_log(shown));
+        let outline = Rc::new(outline::of_log(shown));
         let changed = self.panels.timeline != timeline
             || self.panels.outline != outline
             || self.panels.playback != *shown.playback();

@@ -5,13 +5,14 @@ use std::rc::Rc;
 
 use recraft_telling::facts::Facts;
 use recraft_telling::now::Now;
+use recraft_telling::outline::Outline;
 
 use crate::activity::Activities;
 use crate::app::views::View;
 use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::suggest::suggestions;
 use crate::features::offers::model::Offers;
-use crate::features::outline::model::Outline;
+use crate::features::outline::of_session;
 use crate::features::timeline::model::Timeline;
 use crate::msg::Tab;
 use crate::session::acts::Act;
@@ -53,7 +54,7 @@ impl Panels {
             view: View::of(tab, session),
             violations: session.world().checks().violations().count(),
             has_lost: Facts::of(session.world()).lost_entries().is_some(),
-            outline: Rc::new(Outline::of(session)),
+            outline: Rc::new(of_session(session)),
             suggestions: Rc::new(suggestions(session, offers.as_ref(), activities)),
             offers,
             inspected: Inspected::of(session),

@@ -24,7 +24,6 @@ pub mod memory;
 mod moves;
 mod next_value;
 mod node_state;
-mod pace;
 pub mod past;
 mod playback;
 pub mod preset;

@@ -1,7 +1,7 @@
 //! Answers the questions of the panels about the world and the selection.
 
 use recraft_protocol::node::Role;
-use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::flight::Flight;
@@ -49,12 +49,6 @@ impl Session {
             _ => false,
         };
         given.filter(|timed| is_own(&timed.command)).count() as u64
-    }
-
-    /// The nodes that do not belong to any cluster.
-    pub fn spares(&self) -> NodeSet {
-        let spare = |server: &&Server| server.node_or_disk().cluster().is_none();
-        self.world().servers().filter(spare).map(Server::id).collect()
     }
 
     /// Whether a partition separates a node from all others.

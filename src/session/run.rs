@@ -9,6 +9,7 @@ use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
+use recraft_telling::pace::pace;
 
 use super::action::{Action, Editor, Selection};
 use super::compare::Compared;
@@ -17,7 +18,6 @@ use super::event::Outbox;
 use super::feed::Feed;
 use super::lesson::LessonPlayer;
 use super::moves::Moves;
-use super::pace::pace;
 use super::past::{self, Past};
 use super::playback::Playback;
 use super::preset::title;

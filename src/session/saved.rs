@@ -12,10 +12,10 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::code::{Code, Reader, Unreadable, write_run};
 use recraft_sim::code_of_record;
 use recraft_sim::hash::StableHasher;
+use recraft_telling::pace::pace;
 
 use super::lesson::Reading;
 use super::moves::Attempt;
-use super::pace::pace;
 use super::preset::{Preset, named, title};
 use super::record::Record;
 use super::task::Trying;

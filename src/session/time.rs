@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use recraft_history::{Kinds, Moment, Played, Stop};
+use recraft_telling::pace::pace;
 use recraft_telling::words::{Importance, sentence};
 use recraft_words::{NodeNames, t};
 
 use super::Session;
 use super::action::Travel;
 use super::compare::Compared;
-use super::pace::pace;
 
 /// How far a skip goes if no important event happens.
 const SKIP_US_MAX: u64 = 1_000_000;

@@ -1,5 +1,6 @@
 //! The icons of the page: lines on a grid of 16 units, in the colour of the text beside them.
 
+use recraft_scene::icons;
 use yew::Html;
 
 use super::element::el;
@@ -38,9 +39,6 @@ pub enum Icon {
     Twice,
     Whole,
     Scissors,
-    Power,
-    Arrow,
-    Timer,
     Link,
     Save,
     Share,
@@ -62,15 +60,15 @@ impl Icon {
         match self {
             Self::Save => "M8 2.4v7M5 6.6l3 3 3-3M2.8 10.8v2.6h10.4v-2.6",
             Self::Share => "M8 10V2.4M5 5.2 8 2.2l3 3M4.6 7.4H3v6.2h10V7.4h-1.6",
-            Self::Play => "M4.5 2.8v10.4l8.7-5.2z",
-            Self::Pause => "M4 3h2.6v10H4zM9.4 3H12v10H9.4z",
+            Self::Play => icons::PLAY,
+            Self::Pause => icons::PAUSE,
             Self::Next => "M3.2 3.2v9.6L10 8zM11.4 3.2v9.6",
             Self::Skip => "M1.8 3.4v9.2L7.4 8zM8 3.4v9.2L13.6 8zM14.2 3.4v9.2",
             Self::Back => "M12.8 3.2v9.6L6 8zM4.6 3.2v9.6",
             Self::ToStart => "M11.4 3.6 7 8l4.4 4.4M4.6 3.6v8.8",
             Self::ToEnd => "M4.6 3.6 9 8l-4.4 4.4M11.4 3.6v8.8",
             Self::Undo => "M5.6 3 2.8 5.8l2.8 2.8M3 5.8h6.2a3.7 3.7 0 0 1 0 7.4H6",
-            Self::Redo => "M10.4 3l2.8 2.8-2.8 2.8M13 5.8H6.8a3.7 3.7 0 0 0 0 7.4H10",
+            Self::Redo => icons::REDO,
             Self::Pen => "M3 13l.7-2.9 7-7 2.2 2.2-7 7zM9.6 4.2l2.2 2.2",
             Self::Compare => "M3 5h8.6M9.2 2.4 11.8 5 9.2 7.6M13 11H4.4M6.8 8.4 4.2 11l2.6 2.6",
             Self::Sun => {
@@ -81,7 +79,7 @@ impl Icon {
                 "M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 0 0 8 2.2zM8 2.2v11.6M8 4.6h4.7M8 7h5.7M8 9.4h5.6M8 11.8h4.3"
             }
             Self::Help => "M5.9 6.1a2.1 2.1 0 1 1 3.2 1.8c-.7.4-1.1.9-1.1 1.7M8 11.9v.1",
-            Self::Close => "M4 4l8 8M12 4l-8 8",
+            Self::Close => icons::CLOSE,
             Self::Check => "M3.4 8.4l3 3 6.2-6.6",
             Self::Alarm => "M8 2.4 14.4 13.4H1.6zM8 6.6v3M8 11.4v.1",
             Self::Dice => {
@@ -89,8 +87,8 @@ impl Icon {
             }
             Self::Forward => "M6.4 3.6 10.8 8l-4.4 4.4",
             Self::Backward => "M9.6 3.6 5.2 8l4.4 4.4",
-            Self::Plus => "M8 3.2v9.6M3.2 8h9.6",
-            Self::Minus => "M3.2 8h9.6",
+            Self::Plus => icons::PLUS,
+            Self::Minus => icons::MINUS,
             Self::Previous => "M8.6 3.8 4.4 8l4.2 4.2M4.6 8h8",
             Self::Following => "M7.4 3.8 11.6 8l-4.2 4.2M3.4 8h8",
             Self::ChevronDown => "M3.6 6 8 10.4 12.4 6",
@@ -114,35 +112,37 @@ impl Icon {
             Self::Contrast => {
                 "M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 0 0 8 2.2zM8 2.2v11.6M8 5.2 4 11M8 8.6 5.4 12.6M8 2.2 2.6 9"
             }
-            Self::Arrow => "M2.8 8h10.4M9 3.8 13.2 8 9 12.2",
-            Self::Power => "M8 2v5.6M4.8 4.2a5.1 5.1 0 1 0 6.4 0",
-            Self::Timer => "M8 4a5 5 0 1 0 0 10A5 5 0 0 0 8 4zM8 9l2-2.1M6.2 1.6h3.6",
-            Self::Link => {
-                "M6.6 4.8H5.2a3.2 3.2 0 0 0 0 6.4h1.4M9.4 4.8h1.4a3.2 3.2 0 0 1 0 6.4H9.4M5.6 8h4.8"
-            }
+            Self::Link => icons::LINK,
             Self::Search => "M7 2.6a4.4 4.4 0 1 0 0 8.8 4.4 4.4 0 0 0 0-8.8zM10.2 10.2l3.4 3.4",
             Self::Legend => "M3.4 4.2v.01M6.4 4.2h6.4M3.4 8v.01M6.4 8h6.4M3.4 11.8v.01M6.4 11.8h6.4",
-            Self::Scissors => {
-                "M5.9 9.9 13 2.8M10.1 9.9 3 2.8M4.6 9.4a2 2 0 1 0 0 4 2 2 0 0 0 0-4zM11.4 9.4a2 2 0 1 0 0 4 2 2 0 0 0 0-4z"
-            }
+            Self::Scissors => icons::SCISSORS,
         }
     }
 
     pub fn draw(self) -> Html {
-        let filled = matches!(self, Self::Play | Self::Pause | Self::Next | Self::Back | Self::Skip);
-        let fill = if filled { "currentColor" } else { "none" };
-        el("svg")
-            .attr("viewBox", "0 0 16 16")
-            .attr("aria-hidden", "true")
-            .attr("focusable", "false")
-            .attr("fill", fill)
-            .attr("stroke", "currentColor")
-            .attr("stroke-width", "1.5")
-            .attr("stroke-linecap", "round")
-            .attr("stroke-linejoin", "round")
-            .child(el("path").attr("d", self.path()))
-            .into()
+        let is_filled = matches!(self, Self::Next | Self::Back | Self::Skip) || icons::is_filled(self.path());
+        svg(self.path(), is_filled)
     }
+}
+
+/// One of the [icons] that films have, too.
+pub fn draw(path: &'static str) -> Html {
+    svg(path, icons::is_filled(path))
+}
+
+fn svg(path: &'static str, is_filled: bool) -> Html {
+    let fill = if is_filled { "currentColor" } else { "none" };
+    el("svg")
+        .attr("viewBox", "0 0 16 16")
+        .attr("aria-hidden", "true")
+        .attr("focusable", "false")
+        .attr("fill", fill)
+        .attr("stroke", "currentColor")
+        .attr("stroke-width", "1.5")
+        .attr("stroke-linecap", "round")
+        .attr("stroke-linejoin", "round")
+        .child(el("path").attr("d", path))
+        .into()
 }
 
 /// The logo of the lab: one cluster becomes two.

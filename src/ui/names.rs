@@ -6,15 +6,13 @@
 //! The text of a caption has the numbers of its nodes. They give the colours, and only here do they become the names of the run.
 //! So the sentences that the lab writes for a caption use [`NUMBERS`](recraft_words::NUMBERS), as authors do.
 
-use recraft_history::lesson::{Emphasis, Kind, Phrase, Shown, nodes_by_name, pieces, read_links};
-use recraft_protocol::config::Stage;
-use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_history::lesson::{Emphasis, Phrase, Shown, nodes_by_name, pieces, read_links};
+use recraft_scene::name_look::{self, Look};
 use recraft_scene::palette::{Theme, Tone};
-use recraft_telling::doing::Joint;
-use recraft_telling::facts::Facts;
+use recraft_sim::server::Server;
+use recraft_words::NodeNames;
+use recraft_words::punctuation::with_whole_logs;
 use recraft_words::wide::columns;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::browser::focus_sibling;
@@ -23,7 +21,6 @@ use crate::session::Session;
 use crate::ui::colour::css;
 use crate::ui::element::{Element, el, fragment, p, span};
 use crate::ui::press::send;
-use crate::ui::words::with_whole_logs;
 
 /// A caption with more letters than this does not fit into two large lines.
 pub const LARGE_LETTERS_MAX: usize = 170;
@@ -52,27 +49,6 @@ impl Words {
     }
 }
 
-/// How a name looks. The style sheet has a class for each.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
-    /// A cluster, or a running node of it.
-    Hue(u16),
-    /// The node that the reader is.
-    You,
-    /// A client, or a node or a cluster that is not running.
-    Grey,
-    /// An entry with a letter.
-    Cell,
-    /// The entry that a violation is about.
-    Harm,
-    /// Votes that are too few.
-    Lacking,
-    /// The sign between the groups of a joint election.
-    And,
-    /// Other marks have no colour of their own.
-    Mark,
-}
-
 /// Draws captions with the colours that the stage has now.
 #[derive(Clone, Copy)]
 pub struct Names<'a> {
@@ -87,12 +63,7 @@ impl Names<'_> {
     }
 
     pub fn paragraph_with(self, text: &str, phrases: &[Phrase]) -> Element {
-        let mut pieces = pieces(text, phrases);
-        if !has_letters(self.session) {
-            for piece in pieces.iter_mut().filter(|piece| matches!(piece.names, Some(Shown::Sign(_)))) {
-                piece.names = None;
-            }
-        }
+        let pieces = name_look::pieces(text, phrases, self.session.world());
         let first = pieces.iter().position(|piece| piece.names.is_some());
         let parts = pieces.iter().enumerate().map(|(place, piece)| {
             let words = match piece.names {
@@ -124,13 +95,7 @@ impl Names<'_> {
                 let colour = |tone| css(hue, 0, tone, self.theme);
                 name.style(format!("--tint:{};--hue:{}", colour(Tone::Tint), colour(Tone::Word)))
             }
-            Look::You => name.class("as-you"),
-            Look::Grey => name,
-            Look::Cell => name.class("as-cell"),
-            Look::Harm => name.class("as-harm"),
-            Look::Lacking => name.class("as-lacking"),
-            Look::And => name.class("as-and"),
-            Look::Mark => name.class("as-mark"),
+            other => name.classes(other.class()),
         }
     }
 }
@@ -165,52 +130,16 @@ fn go_to_other_name(event: KeyboardEvent) {
     focus_sibling(&event, onward);
 }
 
-/// Whether an entry can have a letter. In a single cluster that does not split, “N” is only a word.
-fn has_letters(session: &Session) -> bool {
-    let world = session.world();
-    let splits =
-        |node: &Node| matches!(node.configuration().stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_));
-    world.lineage().iter().count() > 1 || world.servers().any(|server| splits(server.node_or_disk()))
-}
-
-/// How these words look, which name this thing.
+/// How these words look, which name this thing. The reader's own node and the harm of their answer stand out.
 pub fn look(text: &str, shown: Shown, session: &Session) -> Look {
+    let world = session.world();
     match shown {
         Shown::Node(node) if session.you() == Some(node) => Look::You,
-        Shown::Node(node) => look_of_node(node, session),
-        Shown::Cluster(cluster) => look_of_cluster(cluster, session),
-        Shown::Client(_) => Look::Grey,
-        Shown::Sign(_) => Look::Cell,
+        // The reader's node cannot know which other nodes are down.
+        Shown::Node(node) if session.sees_only_own_node() => {
+            Look::of_member(world.server(node).map(Server::node_or_disk), world)
+        }
         Shown::Index(index) if session.overwritten_index() == Some(index) => Look::Harm,
-        Shown::Kind(Kind::Votes) if text == t!("AND") => Look::And,
-        Shown::Kind(Kind::Votes) if lacks_votes(session) => Look::Lacking,
-        Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => Look::Mark,
+        _ => Look::of(text, shown, world),
     }
-}
-
-fn look_of_node(id: NodeId, session: &Session) -> Look {
-    let Some(server) = session.world().server(id) else { return Look::Grey };
-    // The reader's node cannot know which other nodes are down.
-    let node = if session.sees_only_own_node() { Some(server.node_or_disk()) } else { server.node() };
-    match node.and_then(Node::cluster) {
-        Some(cluster) => look_of_cluster(cluster, session),
-        None => Look::Grey,
-    }
-}
-
-fn look_of_cluster(cluster: ClusterId, session: &Session) -> Look {
-    if session.world().lineage().get(cluster).is_some() {
-        Look::Hue(session.hue_of(cluster))
-    } else {
-        Look::Grey
-    }
-}
-
-/// Whether a candidate in a joint election lacks the votes of a group.
-fn lacks_votes(session: &Session) -> bool {
-    let facts = Facts::of(session.world());
-    let mut joints = facts.clusters.iter().filter_map(|cluster| Joint::of(&facts, cluster));
-    joints.any(|joint| {
-        joint.candidate.is_some() && joint.tallies.iter().any(|tally| tally.have.len() < tally.need)
-    })
 }

@@ -16,6 +16,7 @@ mod role;
 use std::fmt;
 
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
+use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 
 use crate::Moment;
@@ -109,6 +110,34 @@ impl Lesson {
         }
     }
 
+    /// The lesson in a figure. If the first caption comes later, this adds one with the title at the beginning. So the reader also
+    /// sees what happens before the first caption.
+    #[must_use]
+    pub fn with_opening(mut self) -> Self {
+        if self.script.beats.first().is_some_and(|beat| beat.at.at_us > 0) {
+            let text = if self.about.is_empty() { self.title.clone() } else { self.about.clone() };
+            self.script.begin_with(Beat { at: Moment { at_us: 0, given: 0 }, says: Says::plain(text) });
+            self.has_opening = true;
+        }
+        self
+    }
+
+    /// Whether the reader must find the rule that is switched off. Then nothing may name it.
+    #[must_use]
+    pub fn is_puzzle(&self) -> bool {
+        self.part == Some(Part::Puzzles)
+    }
+
+    /// Whether this beat is the last caption, and neither the run nor a text follows it.
+    #[must_use]
+    pub fn ends_with(&self, place: usize) -> bool {
+        let Some([last]) = self.script.beats.get(place..) else { return false };
+        matches!(last.says, Says::Caption { .. })
+            && last.at == self.script.end
+            && last.side_road().is_none()
+            && self.learned.is_empty()
+    }
+
     /// The place of the beat that has this place among those of the author.
     #[must_use]
     pub fn place_of(&self, written: usize) -> usize {
@@ -127,6 +156,20 @@ impl Script {
             });
         let named = |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
         latest.into_iter().flatten().find_map(named).unwrap_or(self.layout)
+    }
+
+    /// The moment of a beat. After the last one, it is the end.
+    #[must_use]
+    pub fn moment_of(&self, place: usize) -> Moment {
+        self.beats.get(place).map_or(self.end, |beat| beat.at)
+    }
+
+    /// The command with which the run goes on after this beat, if there is one before the next beat.
+    #[must_use]
+    pub fn next_command(&self, place: usize) -> Option<&Command> {
+        let from = self.beats.get(place)?.at.given;
+        let to = self.moment_of(place + 1).given;
+        self.run.commands.get(from..to)?.first().map(|timed| &timed.command)
     }
 
     /// How many beats of a side road the reader has behind them at this moment of this script. If both runs are the same
@@ -157,6 +200,15 @@ impl Beat {
     #[must_use]
     pub const fn your_move(&self) -> Option<&YourMove> {
         if let Says::Caption { your_move, .. } = &self.says { your_move.as_ref() } else { None }
+    }
+
+    /// The author's words for the button that goes on.
+    #[must_use]
+    pub fn button(&self) -> Option<&str> {
+        match &self.says {
+            Says::Caption { button: Some(button), .. } if !button.trim().is_empty() => Some(button),
+            _ => None,
+        }
     }
 
     /// The name of the scenario that follows this beat as a side road, and the text of its button.

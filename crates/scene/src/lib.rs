@@ -32,6 +32,7 @@
 //! - The [`board`] is a second layout: the logs as rows below each other.
 //! - A [`thing`] is the look of a key with its value, and a [`face`] is what a cell says about its entry.
 //! - A [`proposal`] is a split or a merge that the user is still planning. It is drawn like one in progress.
+//! - A name in a caption has the [look](name_look) of its thing, and the sign of a move has one of the [`icons`].
 //! - [`spacetime`] draws the past: all messages, and which events could have influenced which others.
 //! - [`palette`] gives each meaning a colour, in OKLCH ([`color`]), for light and dark mode. Tests check the
 //!   contrast.
@@ -61,9 +62,11 @@ pub mod first_screen;
 pub mod geometry;
 pub mod hand;
 pub mod hit;
+pub mod icons;
 pub mod kin;
 pub mod layout;
 pub mod motion;
+pub mod name_look;
 pub mod paint;
 pub mod palette;
 pub mod proposal;

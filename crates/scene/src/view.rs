@@ -1,12 +1,14 @@
 //! The settings of the picture: its size, the selection, and the number of labels.
 
-use recraft_history::lesson::Shown;
+use recraft_history::lesson::{Layout, Press, Shown, Spot};
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::FlightId;
+use recraft_sim::world::World;
 pub use recraft_telling::harm::Told;
 pub use recraft_telling::target::Target;
 use serde::{Deserialize, Serialize};
 
+use crate::board::leader_among;
 use crate::camera::Camera;
 use crate::geometry::Point;
 use crate::palette::Theme;
@@ -136,7 +138,42 @@ pub struct Covered {
     pub top: f32,
 }
 
+/// How simulated time passes while a picture is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Time {
+    Stands,
+    /// The reader can follow single messages.
+    Slow,
+    Fast,
+}
+
+impl BoardView {
+    /// The board for a layout, beside a caption that names these things. `None` for the rings.
+    #[must_use]
+    pub fn of_layout(layout: Layout, world: &World, named: &[Shown]) -> Option<Self> {
+        if layout == Layout::Ring {
+            return None;
+        }
+        let targets: Vec<Target> = named.iter().copied().filter_map(target_of).collect();
+        let captioned = leader_among(world, &targets);
+        Some(Self { chances: layout == Layout::Chances, captioned, ..Self::default() })
+    }
+}
+
 impl View {
+    /// The stage of the page, and of a film, which must look the same. A text beside it says what happens.
+    #[must_use]
+    pub fn live(width: f32, height: f32, time: Time) -> Self {
+        Self { width, height, slow: time != Time::Fast, runs: time != Time::Stands, ..Self::default() }
+    }
+
+    /// The same view in a story. While time stands, only the messages that matter remain, unless the reader must press one.
+    #[must_use]
+    pub fn in_story(self, presses: &[Press]) -> Self {
+        let aims_at_messages = presses.iter().any(|press| matches!(press.spot, Spot::Message(_)));
+        Self { tidy: !self.runs && !aims_at_messages, ..self }
+    }
+
     /// A figure of this size without a selection.
     #[must_use]
     pub fn sized(width: f32, height: f32) -> Self {

@@ -1,7 +1,9 @@
 //! Lessons: turns scenarios into [`Script`]s of beats.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Beat, Layout, Role, Says, Script, Shown};
+use recraft_history::lesson::{Beat, Layout, Lesson, Role, Says, Script, Shown};
+use recraft_sim::command::Command;
+use recraft_words::t;
 use recraft_words::wide::word_count;
 
 use crate::model::{Instruction, Step};
@@ -67,6 +69,19 @@ fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
         Telling::Expected(_) | Telling::Failed(_) => Vec::new(),
     };
     says.into_iter().map(|says| Beat { at: told.at, says }).collect()
+}
+
+/// The name of the button that goes on from a beat, unless its author has chosen one. If the clusters change next, it says so.
+#[must_use]
+pub fn word_for_next(lesson: &Lesson, place: usize) -> &'static str {
+    match lesson.script.next_command(place) {
+        Some(Command::CrashManager) => t!("Crash the manager"),
+        Some(Command::RestartManager) => t!("Restart the manager"),
+        // In the story of the merge, a split is only there to be refused.
+        Some(Command::Split { .. }) if lesson.name != "watch-a-merge" => t!("Split it"),
+        Some(Command::Merge { .. }) => t!("Merge them"),
+        _ => t!("Next"),
+    }
 }
 
 /// How many beats these steps have.

@@ -14,6 +14,7 @@
 //! - [`now`] describes the present state in two sentences, and [`waiting`] says what each cluster waits for. Both
 //!   are phrasings of its situation.
 //! - [`words`] says what happened, and why. It also has the legend and the names of messages and settings.
+//! - [`outline`] is the picture in words, and [`pace`] says how slowly time must pass for a reader to follow.
 //! - [`node_log`] reads the log of a node across epoch boundaries.
 //! - [`target`] names an item of a run, so that a text can point at it.
 //!
@@ -35,6 +36,8 @@ mod loyalty;
 pub mod managing;
 pub mod node_log;
 pub mod now;
+pub mod outline;
+pub mod pace;
 pub mod promise;
 pub mod reach;
 pub mod safety;

@@ -116,6 +116,18 @@ pub(crate) fn mend_space(text: &mut String, seam: usize) {
     }
 }
 
+/// Keeps each log such as `[1 2 2]` in one line. The texts themselves have plain spaces, because programs read them, too.
+#[must_use]
+pub fn with_whole_logs(text: &str) -> String {
+    let mut whole = String::new();
+    let mut is_in_log = false;
+    for letter in text.chars() {
+        is_in_log = letter == '[' || (is_in_log && matches!(letter, '0'..='9' | ' ' | '…'));
+        whole.push(if is_in_log && letter == ' ' { '\u{a0}' } else { letter });
+    }
+    whole
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -125,6 +137,12 @@ mod tests {
     fn speak_chinese(and: &str) {
         let line = written(&[(key("{before} and {last}"), and)]);
         load(format!("recraft-words 1 zh ltr one .\n{line}")).unwrap();
+    }
+
+    #[test]
+    fn a_line_can_break_between_logs_but_not_inside_one() {
+        let text = with_whole_logs("[1 2 2] (n1), [… 3 4] 5 6 [two words]");
+        assert_eq!(text.replace('\u{a0}', "_"), "[1_2_2] (n1), […_3_4] 5 6 [two words]");
     }
 
     #[test]

@@ -161,7 +161,7 @@ fn suggestions_split_and_merge_a_cluster_as_in_figure_3() {
     }
     session.refresh();
     assert_eq!(session.selection(), Some(Selection::Cluster(ClusterId(5))), "what came of the selected one");
-    let outline = crate::features::outline::model::Outline::of(&session);
+    let outline = crate::features::outline::of_session(&session);
     let lines: Vec<String> = outline.clusters.iter().map(|cluster| cluster.line(session.names())).collect();
     assert_eq!(lines.len(), 2, "{lines:?}");
     for cluster in &outline.clusters {
@@ -285,12 +285,12 @@ fn a_crashed_node_shows_only_its_persistent_state() {
     assert_eq!((after.commit, after.data.as_ref(), after.last), (None, None, before.last));
     assert_eq!((after.at, after.voted_for), (before.at, before.voted_for));
     session.refresh();
-    let outline = crate::features::outline::model::Outline::of(&session);
+    let outline = crate::features::outline::of_session(&session);
     let down = outline.clusters[0]
         .nodes
         .iter()
         .find(|item| item.id == node)
-        .map(crate::features::outline::model::NodeItem::line);
+        .map(recraft_telling::outline::NodeItem::line);
     assert!(down.is_some_and(|line| line.ends_with("commit index unknown while it is down")));
 }
 

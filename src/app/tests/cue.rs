@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Cue, Kind, Lesson, Marks, Says, Shown, Spot};
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_scene::name_look::Look;
 use recraft_scene::palette::Theme;
 use recraft_scene::view::View;
 use recraft_sim::command::Command;
@@ -14,7 +15,7 @@ use crate::features::stage::cue::{cue, cue_of_film};
 use crate::features::stage::picture::still;
 use crate::page::library::scenario;
 use crate::session::{Action, LessonStep, MoveStep, Preset, Selection, Session};
-use crate::ui::names::{Look, look};
+use crate::ui::names::look;
 
 const N1: Shown = Shown::Node(NodeId(1));
 

@@ -171,7 +171,7 @@ fn next_returns_to_the_lesson_after_a_user_command() {
     for _ in 0..50 {
         session.advance(50.0);
     }
-    assert!(card(&session).left && card(&session).shows().is_empty());
+    assert!(card(&session).left && card(&session).cue().named.is_empty());
     assert_eq!(card(&session).place, before.place);
     session.act(Action::Lesson(LessonStep::Next));
     assert_eq!((card(&session), session.world().full_hash()), (before, hash));

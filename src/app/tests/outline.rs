@@ -6,9 +6,10 @@ use recraft_scene::scene::{Face, LinkKind, Look, Mark, Scene};
 use recraft_scene::view::{BoardView, View};
 use recraft_sim::command::Command;
 use recraft_sim::flight::Endpoint;
+use recraft_telling::outline::{NodeItem, Outline};
 
 use crate::features::lessons::course::english;
-use crate::features::outline::model::{NodeItem, Outline};
+use crate::features::outline::of_session;
 use crate::session::{Action, Preset, Session};
 
 fn line_of(outline: &Outline, id: NodeId) -> String {
@@ -26,7 +27,7 @@ fn term_in(line: &str, index: u64) -> Option<u32> {
 
 /// Returns how many marks were compared.
 fn compare(scene: &Scene, session: &Session, place: &str) -> usize {
-    let outline = Outline::of(session);
+    let outline = of_session(session);
     let says = |node, words: &str| {
         let line = line_of(&outline, node);
         assert!(line.contains(words), "{place}: “{words}” is not in “{line}”");
@@ -83,7 +84,7 @@ fn compare_own_row(node: NodeId, session: &Session) {
     let board = Some(BoardView::default());
     let you = session.you_in_picture();
     let scene = still(session.world(), &View { board, you, ..View::sized(1200.0, 700.0) });
-    let outline = Outline::of(session);
+    let outline = of_session(session);
     let (_, known) = outline.alone.as_ref().expect("the outline has the node");
     let row = scene.rows().find(|row| row.node == node).expect("the board has the node");
     let terms: Vec<String> = row.cells.iter().filter_map(|cell| Some(cell.term?.to_string())).collect();
@@ -93,7 +94,7 @@ fn compare_own_row(node: NodeId, session: &Session) {
 /// In the ring, they hear its data and its voters, and nothing about logs.
 fn compare_own_node(node: NodeId, session: &Session) {
     let scene = still(session.world(), &View { you: session.you_in_picture(), ..View::sized(1200.0, 700.0) });
-    let outline = Outline::of(session);
+    let outline = of_session(session);
     let (_, known) = outline.alone.as_ref().expect("the outline has the node");
     assert!(outline.clusters.is_empty() && !known.contains(" log") && !known.contains("entry"), "{known}");
     for thing in &scene.node(node).expect("the ring has the node").things {
@@ -133,7 +134,7 @@ fn the_outline_says_which_nodes_are_cut_off() {
     let mut session = Session::new(Preset::Three, 1);
     session.act(Action::Do(Command::Partition { groups: vec![[NodeId(3)].into_iter().collect()] }));
     session.act(Action::Do(Command::CutLink { from: NodeId(1), to: NodeId(2) }));
-    let line = |node| line_of(&Outline::of(&session), NodeId(node));
+    let line = |node| line_of(&of_session(&session), NodeId(node));
     assert!(line(1).contains("cut off from n3; its messages do not reach n2;"), "{}", line(1));
     assert!(line(2).contains("cut off from n3;") && !line(2).contains("reach"), "{}", line(2));
     assert!(line(3).contains("cut off from n1 and n2;"), "{}", line(3));
@@ -149,7 +150,7 @@ fn the_outline_names_a_lost_write_where_the_stage_shows_it() {
     session.load(report.run, report.world.now_us());
     let scene = still(session.world(), &View::sized(1200.0, 700.0));
     let drawn = scene.harm().filter(|harm| harm.loss.is_some()).count();
-    let outline = Outline::of(&session);
+    let outline = of_session(&session);
     let nodes = outline.clusters.iter().flat_map(|cluster| &cluster.nodes);
     let named = nodes.filter(|node| node.line().contains("has lost the committed entry")).count();
     assert!(drawn > 0 && named == drawn, "{drawn} drawn, {named} named");
@@ -160,8 +161,7 @@ fn under_load_the_outline_has_the_logs_only_during_a_pause() {
     let mut session = Session::new(Preset::Five, 4);
     session.act(Action::Do(Command::Load { clients: 3, pause_us: 10_000 }));
     session.reach(1_000_000);
-    let names_log =
-        |session: &Session| line_of(&Outline::of(session), NodeId(1)).contains("terms of entries");
+    let names_log = |session: &Session| line_of(&of_session(session), NodeId(1)).contains("terms of entries");
     assert!(names_log(&session));
     session.act(Action::TogglePlay);
     assert!(!names_log(&session));

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Layout, Lesson, Part, Shown};
 use recraft_protocol::types::NodeId;
+use recraft_scene::name_look::Look;
 use recraft_scene::view::Sees;
 use recraft_script::harm::{self, Finding};
 use recraft_script::library::Entry;
@@ -23,7 +24,7 @@ use crate::features::you::verdict;
 use crate::msg::Tab;
 use crate::page::library::scenario;
 use crate::session::{Action, Event, HarmSearch, LessonStep, Preset, Session, Travel, YouCard, YouStep};
-use crate::ui::names::{Look, look};
+use crate::ui::names::look;
 
 use super::panels_of;
 

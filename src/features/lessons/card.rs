@@ -14,8 +14,8 @@
 
 use recraft_history::lesson::{Beat, Link, Says, with_node_names};
 use recraft_scene::view::target_of;
+use recraft_script::lesson::word_for_next;
 use recraft_script::library::Entry;
-use recraft_sim::command::Command;
 use recraft_telling::words::lists::without_repeats;
 use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t};
@@ -408,27 +408,21 @@ fn own_word(card: &LessonCard) -> Option<&str> {
     if let Some((_, button)) = card.side_road() {
         return Some(button);
     }
-    match card.says()? {
-        Says::Caption { button: Some(button), .. } if !button.trim().is_empty() => Some(button),
-        _ => None,
+    if card.left {
+        return None;
     }
+    card.lesson.script.beats.get(card.place)?.button()
 }
 
-/// The name of the button that goes on. If the clusters change next, it says so.
+/// The name of the button that goes on.
 fn next_word(card: &LessonCard, has_gone_wrong: bool) -> &str {
     if let Some(word) = own_word(card) {
         return word;
     }
-    match card.next_command() {
-        _ if card.ends_side_road() && has_gone_wrong => t!("Go back, and do it right"),
-        _ if card.ends_side_road() => t!("Rewind, and go on"),
-        Some(Command::CrashManager) => t!("Crash the manager"),
-        Some(Command::RestartManager) => t!("Restart the manager"),
-        // In the story of the merge, a split is only there to be refused.
-        Some(Command::Split { .. }) if card.lesson.name != introductions::MERGE => t!("Split it"),
-        Some(Command::Merge { .. }) => t!("Merge them"),
-        _ => t!("Next"),
+    if !card.ends_side_road() {
+        return word_for_next(&card.lesson, card.place);
     }
+    if has_gone_wrong { t!("Go back, and do it right") } else { t!("Rewind, and go on") }
 }
 
 /// The button with which the reader goes on with the run, without captions.

@@ -1,6 +1,7 @@
 //! The parts of a move in the three [rows](crate::ui::rows). A lesson and a task put them into their cards.
 
 use recraft_history::lesson::{Spot, Verb};
+use recraft_script::moves::{Instruction, label};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -12,7 +13,7 @@ use crate::ui::names::{Names, Words, styled};
 use crate::ui::press::{act, grey};
 
 use super::pressing;
-use super::words::{self, Instruction};
+use super::words;
 
 /// With more actions than this, the card shows only their number.
 const PIPS_MAX: u32 = 12;
@@ -109,7 +110,7 @@ pub fn tools_and_buttons(card: &MoveCard, names: Names<'_>) -> Element {
     }
     for (place, press) in card.presses.iter().filter(|press| press.spot == Spot::Button).enumerate() {
         let is_short = press.verb == Verb::Heal && card.tools.len() > 1;
-        let label = words::label(press, names.session);
+        let label = label(press, names.session.world());
         all = all.child(
             button("button yours")
                 .id(format!("move-button-{place}"))

@@ -3,6 +3,7 @@
 use recraft_history::lesson::{Press, Spot};
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::Scene;
+use recraft_script::moves::label;
 use recraft_words::t;
 
 use crate::browser::set_variable;
@@ -42,7 +43,7 @@ fn on_stage(presses: &[Press]) -> Vec<(String, &Press)> {
 
 pub fn targets(card: &MoveCard, page: &Page) -> Element {
     let target = |(id, press): (String, &Press)| {
-        let label = words::label(press, &page.session);
+        let label = label(press, page.session.world());
         let is_round = matches!(press.spot, Spot::Node(_) | Spot::Cut(_) | Spot::Message(_));
         button("target")
             .class_if("round", is_round)

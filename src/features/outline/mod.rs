@@ -1,8 +1,10 @@
 //! The picture on the stage in words, for the keyboard and for screen readers.
 //!
-//! The outline in [`model`] is plain data. A run and the log of another cluster can both fill it, and [`view`] shows it.
+//! The [outline](recraft_telling::outline) is plain data. A run and the log of another cluster can both fill it, and [`view`] shows it.
 
-pub mod model;
 mod of_log;
-mod of_run;
+mod of_session;
 pub mod view;
+
+pub use of_log::of_log;
+pub use of_session::of_session;

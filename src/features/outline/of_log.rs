@@ -1,6 +1,7 @@
 //! Fills the outline with what the log of another cluster shows.
 
 use recraft_protocol::types::NodeId;
+use recraft_telling::outline::{ClientItem, NodeItem, Outline};
 use recraft_trace::Trace;
 use recraft_trace::state::NodeState;
 use recraft_trace::wire::{Exchange, exchanges};
@@ -11,17 +12,13 @@ use recraft_words::t;
 use crate::session::LogSession;
 use crate::session::log::role_words;
 
-use super::model::{ClientItem, NodeItem, Outline};
-
-impl Outline {
-    pub fn of_log(shown: &LogSession) -> Self {
-        let trace = &shown.log.trace;
-        let state = trace.state(shown.event());
-        Self {
-            others: state.nodes.iter().enumerate().map(|(place, state)| node(trace, place, state)).collect(),
-            clients: exchanges(trace, shown.event()).iter().map(|exchange| client(trace, exchange)).collect(),
-            ..Self::default()
-        }
+pub fn of_log(shown: &LogSession) -> Outline {
+    let trace = &shown.log.trace;
+    let state = trace.state(shown.event());
+    Outline {
+        others: state.nodes.iter().enumerate().map(|(place, state)| node(trace, place, state)).collect(),
+        clients: exchanges(trace, shown.event()).iter().map(|exchange| client(trace, exchange)).collect(),
+        ..Outline::default()
     }
 }
 
@@ -68,7 +65,7 @@ mod tests {
 
     #[test]
     fn the_outline_of_a_log_says_only_what_the_log_shows() {
-        let outline = Outline::of_log(&LogSession::new(log_of(&[("run.jsonl", LOG)])));
+        let outline = of_log(&LogSession::new(log_of(&[("run.jsonl", LOG)])));
         let lines: Vec<String> = outline.others.iter().map(NodeItem::line).collect();
         assert_eq!(lines, ["alpha, leader, term 7", "beta, unknown", "gamma, down"]);
         assert!(outline.clusters.is_empty() && outline.flights.is_none());

@@ -19,6 +19,7 @@
 
 use std::rc::Rc;
 
+use recraft_telling::outline::{ClientItem, ClusterItem, NodeItem, Outline};
 use recraft_words::NodeNames;
 use recraft_words::{NUMBERS, t};
 use yew::prelude::*;
@@ -29,8 +30,6 @@ use crate::session::{Action, Selection};
 use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::press::act;
 use crate::ui::words::target;
-
-use super::model::{ClientItem, ClusterItem, NodeItem, Outline};
 
 #[derive(PartialEq)]
 pub struct Props {

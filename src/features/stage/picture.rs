@@ -1,12 +1,11 @@
 //! Decides what the picture on the stage shows, and draws it.
 
 use recraft_history::lesson::{Cue, Kind, Layout, Spot};
-use recraft_scene::board::leader_among;
 use recraft_scene::compose::{frame, frame_with, logged};
 use recraft_scene::first_screen;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
-use recraft_scene::view::{BoardView, Covered, Labels, Target, View};
+use recraft_scene::view::{BoardView, Covered, Labels, Target, Time, View};
 use recraft_sim::world::World;
 use recraft_words::t;
 
@@ -71,29 +70,34 @@ impl Stage {
     pub fn view(&self, page: &Page) -> View {
         let (width, height) = self.surface.as_ref().map_or((0.0, 0.0), browser::Stage::size);
         let playback = page.playback();
+        let time = if !playback.is_moving() {
+            Time::Stands
+        } else if playback.is_playing() && playback.speed.factor() >= SLOW {
+            Time::Fast
+        } else {
+            Time::Slow
+        };
         let mut view = View {
-            width: width as f32,
-            height: height as f32,
             theme: page.device.palette(),
             selection: page.watched().marked,
             hover: self.hand.hover,
-            slow: !playback.is_playing() || playback.speed.factor() < SLOW,
             labels: if has_quiet_messages(&page.session) { Labels::Few } else { Labels::Auto },
             reduced_motion: page.device.is_still(),
             camera: self.hand.camera,
             grip: self.hand.grip,
             covered: covered(width as f32, height as f32, page),
-            captions: false,
             asks: page.activity().hides_the_answer(&page.session) || self.is_unanswered_slide(page),
             terms: self.shows_terms(page),
             is_puzzle: page.session.is_puzzle(),
-            runs: playback.is_moving(),
             large: page.places.presenting,
-            tidy: page.is_calm_story() && !playback.is_moving() && !aims_at_messages(&page.session),
             you: page.session.you_in_picture(),
             board: self.board(page),
             told: page.session.told_violation(),
+            ..View::live(width as f32, height as f32, time)
         };
+        if page.is_calm_story() {
+            view = view.in_story(&page.session.presses());
+        }
         if page.is_first_screen() {
             return first_screen::view(&view);
         }
@@ -162,13 +166,12 @@ impl Stage {
         if let Some(preview) = &self.preview {
             return Some(BoardView { crowning: Some(preview.crowning), ..board });
         }
-        let layout = page.layout();
-        if layout == Layout::Ring {
+        if page.layout() == Layout::Ring {
             return None;
         }
-        let captioned =
-            page.session.lesson().and_then(|card| leader_among(page.session.world(), &card.shows()));
-        Some(BoardView { chances: winners || layout == Layout::Chances, captioned, ..board })
+        let named = page.session.lesson().map(|card| card.cue().named).unwrap_or_default();
+        let own = BoardView::of_layout(page.layout(), page.session.world(), &named)?;
+        Some(BoardView { chances: winners || own.chances, captioned: own.captioned, ..board })
     }
 
     /// The world on the stage.

@@ -9,6 +9,7 @@ use recraft_scene::view::View;
 use recraft_script::task::ActionKind;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::server::Server;
+use recraft_telling::words::keys::keys;
 use recraft_telling::words::lists::all_of;
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
@@ -24,7 +25,6 @@ use crate::session::{Action, Hold, Selection, Session};
 use crate::ui::element::{Element, button, div, el, fragment, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, acting, carry_out, icon_button, press, send, unless, word_button};
-use crate::ui::words::keys;
 
 use super::Stage;
 use super::message_tools::message_tools;

@@ -3,6 +3,7 @@
 use recraft_protocol::types::NodeId;
 use recraft_script::slide::{Reading, TERM_MAX, Unreadable};
 use recraft_words::punctuation::signs;
+use recraft_words::punctuation::with_whole_logs;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -12,7 +13,6 @@ use crate::ui::earlier::earlier_text;
 use crate::ui::element::{Element, button, div, el, p, section};
 use crate::ui::icon::Icon;
 use crate::ui::press::{grey, press, send};
-use crate::ui::words::with_whole_logs;
 
 use super::FIELD;
 use super::model::{Draft, Problem};

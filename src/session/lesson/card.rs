@@ -3,10 +3,8 @@
 use std::rc::Rc;
 
 use recraft_history::lesson::{Beat, Cue, Kind, Lesson, Link, Says};
-use recraft_scene::view::target_of;
-use recraft_sim::command::Command;
 
-use crate::session::{Selection, Session};
+use crate::session::Session;
 
 use super::side_road::Fork;
 use super::{Challenges, is_question};
@@ -49,22 +47,7 @@ impl LessonCard {
 
     /// Whether the shown caption is the last one, and neither the run nor a text or a task follows it.
     pub fn has_nothing_more(&self) -> bool {
-        let script = &self.lesson.script;
-        let Some([last]) = script.beats.get(self.place..) else { return false };
-        matches!(self.says(), Some(Says::Caption { .. }))
-            && last.at == script.end
-            && last.side_road().is_none()
-            && self.fork.is_none()
-            && self.lesson.learned.is_empty()
-            && self.task.is_none()
-    }
-
-    /// The command with which the run goes on after the shown beat, if there is one before the next beat.
-    pub fn next_command(&self) -> Option<&Command> {
-        let script = &self.lesson.script;
-        let from = script.beats.get(self.place)?.at.given;
-        let to = script.beats.get(self.place + 1).map_or(script.end, |beat| beat.at).given;
-        script.run.commands.get(from..to)?.first().map(|timed| &timed.command)
+        !self.left && self.lesson.ends_with(self.place) && self.fork.is_none() && self.task.is_none()
     }
 
     /// The content of the shown beat. `None` at the end, and outside the script.
@@ -73,11 +56,6 @@ impl LessonCard {
             return None;
         }
         Some(&self.lesson.script.beats.get(self.place)?.says)
-    }
-
-    /// The items that the caption is about.
-    pub fn shows(&self) -> Vec<Selection> {
-        self.cue().named.into_iter().filter_map(target_of).collect()
     }
 
     /// What this step asks of the picture.

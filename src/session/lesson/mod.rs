@@ -27,7 +27,7 @@ mod steps;
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Cue, Lesson, Part, Says};
+use recraft_history::lesson::{Beat, Cue, Lesson, Says};
 use recraft_history::{BranchId, Moment};
 use recraft_script::moves::Challenge;
 
@@ -105,8 +105,7 @@ impl LessonPlayer {
     }
 
     pub(super) fn moment_of(&self, place: usize) -> Moment {
-        let script = &self.lesson.script;
-        script.beats.get(place).map_or(script.end, |beat| beat.at)
+        self.lesson.script.moment_of(place)
     }
 
     /// The place of the end, which comes after all beats.
@@ -274,7 +273,7 @@ impl Session {
 
     /// Whether the reader must find the rule that is switched off. Then nothing may name it.
     pub fn is_puzzle(&self) -> bool {
-        self.player.as_ref().is_some_and(|player| player.lesson.part == Some(Part::Puzzles))
+        self.player.as_ref().is_some_and(|player| player.lesson.is_puzzle())
     }
 
     pub fn has_lesson(&self) -> bool {

@@ -1,6 +1,6 @@
 //! What the page shows of the open move.
 
-use recraft_history::lesson::{MoveCue, Press, Spot, Verb};
+use recraft_history::lesson::{MoveCue, Press, Verb};
 use recraft_script::moves::{Challenge, Ending};
 use recraft_words::t;
 
@@ -105,11 +105,9 @@ impl Session {
     pub fn move_cue(&self) -> Option<MoveCue> {
         let open = self.open_move()?;
         let presses = self.presses();
-        let requests =
-            presses.iter().filter(|press| matches!(press.spot, Spot::Client(_))).cloned().collect();
         let waits = !presses.is_empty() && !self.playback.is_moving() && self.ending().is_none();
         Some(match open {
-            Open::Guided(_) => MoveCue { guided: presses, requests, ..MoveCue::default() },
+            Open::Guided(_) => MoveCue::guided(presses),
             Open::Challenge(challenge) => {
                 let solution = challenge.solution().unwrap_or_default();
                 let mut all = solution
@@ -117,6 +115,7 @@ impl Session {
                     .flat_map(|timed| recraft_script::moves::presses(&timed.command, challenge.world()));
                 let switches_rule = all.any(|press| press.verb == Verb::SwitchRule);
                 let time_waits = waits && !challenge.is_toy();
+                let requests = MoveCue::requests_among(&presses);
                 MoveCue { guided: Vec::new(), requests, time_waits, switches_rule }
             }
             Open::Task => MoveCue { time_waits: waits, ..MoveCue::default() },

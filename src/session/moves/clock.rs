@@ -3,9 +3,9 @@
 
 use recraft_history::BranchId;
 use recraft_script::moves::{Ending, Outlook};
+use recraft_telling::pace::pace;
 
 use crate::session::Session;
-use crate::session::pace::pace;
 
 use super::{MoveStep, Open};
 

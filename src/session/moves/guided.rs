@@ -128,7 +128,7 @@ impl Session {
         matches!(card.says(), Some(Says::Caption { .. }))
             && stands_there
             && is_at_once
-            && card.next_command() == Some(command)
+            && card.lesson.script.next_command(card.place) == Some(command)
     }
 }
 

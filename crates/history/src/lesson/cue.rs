@@ -122,6 +122,19 @@ pub struct MoveCue {
     pub switches_rule: bool,
 }
 
+impl MoveCue {
+    /// The cue of a guided move whose open presses are these.
+    #[must_use]
+    pub fn guided(presses: Vec<Press>) -> Self {
+        Self { requests: Self::requests_among(&presses), guided: presses, ..Self::default() }
+    }
+
+    #[must_use]
+    pub fn requests_among(presses: &[Press]) -> Vec<Press> {
+        presses.iter().filter(|press| matches!(press.spot, Spot::Client(_))).cloned().collect()
+    }
+}
+
 impl Default for Cue {
     fn default() -> Self {
         Self {

@@ -15,6 +15,7 @@ pub mod checks;
 pub mod election;
 pub mod environment;
 mod extensions;
+pub mod keys;
 pub mod legend;
 pub mod lists;
 pub mod log;

@@ -6,6 +6,7 @@ use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_sim::command::Command;
+use recraft_telling::words::keys::keys_alone;
 use recraft_telling::words::reconfiguration;
 use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
@@ -18,7 +19,6 @@ use crate::ui::colour::css;
 use crate::ui::element::{SLOT, button, div, el, fragment, keyed, p, span};
 use crate::ui::fact::fact;
 use crate::ui::press::{act, cluster_link, node_link};
-use crate::ui::words::keys_alone;
 
 use super::key_form::key_form;
 use super::members::{self, MembersEditor};

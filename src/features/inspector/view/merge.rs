@@ -2,6 +2,7 @@
 
 use recraft_protocol::types::NodeId;
 use recraft_sim::view::ClusterView;
+use recraft_telling::words::keys::keys_alone;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
@@ -12,7 +13,6 @@ use crate::session::draft::{MergeDraft, Redraft, only_copy};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{div, el, p, section, span};
 use crate::ui::gloss::glossed;
-use crate::ui::words::keys_alone;
 
 use super::parts::{finish, outcome};
 

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use recraft_protocol::quorum::majority;
 use recraft_sim::command::{Command, Part};
+use recraft_telling::words::keys::keys;
 use recraft_telling::words::lists::sentence;
 use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
@@ -19,7 +20,6 @@ use crate::ui::element::{Element, Piece, button, div, el, fragment, p, section, 
 use crate::ui::gloss::glossed;
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, act_button, carry_out, icon_button};
-use crate::ui::words::keys;
 
 /// The longest name that fits on a button of half the width, in characters.
 const NARROW_MAX: usize = 18;

@@ -6,10 +6,11 @@
 use recraft_checks::lineage::{ClusterRecord, Lineage};
 use recraft_history::lesson::Says;
 use recraft_protocol::types::{ClusterId, Epoch};
+use recraft_telling::words::keys::keys;
 use recraft_words::t;
 
 use crate::session::Session;
-use crate::ui::words::{keys, milliseconds};
+use crate::ui::words::milliseconds;
 
 use super::super::model::{Band, Place};
 

@@ -21,7 +21,8 @@ const VOTES: f64 = 1.0 / 60.0;
 const SPLIT: f64 = 1.0 / 120.0;
 
 /// The automatic speed for the present moment, in simulated seconds per real second.
-pub(super) fn pace(world: &World) -> f64 {
+#[must_use]
+pub fn pace(world: &World) -> f64 {
     if world.load().clients > 0 {
         return BUSY;
     }
@@ -32,6 +33,12 @@ pub(super) fn pace(world: &World) -> f64 {
     };
     let own = |flight: &Flight| if moves_split(world, flight) { SPLIT } else { pace_of(flight) };
     world.flights().filter(|flight| !flight.is_held()).filter(arrives).map(own).fold(QUIET, f64::min)
+}
+
+/// Whether only timers run, and only heartbeats are in flight.
+#[must_use]
+pub fn is_quiet(world: &World) -> bool {
+    pace(world) >= QUIET
 }
 
 /// Whether a message brings a split nearer to its next phase.

@@ -1,13 +1,17 @@
-//! The outline: the content of the stage in words, for screen readers. Browser tests read it, too.
+//! The outline: the content of the stage in words, for screen readers. The page and films show it, and browser tests read it.
+
+mod of_run;
 
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId};
 use recraft_sim::flight::FlightId;
 use recraft_sim::view::ClusterView;
-use recraft_telling::words::reconfiguration::stage;
 use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t};
 
-use crate::ui::words::keys;
+use crate::words::keys::keys;
+use crate::words::reconfiguration::stage;
+
+pub use of_run::data;
 
 /// What its source does not know is `None` or empty.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -66,6 +70,23 @@ pub struct ClientItem {
     pub id: Option<ClientId>,
     /// What it asked and got.
     pub text: String,
+}
+
+impl Outline {
+    /// All items in the order in which the page lists them.
+    #[must_use]
+    pub fn lines(&self, names: &NodeNames) -> Vec<String> {
+        let mut lines = Vec::new();
+        for cluster in &self.clusters {
+            lines.push(cluster.line(names));
+            lines.extend(cluster.nodes.iter().map(NodeItem::line));
+        }
+        lines.extend(self.spares.iter().chain(&self.others).map(NodeItem::line));
+        lines.extend(self.manager.map(str::to_owned));
+        lines.extend(self.clients.iter().map(|client| client.text.clone()));
+        lines.extend(self.messages.iter().map(|(_, text)| text.clone()));
+        lines
+    }
 }
 
 impl ClusterItem {

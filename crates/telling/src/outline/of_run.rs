@@ -1,60 +1,38 @@
 //! Fills the outline with the state of a run.
 
+use crate::data::Says;
+use crate::facts::{Facts, NodeFacts, Standing};
+use crate::harm::HarmedEntry;
+use crate::managing::Managing;
+use crate::node_log::NodeLog;
+use crate::promise::Forbidden;
+use crate::words::environment::span;
+use crate::words::lists::{all_of, duration, missing};
+use crate::words::reconfiguration::{config_letter, config_short};
+use crate::words::{messages, roles};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Entry;
 use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{Index, NodeId};
 use recraft_sim::flight::{Cargo, Flight};
 use recraft_sim::hash::stable_hash;
+use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_telling::data::Says;
-use recraft_telling::facts::{Facts, NodeFacts, Standing};
-use recraft_telling::harm::HarmedEntry;
-use recraft_telling::managing::Managing;
-use recraft_telling::node_log::NodeLog;
-use recraft_telling::promise::Forbidden;
-use recraft_telling::words::environment::span;
-use recraft_telling::words::lists::{all_of, duration, missing};
-use recraft_telling::words::reconfiguration::{config_letter, config_short};
-use recraft_telling::words::turn::{knowledge, knowledge_without_logs};
-use recraft_telling::words::{messages, roles};
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
 use recraft_words::{NodeNames, t, tn};
 
-use crate::session::Session;
-
-use super::model::{ClientItem, ClusterItem, Disk, NodeItem, Outline};
+use super::{ClientItem, ClusterItem, Disk, NodeItem, Outline};
 
 /// More entries would take too long to read out. The stage shows fewer.
 const ENTRIES_MAX: Index = 12;
 
 impl Outline {
-    pub fn of(session: &Session) -> Self {
-        let world = session.world();
-        let mut facts = Facts::of(world);
-        let in_ring = session.you().filter(|_| !session.decides_on_board());
-        let asked = in_ring.map_or_else(|| facts.asked_keys(), |you| facts.keys_for(you));
-        if session.sees_only_own_node()
-            && let Some(server) = session.you().and_then(|you| world.server(you))
-        {
-            let turn = world.next_turn(server.id());
-            let me = turn.as_ref().map_or(server.node_or_disk(), |turn| &turn.me);
-            let lines = match in_ring.and_then(|you| facts.node(you)) {
-                Some(you) => {
-                    knowledge_without_logs(me, turn.as_ref(), &data(&facts, &asked, you), session.names())
-                }
-                None => knowledge(me, turn.as_ref(), session.names()),
-            };
-            let alone = Some((server.id(), lines.join(signs().space)));
-            return Self { alone, flights: Some(0), has_inspector: true, ..Self::default() };
-        }
-        if let Some(told) = session.told_violation() {
-            facts.tell(told);
-        }
+    /// `asked` are the keys whose values the stage shows. While the run `is_moving`, the outline leaves out what changes fast.
+    #[must_use]
+    pub fn of_run<'a>(world: &World, facts: &Facts<'a>, asked: &[&'a Key], is_moving: bool) -> Self {
         let harm = facts.harmed_entries();
-        let is_moving = session.playback().is_moving();
-        let item = |id: NodeId| node(world, &facts, &asked, &harm, facts.node(id)?, is_moving);
+        let item = |id: NodeId| node(world, facts, asked, &harm, facts.node(id)?, is_moving);
         let client = |mut says: Says| {
             if is_moving {
                 // A counter would change too fast to read.
@@ -66,12 +44,13 @@ impl Outline {
             let nodes = view.nodes.iter().filter_map(item).collect();
             ClusterItem { view, nodes }
         };
-        let messages = world.flights().map(|flight| (flight.id, message(flight, session.names())));
+        let messages = world.flights().map(|flight| (flight.id, message(flight, world.names())));
+        let spares = world.servers().filter(|server| server.node_or_disk().cluster().is_none());
         let managing = Managing::of(world);
         Self {
             manager: (managing != Managing::Idle).then(|| managing.headline()),
             clusters: world.clusters().into_iter().map(cluster).collect(),
-            spares: session.spares().iter().filter_map(item).collect(),
+            spares: spares.map(Server::id).filter_map(item).collect(),
             others: Vec::new(),
             clients: facts.says().into_iter().map(client).collect(),
             flights: Some(world.flights().count()),
@@ -127,7 +106,8 @@ fn node<'a>(
 }
 
 /// What a node has, lacks and has lost of the keys that clients asked for.
-fn data<'a>(facts: &Facts<'a>, asked: &[&'a Key], node: &NodeFacts<'a>) -> Vec<String> {
+#[must_use]
+pub fn data<'a>(facts: &Facts<'a>, asked: &[&'a Key], node: &NodeFacts<'a>) -> Vec<String> {
     let held = facts.held(node, asked);
     let mut details: Vec<String> = held.iter().map(|(key, held)| held.words(key)).collect();
     let more = facts.held_besides(node, asked, &held);
@@ -184,7 +164,7 @@ fn connections(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> 
         Standing::Candidate { votes, quorum } if quorum.0.len() > 1 => Some(t!(
             "has votes from {votes}, and needs {quorum}",
             votes = all_of(names.each(votes.iter())),
-            quorum = recraft_telling::words::lists::quorum(quorum, names)
+            quorum = crate::words::lists::quorum(quorum, names)
         )),
         Standing::Candidate { votes, quorum } => Some(t!(
             "has votes from {votes}, and needs {more} more",
