@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 use recraft_figure::{
-    Style, data_address, film, html, link, moment, moment_at, moment_or_end, path_address, picture,
+    Style, animation, data_address, html, link, moment, moment_at, moment_or_end, path_address, picture,
 };
 use recraft_history::Moment;
 use recraft_script::model::Scenario;
@@ -110,7 +110,7 @@ pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
     let svg = if let Some(chart) = recraft_figure::experiment(&scenario)? {
         chart
     } else if options.animate {
-        film(&report, (0, end_us), &title, style)
+        animation(&report, (0, end_us), &title, style)
     } else {
         picture(&report, at, &title, style)
     };

@@ -13,6 +13,7 @@ mod exam;
 mod explore;
 mod figure_5;
 mod files;
+mod film;
 mod grade;
 mod history;
 mod interrupt;
@@ -74,6 +75,8 @@ enum Command {
     Link(embed::LinkOptions),
     /// Print the HTML of a figure: a picture of a scenario that links to your lab
     Embed(embed::EmbedOptions),
+    /// Draw the film of a live figure, and print its element for your page
+    Film(film::Options),
     /// Replace the scenarios in Markdown files with pictures and links
     Markdown(markdown::Options),
     /// Pack lessons and tasks as a SCORM module for learning platforms
@@ -106,6 +109,7 @@ fn main() -> ExitCode {
         Command::Open(options) => open::run(&options),
         Command::Link(options) => embed::print_link(&options),
         Command::Embed(options) => embed::print_html(&options),
+        Command::Film(options) => film::run(&options),
         Command::Markdown(options) => Ok(markdown::run(&options)),
         Command::Scorm(options) => scorm::run(&options),
         Command::Exam(options) => exam::run(&options),

@@ -5,7 +5,7 @@ mod log;
 use std::path::PathBuf;
 
 use clap::Args;
-use recraft_figure::{Style, captioned, evenly, film, moment, moment_or_end, picture, readable, strip};
+use recraft_figure::{Style, animation, captioned, evenly, moment, moment_or_end, picture, readable, strip};
 use recraft_history::Moment;
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{self, Diagram, Lives, Look};
@@ -100,7 +100,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let drawn = match options.film {
         Some(moments) => film_strip(&evenly(span.0, span.1, moments)),
         None if options.captions => film_strip(&captioned(&report, span.0, span.1)),
-        None if options.animate => film(&report, span, &title, style(options)),
+        None if options.animate => animation(&report, span, &title, style(options)),
         None if options.space_time => space_time(&report, options, at),
         None => picture(&report, at, &title, style(options)),
     };

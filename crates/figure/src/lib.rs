@@ -3,10 +3,9 @@
 //! All figures are SVG files that adapt to light and dark mode. So the same file works as an `<img>` in a
 //! README, on a web page and in print.
 
-mod address;
+mod animation;
 mod block;
 mod fences;
-mod film;
 mod log;
 mod markdown;
 mod moments;
@@ -18,11 +17,10 @@ mod time;
 use recraft_experiment::{Experiment, PlayOptions, export};
 use recraft_history::lesson::{Cue, Layout};
 use recraft_scene::animate::Animation;
-use recraft_scene::board::leader_among;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
-use recraft_scene::view::{BoardView, View, target_of};
+use recraft_scene::view::{BoardView, View};
 use recraft_script::Report;
 use recraft_script::lesson::script;
 use recraft_script::model::Scenario;
@@ -30,14 +28,14 @@ use recraft_script::player::Telling;
 use recraft_sim::run::Moment;
 use recraft_sim::world::World;
 
-pub use address::{data_address, path_address};
+pub use animation::animation;
 pub use block::{Passed, fragment, html, link, with_figures};
 pub use fences::Block;
-pub use film::film;
-pub use log::{log_diagram, log_film, log_picture};
+pub use log::{log_animation, log_diagram, log_picture};
 pub use markdown::{Document, Settings, lab_of};
 pub use moments::{captioned, evenly, moment_at, moment_or_end};
 pub use options::Options;
+pub use recraft_film::{data_address, path_address};
 pub use strip::strip;
 pub use time::{moment, readable};
 
@@ -64,11 +62,8 @@ impl Style {
 
     /// The view with the layout that a scenario asks for. `cue` is that of its caption.
     fn view_in(self, layout: Layout, world: &World, cue: &Cue) -> View {
-        let chances = layout == Layout::Chances;
-        let captioned =
-            leader_among(world, &cue.named.iter().copied().filter_map(target_of).collect::<Vec<_>>());
-        let board = BoardView { chances, captioned, ..BoardView::default() };
-        let board = if self.logs || layout != Layout::Ring { Some(board) } else { None };
+        let layout = if self.logs && layout == Layout::Ring { Layout::Logs } else { layout };
+        let board = BoardView::of_layout(layout, world, &cue.named);
         // No caption can name the text that says what a cluster waits for.
         View { board, captions: !cue.is_sparing, ..self.view() }
     }
@@ -115,4 +110,35 @@ fn scene_of_beat(report: &Report, place: usize, style: Style) -> Scene {
     let view = style.view_in(script.layout_at(place), &world, &cue);
     // The picture has no caption that would explain why something steps back.
     still_at(&world, &View { terms: script.shows_terms_at(place), tidy: true, ..view }, &cue.unlit())
+}
+
+#[cfg(test)]
+mod tests {
+    use percent_encoding::percent_decode_str;
+    use recraft_script::{parse, play};
+
+    use super::*;
+
+    #[test]
+    fn a_browser_reads_the_same_picture_from_its_address() {
+        let text =
+            "recraft scenario 1\nnodes 3\nsay \"100 % → \\\"n1\\\" & <n2>'s #1\"\nuntil c1 has a leader";
+        let report = play(&parse(text).unwrap());
+        let title = "It's \"100 %\" <safe> & → #1";
+        let pictures = [
+            picture(&report, Moment::after(300_000), title, Style::default()),
+            animation(&report, (0, 300_000), title, Style::default()),
+        ];
+        for svg in pictures {
+            let address = data_address(&svg);
+            assert!(!address.contains(['"', '\'', '#', '<', '&', '\n']), "{address}");
+            let data = address.strip_prefix("data:image/svg+xml,").unwrap();
+            let decoded = percent_decode_str(data).decode_utf8().unwrap();
+            assert_eq!(decoded, svg.trim_end());
+            let read = roxmltree::Document::parse(&decoded).unwrap();
+            let said =
+                read.descendants().find(|node| node.has_tag_name("title")).and_then(|node| node.text());
+            assert_eq!(said, Some(title));
+        }
+    }
 }

@@ -62,7 +62,7 @@ pub fn log_picture(
 
 /// An animation of the cluster during these events.
 #[must_use]
-pub fn log_film(
+pub fn log_animation(
     trace: &Trace,
     events: Range<usize>,
     broken: Option<&Broken>,

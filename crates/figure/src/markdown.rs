@@ -4,7 +4,7 @@
 use recraft_scene::animate::Animation;
 
 use crate::fences::{Block, END};
-use crate::{Passed, Style, film, link, moment_at, moment_or_end, path_address, with_figures};
+use crate::{Passed, Style, animation, link, moment_at, moment_or_end, path_address, with_figures};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Settings<'a> {
@@ -56,7 +56,7 @@ impl Document {
         } else if options.animate {
             let from_us = options.from_us.unwrap_or(0);
             (
-                film(report, (from_us, options.to_us.unwrap_or(end_us)), title, style),
+                animation(report, (from_us, options.to_us.unwrap_or(end_us)), title, style),
                 moment_at(report, from_us),
             )
         } else {

@@ -1,6 +1,6 @@
 //! `recraft render` for the log of a Raft cluster.
 
-use recraft_figure::{log_diagram, log_film, log_picture};
+use recraft_figure::{log_animation, log_diagram, log_picture};
 use recraft_trace::rules::{Broken, broken, check};
 use recraft_trace::{Source, Trace, open, plain};
 
@@ -28,7 +28,7 @@ pub(super) fn draw(options: &Options) -> Option<String> {
     Some(if options.animate {
         let to = end(options.to) + 1;
         let from = options.from.map_or(to.saturating_sub(EVENTS), |from_us| event_at(&trace, from_us));
-        log_film(&trace, from.min(to - 1)..to, broken, title, style)
+        log_animation(&trace, from.min(to - 1)..to, broken, title, style)
     } else if options.space_time {
         let to = end(options.at) + 1;
         log_diagram(&trace, to.saturating_sub(EVENTS)..to, broken, style.theme)

@@ -36,11 +36,19 @@ impl Colours {
         })
     }
 
+    /// The name of each class, and its ink. The classes for fillings begin with `f`, and those for outlines with `s`.
+    pub fn classes(&self) -> impl Iterator<Item = (String, Ink)> {
+        self.classes
+            .iter()
+            .enumerate()
+            .map(|(number, (property, ink))| (format!("{}{number}", &property[..1]), *ink))
+    }
+
     pub(super) fn style(&self) -> String {
         let rules = |theme: Theme| {
             let mut rules = format!(".ground{{fill:{}}}", rgb(Ink::Stage, theme).hex());
-            for (number, &(property, ink)) in self.classes.iter().enumerate() {
-                let _ = write!(rules, ".{}{number}{{{property}:{}}}", &property[..1], rgb(ink, theme).hex());
+            for ((class, ink), (property, _)) in self.classes().zip(&self.classes) {
+                let _ = write!(rules, ".{class}{{{property}:{}}}", rgb(ink, theme).hex());
             }
             rules
         };

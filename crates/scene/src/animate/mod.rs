@@ -24,6 +24,7 @@ use crate::scene::{Mark, Scene, Swarm};
 use crate::svg::{FONTS, escape, number};
 
 use record::{Shape, record};
+use write::{End, Writer};
 
 pub use colours::Colours;
 
@@ -131,7 +132,20 @@ impl Animation {
     /// Only the elements of the animation, for a document with other elements.
     #[must_use]
     pub fn body(&self, length_ms: u32, colours: &mut Colours) -> String {
-        write::Writer::new(&self.times, length_ms, colours).actors(&self.actors)
+        Writer::new(&self.times, length_ms, End::Repeats, colours).actors(&self.actors)
+    }
+
+    /// The same elements, but they play only once. Then the last scene stays.
+    #[must_use]
+    pub fn body_once(&self, colours: &mut Colours) -> String {
+        Writer::new(&self.times, self.length_once_ms(), End::Stays, colours).actors(&self.actors)
+    }
+
+    /// The time after which nothing changes any more in [`Self::body_once`].
+    #[must_use]
+    pub fn length_once_ms(&self) -> u32 {
+        // The last scene needs a time of its own.
+        self.times.last().map_or(0, |last| last + 10)
     }
 }
 

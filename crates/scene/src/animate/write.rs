@@ -1,8 +1,7 @@
 //! Writes actors as SVG elements with SMIL animations. Every browser plays them, also in an `<img>`.
 //!
-//! One element is the clock, which repeats when the animation ends. All animations start at a time relative
-//! to the clock. They are active only while something changes, because an active animation makes the browser
-//! draw every frame.
+//! If the animation repeats, one element is the clock, and all animations start at a time relative to it. They are active
+//! only while something changes, because an active animation makes the browser draw every frame.
 
 use std::fmt::{Display, Write as _};
 
@@ -23,9 +22,18 @@ const LONG: usize = 24;
 /// Colours that last for fewer scenes than this are left out.
 const PASSING: usize = 4;
 
+/// What an animation does at its end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum End {
+    Repeats,
+    /// The last scene stays.
+    Stays,
+}
+
 pub(super) struct Writer<'a> {
     times: &'a [u32],
     length_ms: u32,
+    end: End,
     colours: &'a mut Colours,
     out: String,
 }
@@ -34,14 +42,14 @@ pub(super) struct Writer<'a> {
 const AT_ONCE_MS: u32 = 1;
 
 impl<'a> Writer<'a> {
-    pub(super) fn new(times: &'a [u32], length_ms: u32, colours: &'a mut Colours) -> Self {
-        Self { times, length_ms: length_ms.max(1), colours, out: String::new() }
+    pub(super) fn new(times: &'a [u32], length_ms: u32, end: End, colours: &'a mut Colours) -> Self {
+        Self { times, length_ms: length_ms.max(1), end, colours, out: String::new() }
     }
 
     pub(super) fn actors(mut self, actors: &[Actor]) -> String {
-        if self.times.len() > 1 {
+        if self.times.len() > 1 && self.end == End::Repeats {
             let id = self.clock();
-            let length = seconds(self.length_ms);
+            let length = clock_value(self.length_ms);
             let _ = write!(
                 self.out,
                 "<g><set id=\"{id}\" attributeName=\"class\" to=\"{id}\" begin=\"0s;{id}.end\" dur=\"{length}\"/></g>"
@@ -70,8 +78,15 @@ impl<'a> Writer<'a> {
 
     /// The attributes of an animation with this start and duration.
     fn from(&self, at_ms: u32, lasts_ms: u32) -> String {
-        let after = if at_ms == 0 { String::new() } else { format!("+{}", seconds(at_ms)) };
-        format!("begin=\"{}.begin{after}\" dur=\"{}\"", self.clock(), seconds(lasts_ms.max(AT_ONCE_MS)))
+        format!("{} dur=\"{}\"", self.begin(at_ms), clock_value(lasts_ms.max(AT_ONCE_MS)))
+    }
+
+    fn begin(&self, at_ms: u32) -> String {
+        if self.end == End::Stays {
+            return format!("begin=\"{}\"", clock_value(at_ms));
+        }
+        let after = if at_ms == 0 { String::new() } else { format!("+{}", clock_value(at_ms)) };
+        format!("begin=\"{}.begin{after}\"", self.clock())
     }
 
     fn actor(&mut self, actor: &Actor) {
@@ -279,7 +294,9 @@ impl<'a> Writer<'a> {
 
     /// An attribute that has another value for some time.
     fn set(&self, name: &str, to: &str, from_ms: u32, until_ms: u32) -> String {
-        format!("<set attributeName=\"{name}\" to=\"{to}\" {}/>", self.from(from_ms, until_ms - from_ms))
+        let stays = self.end == End::Stays && until_ms == self.length_ms;
+        let time = if stays { self.begin(from_ms) } else { self.from(from_ms, until_ms - from_ms) };
+        format!("<set attributeName=\"{name}\" to=\"{to}\" {time}/>")
     }
 
     fn animate(&self, name: &str, moments: &[Moment], value: impl Fn(usize) -> String) -> String {
@@ -301,7 +318,8 @@ impl<'a> Writer<'a> {
         let mut out = String::new();
         let mut place = 0;
         // When the animation repeats, everything returns to its first value.
-        if let Some((first, last)) = values.first().zip(values.last())
+        if self.end == End::Repeats
+            && let Some((first, last)) = values.first().zip(values.last())
             && first.1 != last.1
             && values.get(1).is_some_and(|second| second.1 == first.1)
         {
@@ -365,6 +383,7 @@ fn pixels(value: f32) -> String {
     short(value, 10.0)
 }
 
-fn seconds(ms: u32) -> String {
-    format!("{}s", short(ms as f32 / 1_000.0, 1_000.0))
+/// A time in seconds. SMIL demands a digit before the point, and Firefox ignores an animation without it.
+fn clock_value(ms: u32) -> String {
+    format!("{}s", f64::from(ms) / 1_000.0)
 }

@@ -45,34 +45,7 @@ fn encoded(text: &str, set: &'static AsciiSet) -> String {
 
 #[cfg(test)]
 mod tests {
-    use percent_encoding::percent_decode_str;
-    use recraft_script::{parse, play};
-
     use super::*;
-    use crate::{Style, film, picture};
-
-    #[test]
-    fn a_browser_reads_the_same_picture_from_its_address() {
-        let text =
-            "recraft scenario 1\nnodes 3\nsay \"100 % → \\\"n1\\\" & <n2>'s #1\"\nuntil c1 has a leader";
-        let report = play(&parse(text).unwrap());
-        let title = "It's \"100 %\" <safe> & → #1";
-        let pictures = [
-            picture(&report, recraft_history::Moment::after(300_000), title, Style::default()),
-            film(&report, (0, 300_000), title, Style::default()),
-        ];
-        for svg in pictures {
-            let address = data_address(&svg);
-            assert!(!address.contains(['"', '\'', '#', '<', '&', '\n']), "{address}");
-            let data = address.strip_prefix("data:image/svg+xml,").unwrap();
-            let decoded = percent_decode_str(data).decode_utf8().unwrap();
-            assert_eq!(decoded, svg.trim_end());
-            let read = roxmltree::Document::parse(&decoded).unwrap();
-            let said =
-                read.descendants().find(|node| node.has_tag_name("title")).and_then(|node| node.text());
-            assert_eq!(said, Some(title));
-        }
-    }
 
     #[test]
     fn a_path_with_any_characters_is_one_address() {

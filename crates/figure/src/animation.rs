@@ -35,23 +35,23 @@ const MARGIN: f32 = 18.0;
 
 /// The run between two moments, as an animated SVG document.
 #[must_use]
-pub fn film(report: &Report, (from_us, to_us): (u64, u64), title: &str, style: Style) -> String {
+pub fn animation(report: &Report, (from_us, to_us): (u64, u64), title: &str, style: Style) -> String {
     let captions = captions(report, from_us, to_us);
-    let mut film = Film::new(report, from_us, style, &captions);
+    let mut shooting = Shooting::new(report, from_us, style, &captions);
     for caption in &captions {
-        film.go_to(caption.at);
-        film.read(caption);
+        shooting.go_to(caption.at);
+        shooting.read(caption);
     }
-    if to_us > film.world.now_us() {
-        film.go_to(Moment::after(to_us));
+    if to_us > shooting.world.now_us() {
+        shooting.go_to(Moment::after(to_us));
     } else {
-        film.play(Moment::after(to_us));
+        shooting.play(Moment::after(to_us));
     }
-    film.rest(LOOKS_MS);
-    film.animation.svg(film.at_ms, title, style.theme)
+    shooting.rest(LOOKS_MS);
+    shooting.animation.svg(shooting.at_ms, title, style.theme)
 }
 
-struct Film<'a> {
+struct Shooting<'a> {
     report: &'a Report,
     world: World,
     done: usize,
@@ -65,7 +65,7 @@ struct Film<'a> {
     lines: usize,
 }
 
-impl<'a> Film<'a> {
+impl<'a> Shooting<'a> {
     fn new(report: &'a Report, from_us: u64, style: Style, captions: &[Caption]) -> Self {
         let mut world = World::new(report.run.setup.clone());
         let done = report.run.play_to(&mut world, 0, moment_at(report, from_us));
@@ -162,10 +162,10 @@ mod tests {
         let text = "recraft scenario 1\nnodes 3\nsay \"All up.\"\ncrash n1\nsay \"One down.\"\ncrash n2";
         let report = play(&parse(text).unwrap());
         let captions = captions(&report, 0, 0);
-        let mut film = Film::new(&report, 0, Style::default(), &captions);
+        let mut shooting = Shooting::new(&report, 0, Style::default(), &captions);
         for (given, caption) in captions.iter().enumerate() {
-            film.go_to(caption.at);
-            assert_eq!(film.world.servers().filter(|server| !server.is_up()).count(), given);
+            shooting.go_to(caption.at);
+            assert_eq!(shooting.world.servers().filter(|server| !server.is_up()).count(), given);
         }
         assert_eq!(captions.len(), 2);
     }
@@ -174,8 +174,8 @@ mod tests {
     fn readers_who_ask_for_reduced_motion_see_the_last_moment() {
         let text = "recraft scenario 1\nnodes 3\nsay \"Begins.\"\nuntil c1 has a leader\nsay \"Ends.\"";
         let report = play(&parse(text).unwrap());
-        let film = film(&report, (0, report.world.now_us()), "", Style::default());
-        let read = roxmltree::Document::parse(&film).unwrap();
+        let svg = animation(&report, (0, report.world.now_us()), "", Style::default());
+        let read = roxmltree::Document::parse(&svg).unwrap();
         let group = |class| {
             let found = read.descendants().find(|node| node.attribute("class") == Some(class));
             let group = found.expect("both groups are there");
@@ -187,9 +187,7 @@ mod tests {
         };
         assert_eq!((group("moves"), group("rests")), ((true, true, true), (false, false, true)));
         assert!(
-            film.contains(
-                "@media(prefers-reduced-motion:reduce){.moves{display:none}.rests{display:inline}}"
-            )
+            svg.contains("@media(prefers-reduced-motion:reduce){.moves{display:none}.rests{display:inline}}")
         );
     }
 }

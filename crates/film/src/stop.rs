@@ -1,0 +1,238 @@
+//! What stands beside the picture where the film stops: the same words and buttons as in the card of the lab.
+
+use recraft_history::lesson::{Piece, Press, Says, Spot, with_node_names};
+use recraft_scene::board::in_words;
+use recraft_scene::icons;
+use recraft_scene::name_look::{self, Look};
+use recraft_scene::palette::{Ink, Theme, Tone, rgb};
+use recraft_scene::scene::Scene;
+use recraft_script::lesson::word_for_next;
+use recraft_script::moves::{Choice, instruction, label};
+use recraft_sim::world::World;
+use recraft_telling::facts::Facts;
+use recraft_telling::outline::Outline;
+use recraft_telling::words::lists::duration;
+use recraft_words::punctuation::with_whole_logs;
+use recraft_words::t;
+use serde::Serialize;
+
+use crate::camera::{Camera, Reel};
+use crate::story::Story;
+
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Stop {
+    /// The number that the attribute `step` has for this caption. The beginning before the first one is 0.
+    step: usize,
+    /// The hash of the state, as in the lab's `state()`.
+    hash: String,
+    /// The length of the reel that leads here.
+    reel_ms: u32,
+    /// What the card says while this reel plays.
+    meanwhile: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    title: Option<String>,
+    /// The paragraphs of the caption.
+    says: Vec<Vec<Words>>,
+    /// The name of the main button.
+    next: String,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    needs_program: bool,
+    /// Whether the main button starts the figure again.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_last: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    your_move: Option<YourMove>,
+    /// The picture in words.
+    outline: Vec<String>,
+}
+
+/// A part of a caption with one look.
+#[derive(Clone, Debug, Default, Serialize)]
+struct Words {
+    text: String,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    bold: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    code: bool,
+    /// If they name something on the stage: the class of their look.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    named: Option<&'static str>,
+    /// The colours behind the letters and of the letters, if they are those of a cluster.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tint: Option<Colour>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hue: Option<Colour>,
+}
+
+/// A colour in light and in dark mode.
+pub(crate) type Colour = [String; 2];
+
+pub(crate) fn colour(ink: Ink) -> Colour {
+    [Theme::Light, Theme::Dark].map(|theme| rgb(ink, theme).hex())
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct YourMove {
+    /// What to press on the stage. `None` if all targets are buttons of the card.
+    how: Option<Sign>,
+    targets: Vec<Target>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct Sign {
+    text: String,
+    icon: &'static str,
+    filled: bool,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct Target {
+    sign: Sign,
+    /// `None` for a button of the card.
+    area: Option<Area>,
+}
+
+/// The middle and the size of a thing on the stage.
+#[derive(Clone, Debug, Serialize)]
+struct Area {
+    x: i32,
+    y: i32,
+    width: i32,
+    height: i32,
+    round: bool,
+}
+
+impl Stop {
+    /// The camera has just drawn the reel that leads to this place.
+    pub(crate) fn at(story: &Story, place: usize, camera: &Camera<'_>, reel: &Reel) -> Self {
+        let world = camera.world();
+        let facts = Facts::of(world);
+        let mut outline = Outline::of_run(world, &facts, &facts.asked_keys(), false).lines(world.names());
+        let view = camera.view_at(place);
+        if view.board.is_some() && !story.needs_program(place) {
+            outline.extend(in_words(world, &view));
+        }
+        Self {
+            step: place + 1 - usize::from(story.lesson.has_opening),
+            hash: format!("{:016x}", world.state_hash()),
+            reel_ms: reel.animation.length_once_ms(),
+            meanwhile: meanwhile(reel.left_out_us),
+            title: title(story, place).map(str::to_owned),
+            says: says(story, place, world),
+            next: next(story, place),
+            needs_program: story.needs_program(place),
+            is_last: story.is_last(place),
+            your_move: your_move(story.presses(place), &reel.last, world),
+            outline,
+        }
+    }
+}
+
+/// Without this, a reader would take the film for the whole time between two captions.
+fn meanwhile(left_out_us: u64) -> String {
+    if left_out_us == 0 {
+        return t!("Playing…").into();
+    }
+    t!("Playing… The film leaves out {time}.", time = duration(left_out_us))
+}
+
+/// The title above the first caption.
+pub(crate) fn title(story: &Story, place: usize) -> Option<&str> {
+    let title = &story.lesson.title;
+    match &story.beat(place)?.says {
+        Says::Caption { text, .. } if place == 0 && !title.is_empty() && title != text => Some(title),
+        _ => None,
+    }
+}
+
+/// The texts at a place as the author has written them. At the end, the last caption stays.
+fn paragraphs(story: &Story, place: usize) -> Vec<String> {
+    let lesson = &story.lesson;
+    let text = match story.beat(place).or(lesson.script.beats.last()).map(|beat| &beat.says) {
+        Some(Says::Answer { because: Some(text), .. }) => text.clone(),
+        Some(Says::Caption { text, .. } | Says::Question { text, .. } | Says::Answer { text, .. }) => {
+            text.clone()
+        }
+        None => String::new(),
+    };
+    let mut paragraphs = vec![text];
+    if story.beat(place).is_none() && !lesson.learned.is_empty() {
+        paragraphs.push(format!("**{}**", t!("What you know now:")));
+        paragraphs.extend(lesson.learned.iter().map(|what| format!("• {what}")));
+    }
+    paragraphs
+}
+
+/// The same texts as a reader sees them.
+pub(crate) fn plain_paragraphs(story: &Story, place: usize) -> Vec<String> {
+    let names = &story.lesson.script.run.setup.names;
+    paragraphs(story, place).iter().map(|text| with_node_names(text, names)).collect()
+}
+
+fn says(story: &Story, place: usize, world: &World) -> Vec<Vec<Words>> {
+    let beat = story.beat(place);
+    let phrases = match beat.map(|beat| &beat.says) {
+        Some(Says::Caption { phrases, .. }) => &phrases[..],
+        _ => &[],
+    };
+    let words = |piece: &Piece<'_>| {
+        let plain = Words {
+            text: with_whole_logs(&piece.shown(world.names())),
+            bold: piece.emphasis.is_bold,
+            code: piece.emphasis.is_code,
+            ..Words::default()
+        };
+        // At the end, the run has gone on. So the colours of the last caption could be wrong.
+        match (piece.names, beat) {
+            (Some(shown), Some(_)) => plain.with_look(Look::of(piece.text, shown, world)),
+            _ => plain,
+        }
+    };
+    let paragraph = |text: &String| name_look::pieces(text, phrases, world).iter().map(words).collect();
+    paragraphs(story, place).iter().map(paragraph).collect()
+}
+
+impl Words {
+    fn with_look(mut self, look: Look) -> Self {
+        self.named = Some(look.class());
+        if let Look::Hue(hue) = look {
+            self.tint = Some(colour(Ink::cluster(hue, 0, Tone::Tint)));
+            self.hue = Some(colour(Ink::cluster(hue, 0, Tone::Word)));
+        }
+        self
+    }
+}
+
+fn next(story: &Story, place: usize) -> String {
+    if story.is_last(place) {
+        return t!("Start again").into();
+    }
+    if let Some(own) = story.beat(place).and_then(|beat| beat.button()) {
+        return with_node_names(own, &story.lesson.script.run.setup.names);
+    }
+    if story.presses(place).is_empty() { word_for_next(&story.lesson, place) } else { t!("Show me") }.into()
+}
+
+fn your_move(presses: &[Press], scene: &Scene, world: &World) -> Option<YourMove> {
+    if presses.is_empty() {
+        return None;
+    }
+    let sign = |text, verb| {
+        let icon = icons::of_verb(verb);
+        Sign { text, icon, filled: icons::is_filled(icon) }
+    };
+    let mut targets = Vec::new();
+    for press in presses {
+        let area = scene.area_of(press.spot).map(|area| Area {
+            x: area.centre().x.round() as i32,
+            y: area.centre().y.round() as i32,
+            width: area.w.round() as i32,
+            height: area.h.round() as i32,
+            round: matches!(press.spot, Spot::Node(_) | Spot::Cut(_) | Spot::Message(_)),
+        });
+        targets.push(Target { sign: sign(label(press, world), press.verb), area });
+    }
+    let how = instruction(presses, Choice::Guided, world.names()).map(|how| sign(how.text, how.verb));
+    Some(YourMove { how, targets })
+}

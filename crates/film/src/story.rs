@@ -1,0 +1,171 @@
+//! The scenario of a figure as the embedded lab tells it, and the part of it that a film can show.
+
+use std::ops::RangeInclusive;
+
+use recraft_history::lesson::{Beat, Layout, Lesson, Press, Says, YourMove};
+use recraft_script::lesson::script;
+use recraft_script::library::Entry;
+use recraft_script::model::Scenario;
+use recraft_script::{Report, most_similar, parse, play_in_its_edition};
+use recraft_words::punctuation::paragraph;
+use recraft_words::t;
+
+use crate::request::{Options, Request};
+use crate::{NoFilm, Warning};
+
+pub(crate) struct Story {
+    pub(crate) lesson: Lesson,
+    pub(crate) options: Options,
+    has_task: bool,
+    /// The place at which the figure begins. A place is the number of a beat, and the end comes after the last one.
+    pub(crate) start: usize,
+}
+
+impl Story {
+    pub(crate) fn of(request: &Request, library: &[Entry]) -> Result<Self, NoFilm> {
+        let options = request.options()?;
+        let (lesson, has_task) = match (request.attribute("code"), request.attribute("scenario")) {
+            (Some(code), None) => written(code)?,
+            (None, Some(name)) => named(name, library)?,
+            _ => {
+                return Err(NoFilm::wrong_option(
+                    "write a scenario, or name one with the option scenario, but not both".into(),
+                ));
+            }
+        };
+        let written = lesson.script.beats.len() - usize::from(lesson.has_opening);
+        if let Some(step) = options.step
+            && step > written
+        {
+            return Err(NoFilm::wrong_option(format!(
+                "there is no step {step}; this scenario has {written}"
+            )));
+        }
+        if let Some(name) = request.needs_program() {
+            return Err(NoFilm::NeedsProgram(format!("its option {name} needs the simulator")));
+        }
+        if written == 0 {
+            return Err(NoFilm::NeedsProgram("it has no captions".into()));
+        }
+        if lesson.script.is_level() {
+            return Err(NoFilm::NeedsProgram("the reader is a node in it".into()));
+        }
+        let start = options.step.map_or(0, |step| lesson.place_of(step - 1));
+        Ok(Self { lesson, options, has_task, start })
+    }
+
+    pub(crate) fn title(&self) -> &str {
+        match &self.options.title {
+            Some(title) => title,
+            None if self.lesson.title.is_empty() => t!("A scenario"),
+            None => &self.lesson.title,
+        }
+    }
+
+    /// `None` at the end.
+    pub(crate) fn beat(&self, place: usize) -> Option<&Beat> {
+        self.lesson.script.beats.get(place)
+    }
+
+    /// The places of the film. It reaches from the start to the nearest place that needs the program, in both directions.
+    pub(crate) fn places(&self) -> RangeInclusive<usize> {
+        let first = (0..=self.start).rev().find(|place| self.needs_program(*place)).unwrap_or(0);
+        let end = self.lesson.script.beats.len();
+        let ends_film = |place: &usize| self.needs_program(*place) || self.is_last(*place);
+        first..=(self.start..end).find(ends_film).unwrap_or(end)
+    }
+
+    /// Whether the figure can only start again from here.
+    pub(crate) fn is_last(&self, place: usize) -> bool {
+        self.beat(place).is_none()
+            || (self.lesson.ends_with(place) && !self.has_task && self.presses(place).is_empty())
+    }
+
+    /// Whether the reader needs the simulator here: for a question, a challenge, a task, or a side road into another scenario.
+    pub(crate) fn needs_program(&self, place: usize) -> bool {
+        let Some(beat) = self.beat(place) else { return self.has_task };
+        match &beat.says {
+            Says::Caption { your_move, .. } => {
+                *your_move == Some(YourMove::Challenge) || beat.side_road().is_some()
+            }
+            Says::Question { .. } | Says::Answer { .. } => true,
+        }
+    }
+
+    /// The presses of a guided move. Its outcome is in the script, so a film can show it.
+    pub(crate) fn presses(&self, place: usize) -> &[Press] {
+        match self.beat(place).and_then(Beat::your_move) {
+            Some(YourMove::Guided(presses)) => presses,
+            _ => &[],
+        }
+    }
+
+    pub(crate) fn layout_at(&self, place: usize) -> Layout {
+        match (self.options.layout, self.lesson.script.layout_at(place)) {
+            (Some(Layout::Ring), _) => Layout::Ring,
+            (Some(chosen), Layout::Ring) => chosen,
+            (_, own) => own,
+        }
+    }
+}
+
+/// The lesson of an author's text, and whether a task follows it.
+fn written(code: &str) -> Result<(Lesson, bool), NoFilm> {
+    let scenario = parse(code).map_err(|errors| {
+        let warnings = errors.into_iter().map(|error| Warning {
+            line: error.line,
+            column: error.column,
+            text: error.problem.to_string(),
+        });
+        NoFilm::Wrong(warnings.collect())
+    })?;
+    refuse_experiment(&scenario)?;
+    let report = play_in_its_edition(&scenario);
+    if !report.passed() {
+        return Err(NoFilm::Wrong(failures(&report)));
+    }
+    let has_task = scenario.task.is_some();
+    let mut lesson =
+        Lesson { about: paragraph(&scenario.about), learned: scenario.learned, ..Lesson::of(script(report)) };
+    if scenario.title.is_some() || !scenario.about.is_empty() {
+        lesson.title = scenario.title.unwrap_or_else(|| t!("A scenario").into());
+        lesson = lesson.with_opening();
+    }
+    Ok((lesson, has_task))
+}
+
+/// The same for a scenario of the library.
+fn named(name: &str, library: &[Entry]) -> Result<(Lesson, bool), NoFilm> {
+    let Some(entry) = library.iter().find(|entry| entry.name() == name) else {
+        return Err(NoFilm::wrong_option(match most_similar(name, library.iter().map(Entry::name)) {
+            Some(meant) => format!("{name} is not in the library; did you mean {meant}?"),
+            None => format!("{name} is not in the library; the gallery of the manual shows its scenarios"),
+        }));
+    };
+    refuse_experiment(entry.scenario())?;
+    Ok((Lesson::clone(entry.lesson()).with_opening(), entry.scenario().task.is_some()))
+}
+
+fn refuse_experiment(scenario: &Scenario) -> Result<(), NoFilm> {
+    if scenario.is_experiment() {
+        return Err(NoFilm::NeedsProgram("it is an experiment".into()));
+    }
+    Ok(())
+}
+
+fn failures(report: &Report) -> Vec<Warning> {
+    let mut warnings = Vec::new();
+    for told in &report.told {
+        if let Some(why) = told.failure() {
+            warnings.push(Warning { line: told.line, column: 1, text: why.into() });
+        }
+    }
+    for violation in report.unforeseen() {
+        warnings.push(Warning {
+            line: 0,
+            column: 1,
+            text: format!("in this run, {} is violated", violation.property),
+        });
+    }
+    warnings
+}
