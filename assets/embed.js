@@ -26,6 +26,21 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
     /scenario=/.test(location.hash);
   if (isTold && (controls === null || /\b(all|few|caption)\b/.test(controls))) page.dataset.captions = "";
 
+  // A lab that takes over from a film has its sizes, so that nothing moves. styles/embed.css uses them.
+  const film = options.get("film")?.split("-").map(Number);
+  if (film) {
+    page.dataset.film = "";
+    ["picture-width", "picture-height", "stage-height", "height"].forEach((name, place) => page.style.setProperty(`--film-${name}`, `${film[place]}px`));
+  }
+  // As in assets/element/film-player.js, the picture is in the middle of the stage, and becomes smaller if it must.
+  const fitPicture = ({ clientWidth, clientHeight }) => {
+    const [width, height] = film;
+    const scale = Math.min(1, clientWidth / width, clientHeight / height);
+    const left = Math.round((clientWidth - scale * width) / 2);
+    const top = Math.round((clientHeight - scale * height) / 2);
+    page.style.setProperty("--film-fit", `translate(${left}px, ${top}px) scale(${scale})`);
+  };
+
   // The poster.
   const app = document.querySelector("#app");
   const poster = document.createElement("button");
@@ -140,8 +155,11 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
       sign.textContent = t("The lab could not start: {error}. Reload the page. If that does not help, try a newer browser.", {
         error: error?.message ?? error,
       });
+      // The film covers this text.
+      if (film) tell("error", { error: { code: "frame", message: sign.textContent }, shown: false });
       return false;
     }
+    if (film) new ResizeObserver(([{ target }]) => fitPicture(target)).observe(document.querySelector(".stage-area"));
     removeEventListener("message", keep);
     for (const event of kept.splice(0)) dispatchEvent(event);
     return true;

@@ -19,8 +19,8 @@ export type What = { preset: Preset; seed?: number } | { scenario: string } | { 
 
 export type Preset = "three" | "five" | "seven" | "figure-3" | "five-by-five" | "ten-by-ten" | "hundred";
 
-/** `caption` and `caption-back` go to the next and the previous caption of a scenario. */
-export type Step = "next" | "back" | "milestone" | "start" | "caption" | "caption-back";
+/** `caption` and `caption-back` go to the next and the previous caption of a scenario. A number goes to this caption, counted from 1. */
+export type Step = "next" | "back" | "milestone" | "start" | "caption" | "caption-back" | number;
 
 /** Which events the lab reports without a request. */
 export type Level = "none" | "milestones" | "all";
@@ -166,6 +166,8 @@ export interface LabAttributes {
   /** The caption or question to begin with, counted from 1. */
   step?: string | number;
   link?: string;
+  /** The address of the figure's film. The build of your site writes it, or `recraft-lab film`. */
+  film?: string;
   /** `all`, `few`, `none`, or some of `title,caption,play,step,timeline,speed,clock,tools`. */
   controls?: string;
   size?: "small" | "medium" | "large" | "fill";

@@ -3,11 +3,18 @@
 //   <script defer src="https://lab.example/recraft-lab.js"></script>
 //   <recraft-lab scenario="merge"></recraft-lab>
 //
-// docs/embedding.md describes the attributes, docs/embedding-api.md the methods and events, and recraft-lab.d.ts has their types. This script needs
-// no other file. It defines only the element, and changes nothing outside it.
+// docs/embedding.md describes the attributes, docs/embedding-api.md the methods and events, and recraft-lab.d.ts has their types. The build joins
+// this script and its imports into one file (xtask/src/element.rs). It defines only the element, and changes nothing outside it.
 //
 // The frame is a child of the element, in a slot of its shadow root. Inside the shadow root, the labs of a page could not find each other to share
 // one compiled program. The frame has styles of its own, so that the style sheets of the page do not change it.
+//
+// With the attribute `film`, the element first shows a film, which was drawn when the site was built. It adds the frame only when the reader or the
+// page needs the program. The lab then starts behind the film, goes to the film's caption, and takes its place.
+import { loadFilm, NARROW } from "./element/film-file.js";
+import { FilmPlayer, wantsNoMotion } from "./element/film-player.js";
+import { allowsFilm, isFilmOf } from "./element/film-wish.js";
+
 (() => {
   // Site generators also load this script on a server, where there is no page.
   if (typeof document === "undefined") return;
@@ -16,7 +23,7 @@
   const OPTIONS = ["controls", "size", "start", "autoplay", "preset", "seed", "speed", "play", "load", "lesson", "lang", "layout", "step"];
   // These attributes are on without a value. `false` turns them off, because frameworks such as React write it.
   const FLAGS = ["autoplay", "play", "sandbox"];
-  const WATCHED = ["src", "scenario", "code", "href", "trace", "at", "link", "theme", "sandbox", "title", ...OPTIONS];
+  const WATCHED = ["src", "scenario", "code", "href", "trace", "at", "link", "film", "theme", "sandbox", "title", ...OPTIONS];
   /** The values of the attributes that the element reads itself. The frame explains wrong values of the others. */
   const VALUES = {
     size: ["small", "medium", "large", "fill"],
@@ -43,7 +50,9 @@
   const STAGES = { small: 220, medium: 340, large: 500 };
   const BESIDE = { wide: 113, narrow: 161 };
   const CAPTIONS = 80;
-  const NARROW = 600;
+  /** A film loads when its figure is this near to the window, so that it is there before the reader. */
+  const NEAR = "600px";
+  const FADE_MS = 200;
   /** The lines of a scenario that are shown as captions. */
   const SAYS = /^[^#"\n]*\b((say|ask)\s*["“]|you are\b)/im;
   /** What Markdown tools leave in a text that they have taken for Markdown. */
@@ -94,6 +103,7 @@
   sheet.replaceSync(`
     :host { display: block; position: relative; min-height: 120px; contain: content; }
     :host(:not([size="fill"])) { margin-block: 1em; }
+    :host([film]) { height: auto !important; overflow: visible !important; }
     :host([hidden]) { display: none; }
     slot[name="frame"] { display: block; }
     .before { position: absolute; inset: 0; overflow: hidden; pointer-events: none; }
@@ -105,7 +115,7 @@
     .start { position: absolute; inset-block-end: 12px; inset-inline-start: 12px; min-height: 40px; padding: 0 16px; border: 0; border-radius: 8px; background: #1d2433; color: #fff; font: 600 15px system-ui, sans-serif; cursor: pointer; }
     .start[hidden] { display: none; }
     .before.alone { position: static; }
-    @media print { .start, slot[name="frame"].replaced { display: none; } .before, .before.gone { display: block; position: static; } }`);
+    @media print { .start, .film, slot[name="frame"].replaced, :host([film]) slot[name="frame"] { display: none !important; } .before, .before.gone { display: block; position: static; } }`);
 
   /** The red, green and blue of a colour that is written in another way, such as oklch(…). This is slow. */
   const painted = (color) => {
@@ -202,6 +212,20 @@
     /** The moment that the lab shows, and the one at which it continues in another place of the page. */
     #moment = null;
     #from = null;
+    /** Ends what belongs to the frame. A film can outlive a frame that did not start. */
+    #undoFrame = null;
+    /** Ends what belongs to the film. It is `null` unless a film is coming or shown. @type {AbortController | null} */
+    #undoFilm = null;
+    /** @type {FilmPlayer | null} */
+    #player = null;
+    /** The caption of the film at which it continues in another place of the page. @type {number | undefined} */
+    #fromStep;
+    /** The lab's way into the place of the film, once it has begun. @type {Promise<void> | null} */
+    #takingOver = null;
+    /** Whether a script of the page waits for the program, so that the program must load without a press. */
+    #isWaitedFor = false;
+    /** Whether all listeners of the page have heard `recraft-ready` from the film. */
+    #hasSaidReady = false;
 
     constructor() {
       super();
@@ -236,8 +260,10 @@
       if (this.#asked !== null) {
         // The page has moved the element, so the browser loads the frame again.
         const moment = this.#moment;
+        const step = this.#player?.stop.step;
         this.#end();
-        this.#from = moment;
+        if (step === undefined) this.#from = moment;
+        this.#fromStep = step;
         return this.#begin();
       }
       const arrive = () => {
@@ -278,7 +304,7 @@
 
     /** Everything that the author has written about the lab. If it changes, the lab starts again. */
     #wish() {
-      const written = ["code", "href", "trace", "at"].map((name) => this.getAttribute(name));
+      const written = ["code", "href", "trace", "at", "film"].map((name) => this.getAttribute(name));
       return JSON.stringify([this.#address(), flag(this, "sandbox"), ...written, this.#inside()?.textContent]);
     }
 
@@ -302,6 +328,8 @@
         const value = FLAGS.includes(name) ? flag(this, name) : this.getAttribute(name);
         if (value !== null) query.set(name, value || "1");
       }
+      // The lab has the buttons of the film.
+      if (this.hasAttribute("film") && !this.hasAttribute("controls")) query.set("controls", "few");
       if (!this.hasAttribute("size")) query.set("size", "medium");
       if (this.hasAttribute("scenario")) query.set("scenario", this.getAttribute("scenario"));
       if (this.#isWritten() || !this.#hasRun()) query.set("code", this.#hasCaptions() ? "captions" : "1");
@@ -322,17 +350,168 @@
       watcher.observe(this, { childList: true, characterData: true, subtree: true });
       watcher.observe((this.closest("p") ?? this).parentNode, { childList: true });
       signal.addEventListener("abort", () => watcher.disconnect());
+      this.#watchTheme();
       if (this.#hasRun()) {
         for (const message of mistakes(this)) this.#warn({ code: "field", message });
-        return this.#open();
+        return allowsFilm(this) && !this.#from ? this.#beginFilm() : this.#open();
       }
       const empty = setTimeout(() => this.#frame || this.#fail(this.#nothing()), EMPTY_MS);
       signal.addEventListener("abort", () => clearTimeout(empty));
     }
 
+    /** The height of the element with its border, until the lab says another one. */
+    #height() {
+      const stage = STAGES[this.getAttribute("size")] ?? STAGES.medium;
+      // The border is one pixel wide on each side. A film has the same height on every page: see crates/film/src/shape.rs.
+      if (this.#undoFilm) return stage + BESIDE.wide + CAPTIONS + 2;
+      return stage + BESIDE[this.#isNarrow() ? "narrow" : "wide"] + (this.#hasCaptions() ? CAPTIONS : 0) + 2;
+    }
+
+    #isNarrow() {
+      return this.clientWidth - 2 < NARROW;
+    }
+
+    /** Loads the film when the reader comes near, and the other one when the figure becomes narrow or wide. */
+    #beginFilm() {
+      this.#undoFilm = new AbortController();
+      const { signal } = this.#undoFilm;
+      this.#slot.style.minHeight = `${this.#height()}px`;
+      let wasNarrow = null;
+      const resized = new ResizeObserver(() => {
+        // A hidden figure has no width. A lab that is loading already has the size of the film.
+        if (this.clientWidth === 0 || this.#isNarrow() === wasNarrow || this.#frame) return;
+        wasNarrow = this.#isNarrow();
+        this.#loadFilm(signal);
+      });
+      const near = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && resized.observe(this), {
+        rootMargin: NEAR,
+      });
+      near.observe(this);
+      signal.addEventListener("abort", () => [near, resized].forEach((observer) => observer.disconnect()));
+    }
+
+    /** @param {AbortSignal} signal */
+    async #loadFilm(signal) {
+      const address = this.getAttribute("film");
+      const isNarrow = this.#isNarrow();
+      const isOutdated = () => signal.aborted || this.#frame !== null || isNarrow !== this.#isNarrow();
+      try {
+        const film = await loadFilm(address, this.clientWidth - 2);
+        if (!isOutdated()) this.#showFilm(film);
+      } catch (error) {
+        // The film of the other width still works.
+        if (isOutdated() || this.#player) return;
+        console.warn(`recraft-lab: The film ${address} is not shown, because ${error.message}. The simulator loads instead.`, this);
+        this.#endFilm();
+        this.#open();
+      }
+    }
+
+    /** @param {import("./element/film-file.js").Film} film */
+    #showFilm(film) {
+      const code = this.getAttribute("code") ?? this.#inside()?.textContent ?? "";
+      if (!isFilmOf(film, this, code)) throw new Error("it was drawn of another scenario, or with other options");
+      const step = this.#player?.stop.step ?? this.#fromStep ?? Number(this.getAttribute("step") ?? film.firstStep);
+      if (!film.stops.some((stop) => stop.step === step)) throw new Error(`it has no step ${step}`);
+      const player = new FilmPlayer(film, { step, onNeed: () => this.#loadProgram() });
+      player.element.style.height = `${this.#height()}px`;
+      // With the focus, a button would take the keys of the page. A click that a key has made has no `detail`.
+      player.element.addEventListener("click", ({ detail }) => {
+        if (detail > 0 && this.getAttribute("keys") === "page") /** @type {HTMLElement} */ (this.shadowRoot.activeElement)?.blur();
+      });
+      this.#player?.element.remove();
+      this.#player = player;
+      this.#followTheme();
+      this.shadowRoot.adoptedStyleSheets = [sheet, ...player.sheets];
+      this.#before.after(player.element);
+      this.#before.className = "before gone";
+      if (this.#isWaitedFor || player.stop.needsProgram) {
+        if (player.stop.needsProgram && this.getAttribute("start") !== "press") player.say("loading");
+        this.#open();
+      } else if (!this.#hasSaidReady) {
+        // The element cannot know of listeners that were added before its script ran. They can call its methods now.
+        this.#hasSaidReady = true;
+        this.#tell("ready", {});
+      }
+    }
+
+    /** Loads the program behind the film at once. */
+    async #loadProgram() {
+      this.#player.say("loading");
+      if (!this.#frame) this.#open();
+      // The frame is not there if its address is wrong.
+      if (!this.#frame) return;
+      try {
+        await this.#wake();
+        // Any request starts the program.
+        this.#post({ type: "state" });
+      } catch {
+        // The frame was removed in the meantime.
+      }
+    }
+
+    /** Brings the lab to the caption of the film, and shows it in its place. The reader can use the film until then. */
+    #takeOver() {
+      this.#takingOver ??= (async () => {
+        const player = this.#player;
+        await this.#tellOwn();
+        let stop, state;
+        do {
+          await player.whenStill();
+          stop = player.stop;
+          state = await this.#ask({ type: "step", to: stop.step });
+        } while (player.isMoving || stop !== player.stop);
+        if (player !== this.#player) return;
+        if (state.hash !== stop.hash) console.warn("recraft-lab: The film is from another version of the lab. Draw it again.", this);
+        this.#fadeToLab(player);
+      })();
+      return this.#takingOver;
+    }
+
+    /** @param {FilmPlayer} player */
+    #fadeToLab({ element }) {
+      const hasFocus = element.matches(":focus-within");
+      this.#player = null;
+      this.#undoFilm.abort();
+      this.#undoFilm = null;
+      this.#frame.inert = false;
+      this.#reveal();
+      if (hasFocus) this.#frame.focus();
+      element.inert = true;
+      const fade = element.animate({ opacity: [1, 0] }, { duration: wantsNoMotion() ? 0 : FADE_MS, fill: "forwards" });
+      fade.addEventListener("finish", () => element.remove());
+    }
+
+    #endFilm() {
+      this.#undoFilm?.abort();
+      this.#player?.element.remove();
+      this.#undoFilm = this.#player = null;
+      this.#slot.style.minHeight = "";
+    }
+
+    /** A script of the page needs the program. It loads as in a figure without a film. */
+    #awaitProgram() {
+      this.#isWaitedFor = true;
+      if (this.#player && !this.#frame) this.#open();
+    }
+
+    /** What only the frame needs of its address. @param {URLSearchParams} query */
+    #addLooks(query) {
+      const language = /** @type {HTMLElement | null} */ (this.closest("[lang]"))?.lang;
+      if (this.#player) {
+        const { film, stageHeight } = this.#player;
+        query.set("lang", film.language);
+        query.set("film", [film.width, film.height, stageHeight, this.#height() - 2].join("-"));
+      } else if (language && this.#hasOwnCaptions()) {
+        // The buttons stand beside the author's words, which the lab does not translate.
+        query.set("lang", language);
+      }
+    }
+
     /** Adds the frame. */
     #open() {
       const address = this.#address();
+      this.#addLooks(address.searchParams);
       this.#scheme = this.#chosenTheme();
       if (this.#scheme !== "auto") address.searchParams.set("theme", this.#scheme);
       this.#origin = address.origin;
@@ -346,9 +525,7 @@
       }
       const size = this.getAttribute("size") || "medium";
       const stage = STAGES[size] ?? STAGES.medium;
-      // The border is one pixel wide on each side.
-      const width = this.clientWidth - 2 < NARROW ? "narrow" : "wide";
-      const height = size === "fill" ? "100%" : `${stage + BESIDE[width] + (this.#hasCaptions() ? CAPTIONS : 0) + 2}px`;
+      const height = size === "fill" ? "100%" : `${this.#height()}px`;
       for (const [name, value] of Object.entries({
         all: "initial",
         display: "block",
@@ -387,6 +564,11 @@
         frame.src = address.href;
         this.append(frame);
       }
+      if (this.#player) {
+        frame.inert = true;
+        frame.style.setProperty("opacity", "0", "important");
+        return;
+      }
       if (this.#hasPoster()) frame.style.setProperty("visibility", "hidden", "important");
       else if (this.#keeps()) frame.style.setProperty("opacity", "0", "important");
       // A scenario of the author's own runs when the lab has started.
@@ -416,6 +598,11 @@
       if (text !== undefined) return SAYS.test(text);
       const isLinked = /\b(scenario|lesson|practice)=/.test(this.getAttribute("link"));
       return ["href", "scenario", "lesson"].some((name) => this.hasAttribute(name)) || isLinked;
+    }
+
+    #hasOwnCaptions() {
+      if (partsOf(this.getAttribute("link")).hash.startsWith("scenario=")) return true;
+      return this.#isWritten() && !this.hasAttribute("trace") && this.#hasCaptions();
     }
 
     /** Whether the author has named or written a run. */
@@ -455,8 +642,9 @@
 
     /** Loads the author's own run, once. What the page asks must wait for it. */
     #tellOwn() {
+      const frame = this.#frame;
       this.#told ??= this.#loadOwn().catch((error) => {
-        this.#fail(error);
+        if (frame === this.#frame) this.#fail(error);
         throw error;
       });
       return this.#told;
@@ -468,7 +656,7 @@
       const ms = from?.ms ?? milliseconds(this.getAttribute("at"));
       if (this.#level) await this.#ask({ type: "events", level: this.#level });
       if (this.#isWritten()) {
-        const autoplays = flag(this, "autoplay") !== null && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+        const autoplays = flag(this, "autoplay") !== null && !wantsNoMotion();
         const what = this.hasAttribute("trace") ? { trace: await this.#file(this.getAttribute("trace")) } : { code: (await this.#text()).trim() };
         if (MARKUP.test(what.code) && SCENARIO.test(what.code)) throw this.#changed(what.code);
         await this.#ask({ type: "load", ...what, ms, play: from?.playing ?? (autoplays || flag(this, "play") !== null) });
@@ -492,6 +680,8 @@
 
     /** Shows the lab in the place of what the author has put inside. */
     #reveal() {
+      // A film stays until the lab has come to its caption.
+      if (this.#player) return;
       this.#before.className = "before gone";
       if (this.shadowRoot.activeElement === this.#start) this.#frame?.focus();
       this.#start.hidden = true;
@@ -502,6 +692,12 @@
     /** Shows what is wrong instead of another run. What the author has put inside stays. */
     #fail(error) {
       if (this.#asked === null) return;
+      if (this.#player) {
+        // The film still works, and the reader can try again.
+        this.#player.say("failed");
+        this.#report(error);
+        return this.#closeFrame(error);
+      }
       this.#wrong = Object.assign(new Error(error.message), { code: error.code });
       this.#slot.hidden = true;
       this.#start.hidden = true;
@@ -535,23 +731,45 @@
 
     #end() {
       this.#undo?.abort();
-      this.#frame?.remove();
-      clearTimeout(this.#silence);
-      this.#frame = this.#reach = null;
+      this.#closeFrame(new Error("The lab was removed from the page."));
+      this.#endFilm();
+      this.#fromStep = undefined;
+      this.#hasSaidReady = false;
       this.#inner.replaceChildren();
       this.#warnings.replaceChildren();
-      this.#slot.style.minHeight = "";
       this.#mend();
       this.#before.className = "before";
-      this.#isThere = this.#isHeard = false;
-      this.#asked = this.#told = this.#moment = this.#from = null;
+      this.#asked = this.#from = null;
       this.#ready = new Promise((resolve) => (this.#isReady = resolve));
-      for (const { reject } of this.#waiting.values()) reject(new Error("The lab was removed from the page."));
+    }
+
+    /** Removes the frame. The requests that wait for it fail with this error. @param {{ code?: string, message: string }} why */
+    #closeFrame({ code, message }) {
+      const error = Object.assign(new Error(message), { code });
+      this.#undoFrame?.abort(error);
+      this.#frame?.remove();
+      clearTimeout(this.#silence);
+      this.#frame = this.#reach = this.#told = this.#moment = this.#takingOver = null;
+      this.#isThere = this.#isHeard = false;
+      for (const { reject } of this.#waiting.values()) reject(error);
       this.#waiting.clear();
     }
 
-    #listen() {
+    #watchTheme() {
       const { signal } = this.#undo;
+      matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.#followTheme(), { signal });
+      const watcher = new MutationObserver(() => {
+        this.#followTheme();
+        // Some pages fade from one theme to the other.
+        setTimeout(() => this.#followTheme(), 400);
+      });
+      for (const node of [document.documentElement, document.body]) watcher.observe(node, { attributes: true });
+      signal.addEventListener("abort", () => watcher.disconnect());
+    }
+
+    #listen() {
+      this.#undoFrame = new AbortController();
+      const { signal } = this.#undoFrame;
       addEventListener("message", (event) => this.#hear(event), { signal });
       // A click in the lab would take the keyboard from the page. Then the keys would no longer show the next slide. The key Tab still moves into the lab.
       let tabbed = 0;
@@ -566,14 +784,6 @@
       );
       // In print, the author's picture replaces the lab, if there is one.
       addEventListener("beforeprint", () => this.#slot.classList.toggle("replaced", this.#hasPicture()), { signal });
-      matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.#followTheme(), { signal });
-      const watcher = new MutationObserver(() => {
-        this.#followTheme();
-        // Some pages fade from one theme to the other.
-        setTimeout(() => this.#followTheme(), 400);
-      });
-      for (const node of [document.documentElement, document.body]) watcher.observe(node, { attributes: true });
-      signal.addEventListener("abort", () => watcher.disconnect());
       const wait = (ms) => {
         clearTimeout(this.#silence);
         if (!this.#isHeard) this.#silence = setTimeout(() => this.#fail(this.#silent()), ms);
@@ -621,7 +831,9 @@
       } else if (data.type === "ready") {
         this.#isReady();
         if (!this.#isWritten() && !this.#slot.hidden) this.#reveal();
-        this.#tell("ready", {});
+        if (!this.#hasSaidReady) this.#tell("ready", {});
+        const frame = this.#frame;
+        if (this.#player) this.#takeOver().catch((error) => frame === this.#frame && this.#fail(error));
       } else if (data.type === "error") {
         if (data.shown) this.#warn(data.error);
         else this.#fail(data.error);
@@ -645,8 +857,9 @@
     }
 
     #followTheme() {
-      if (!this.#frame) return;
+      if (!this.#frame && !this.#player) return;
       const theme = this.#chosenTheme();
+      if (this.#player) this.#player.element.style.colorScheme = theme === "auto" ? "light dark" : theme;
       if (theme === this.#scheme) return;
       this.#scheme = theme;
       if (this.#isHeard) this.#post({ type: "theme", theme });
@@ -678,7 +891,7 @@
 
     /** Whether the author has put a picture or a text inside, which stays until the reader starts the run. */
     #hasPoster() {
-      return this.getAttribute("start") === "press" && (this.#isWritten() || this.hasAttribute("link")) && this.#hasPicture();
+      return !this.#player && this.getAttribute("start") === "press" && (this.#isWritten() || this.hasAttribute("link")) && this.#hasPicture();
     }
 
     #hasPicture() {
@@ -696,7 +909,15 @@
 
     /** Resolves when the lab has started: the reader has looked at it or pressed it, or the page has sent a request. */
     get ready() {
+      this.#awaitProgram();
       return this.#ready;
+    }
+
+    /** A page that listens to the lab needs its program. */
+    addEventListener(type, listener, options) {
+      super.addEventListener(type, listener, options);
+      if (type === "recraft-ready") this.#hasSaidReady = false;
+      if (String(type).startsWith("recraft-")) this.#awaitProgram();
     }
 
     /**
@@ -706,6 +927,15 @@
     async ask(message) {
       if (document.readyState === "loading") {
         await new Promise((done) => document.addEventListener("DOMContentLoaded", done, { once: true }));
+      }
+      if (this.#player) {
+        // The answer has the state at the caption that the reader sees.
+        this.#player.skip();
+        if (!this.#frame) this.#open();
+        await this.#takeOver();
+      } else if (this.#undoFilm) {
+        this.#endFilm();
+        this.#open();
       }
       if (this.#asked !== null && !this.#frame && !this.#hasRun()) {
         // An element without a run of its own shows the run that the page loads.
@@ -726,9 +956,7 @@
 
     async #ask(message) {
       if (!this.#frame) throw new Error("The lab is not in the page, or was removed from it.");
-      this.#frame.loading = "eager";
-      this.#reach?.();
-      await this.#loaded();
+      await this.#wake();
       if (!this.#frame?.contentWindow) throw new Error("The lab was removed from the page.");
       const id = this.#next++;
       const answer = new Promise((resolve, reject) => this.#waiting.set(id, { resolve, reject }));
@@ -740,12 +968,15 @@
       return answer.finally(() => clearTimeout(patience));
     }
 
-    /** Waits until the frame has loaded its document. Earlier messages would be lost. */
-    #loaded() {
+    /** Lets the frame load its document, and waits for it. Earlier messages would be lost. */
+    #wake() {
+      this.#frame.loading = "eager";
+      this.#reach?.();
       if (this.#isThere) return;
+      const { signal } = this.#undoFrame;
       return new Promise((resolve, reject) => {
         this.#frame.addEventListener("load", () => this.#isThere && resolve(undefined));
-        this.#undo.signal.addEventListener("abort", () => reject(new Error("The lab was removed from the page.")), { once: true });
+        signal.addEventListener("abort", () => reject(signal.reason), { once: true });
       });
     }
 

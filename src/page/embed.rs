@@ -4,8 +4,8 @@
 //! `embed.html?controls=title,caption,play,step,timeline,speed,clock,tools|all|few|none
 //! &allow-origin=https://host.example`
 //!
-//! (or `?embed=1 …` with the page itself, which loads more at once). `assets/embed.js` reads three more
-//! before the program is loaded: `size`, `start` and `autoplay`.
+//! (or `?embed=1 …` with the page itself, which loads more at once). `assets/embed.js` reads four more
+//! before the program is loaded: `size`, `start`, `autoplay` and `film`.
 
 use recraft_words::t;
 
@@ -60,7 +60,7 @@ pub fn parse(query: &str, is_origin: impl Fn(&str) -> bool) -> (Embed, Vec<Strin
                 allow_origin = Some(NOBODY.into());
                 problems.push(t!("The allowed origin in this link is not valid. Write only the origin, for example https://host.example.").into());
             }
-            "embed" | "size" | "start" | "autoplay" => {}
+            "embed" | "size" | "start" | "autoplay" | "film" => {}
             _ => rest.push(pair),
         }
     }

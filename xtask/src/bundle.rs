@@ -22,7 +22,7 @@ use serde_json::{Map, json};
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::package::{self, Entry};
 use crate::page::Form;
-use crate::{complete, digest, page, project, setup};
+use crate::{complete, digest, element, page, project, setup};
 
 const FETCH: &str = include_str!("bundle.js");
 const README: &str = "\
@@ -72,7 +72,7 @@ pub(crate) fn files_of_zip(html: Vec<u8>) -> Outcome<Vec<Entry>> {
 }
 
 /// Scripts that only other pages load, or that do not work in a single file.
-const LEFT_OUT: [&str; 3] = ["boot.js", "offline.js", "recraft-lab.js"];
+const LEFT_OUT: [&str; 4] = ["boot.js", element::PLAYER, "offline.js", "recraft-lab.js"];
 
 /// The page in this folder as one document.
 pub fn document(dist: &Path) -> Outcome<String> {

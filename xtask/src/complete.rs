@@ -1,6 +1,7 @@
 //! Adds what is made of the sources: what neither Trunk nor `assemble` creates.
 //!
 //! - the tables of texts, one for each language;
+//! - the script of the element, which is joined from modules;
 //! - smaller scripts and styles;
 //! - `embed.html`, the page for embedded labs, and the pictures that it shows before it starts;
 //! - the essay;
@@ -19,7 +20,7 @@ use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
 use crate::process::{cargo_natively, command, run_aside};
 use crate::setup::{minified, minify, minify_scripts};
-use crate::{essay, offline, preview, project, words};
+use crate::{element, essay, offline, preview, project, words};
 
 /// The tag with the content security policy of the page.
 pub const POLICY: &str = "meta[http-equiv=Content-Security-Policy]";
@@ -53,6 +54,7 @@ pub fn complete(form: Form, folder: &Path) -> Outcome {
     let add_embedded = |page: &str| {
         fs::write(folder.join("embed.html"), embedded(page)?).or_fail("embed.html cannot be written")
     };
+    element::add(folder)?;
     essay::add(folder)?;
     if form == Form::Quick {
         add_embedded(&page)?;

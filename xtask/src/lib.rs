@@ -26,6 +26,7 @@ pub mod bundle;
 pub mod complete;
 pub mod controls;
 pub mod digest;
+pub mod element;
 pub mod essay;
 pub mod etcd;
 pub mod failure;

@@ -9,7 +9,7 @@ use serde_json::json;
 use crate::digest;
 use crate::failure::{OrFail, Outcome};
 use crate::package::LICENCES;
-use crate::{essay, preview, project};
+use crate::{element, essay, preview, project};
 
 const SCRIPT: &str = include_str!("../../assets/offline.js");
 /// The name of the service worker.
@@ -33,7 +33,7 @@ fn write(folder: &Path, files: &[(String, String)]) -> Outcome {
 /// The files to store, with their hashes. The service worker itself, the licences and files for other pages are left out.
 pub(crate) fn kept(folder: &Path) -> Outcome<Vec<(String, String)>> {
     let is_for_others = |path: &str| {
-        ["posters/", "recraft-lab.", essay::NAME, preview::PICTURE]
+        ["posters/", "films/", element::PLAYER, "recraft-lab.", essay::NAME, preview::PICTURE]
             .iter()
             .any(|begin| path.starts_with(begin))
     };

@@ -14,7 +14,7 @@ use crate::features::sharing::model::NewLink;
 use crate::msg::{Msg, StartAt, Waits};
 use crate::page::embed::Embed;
 use crate::page::library::{self, Loading};
-use crate::session::{Action, Travel};
+use crate::session::{Action, LessonStep, Travel};
 use crate::work::{News, Sent, WorkFailure};
 
 use super::api::{Asked, Level, Read, Refusal, What, last_seq, reachable, read, state};
@@ -188,18 +188,34 @@ impl App {
             }
             Asked::Pause => self.play(false)?,
             Asked::Seek(us) => self.seek(us)?,
-            Asked::Act(Action::Lesson(_)) if !self.page.has_run() => {
+            Asked::Act(Action::Lesson(_)) | Asked::Caption(_) if !self.page.has_run() => {
                 return Err(Refusal::impossible(t!("A log has no captions.")));
             }
-            Asked::Act(Action::Lesson(_)) if !self.page.session.has_lesson() => {
+            Asked::Act(Action::Lesson(_)) | Asked::Caption(_) if !self.page.session.has_lesson() => {
                 return Err(Refusal::impossible(t!("This run has no captions.")));
             }
+            Asked::Caption(number) => self.jump_to_caption(number)?,
             Asked::Act(action) => self.attempt(action)?,
             Asked::Events(level) => self.subscribe(&waits.peer, level),
             Asked::SetTheme(theme) => self.page.device.show_theme(theme),
             Asked::State => {}
         }
         Ok(true)
+    }
+
+    /// The picture is in its place at once, so that the lab can take over from a film without a movement.
+    fn jump_to_caption(&mut self, number: usize) -> Result<(), Refusal> {
+        let Some(card) = self.page.session.lesson() else { return Ok(()) };
+        let place = number.checked_sub(1).map_or(0, |written| card.lesson.place_of(written));
+        let step = Action::Lesson(LessonStep::To(place));
+        if card.left {
+            // The first step only leads back to the script.
+            self.attempt(step.clone())?;
+        }
+        self.attempt(step)?;
+        self.stage.begin_again();
+        self.draw(0.0);
+        Ok(())
     }
 
     /// Carries out a line on the log that is shown. Only a condition makes sense there.

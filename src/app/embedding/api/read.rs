@@ -44,6 +44,8 @@ pub enum Asked {
     Seek(u64),
     /// Change the speed, or go to another event.
     Act(Action),
+    /// Go to the caption or question with this number, counted from 1. 0 is the beginning.
+    Caption(usize),
     Command(String),
     State,
     /// Which events the lab reports without a request, if any.
@@ -110,7 +112,7 @@ fn asked(kind: &str, fields: &Fields) -> Result<Asked, Refusal> {
         "pause" => Asked::Pause,
         "speed" => Asked::Act(Action::SetSpeed(required(fields, "speed", speed)?)),
         "seek" => Asked::Seek(required(fields, "ms", time)?),
-        "step" => Asked::Act(optional(fields, "to", step)?.unwrap_or(Action::NextEvent)),
+        "step" => optional(fields, "to", step)?.unwrap_or(Asked::Act(Action::NextEvent)),
         "command" => Asked::Command(required(fields, "line", line)?),
         "until" => Asked::Command(format!("until {}", required(fields, "line", line)?)),
         "state" => Asked::State,
@@ -224,16 +226,23 @@ fn preset(field: &Field) -> Result<Preset, &'static str> {
     preset.ok_or(t!("one of three, five, seven, figure-3, five-by-five, ten-by-ten or hundred"))
 }
 
-fn step(field: &Field) -> Result<Action, &'static str> {
-    match text(field).as_deref() {
-        Ok("next") => Ok(Action::NextEvent),
-        Ok("back") => Ok(Action::Travel(Travel::Back(Stop::Anything))),
-        Ok("milestone") => Ok(Action::SkipAhead),
-        Ok("start") => Ok(Action::Travel(Travel::Start)),
-        Ok("caption") => Ok(Action::Lesson(LessonStep::Next)),
-        Ok("caption-back") => Ok(Action::Lesson(LessonStep::Back)),
-        _ => Err(t!("next, back, milestone, start, caption or caption-back")),
+fn step(field: &Field) -> Result<Asked, &'static str> {
+    if let Ok(number) = whole(field) {
+        return Ok(Asked::Caption(usize::try_from(number).unwrap_or(usize::MAX)));
     }
+    Ok(Asked::Act(match text(field).as_deref() {
+        Ok("next") => Action::NextEvent,
+        Ok("back") => Action::Travel(Travel::Back(Stop::Anything)),
+        Ok("milestone") => Action::SkipAhead,
+        Ok("start") => Action::Travel(Travel::Start),
+        Ok("caption") => Action::Lesson(LessonStep::Next),
+        Ok("caption-back") => Action::Lesson(LessonStep::Back),
+        _ => {
+            return Err(t!(
+                "next, back, milestone, start, caption, caption-back, or the number of a caption"
+            ));
+        }
+    }))
 }
 
 fn level(field: &Field) -> Result<Option<Level>, &'static str> {

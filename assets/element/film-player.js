@@ -1,0 +1,271 @@
+// Steps through a film: its stage, its card with the caption, and the buttons Back and Next. It knows nothing about the lab's program. It only
+// says when the reader needs it.
+import { colourRules, cssColour, iconOf, movingPicture, restingPicture } from "./film-picture.js";
+import { FILM_STYLES } from "./film-styles.js";
+
+/** @import { Film, Sign, Stop, Target, Words } from "./film-file.js" */
+
+/** The icon of a target that has been pressed, while others are still open. */
+const DONE = { icon: "M3.4 8.4l3 3 6.2-6.6", filled: false };
+/** After the press that ends a move, another one within this many milliseconds is the second half of a double click. */
+const DOUBLE_PRESS_MS = 400;
+
+/** @type {<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, className: string, ...children: (Node | string)[]) => HTMLElementTagNameMap[Tag]} */
+const make = (tag, className, ...children) => {
+  const element = document.createElement(tag);
+  if (className) element.className = className;
+  element.append(...children);
+  return element;
+};
+
+/** @param {string} rules */
+const sheetOf = (rules) => {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(rules);
+  return sheet;
+};
+
+/** All films of a page share it. @type {CSSStyleSheet | undefined} */
+let filmSheet;
+
+export const wantsNoMotion = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+/** @param {Words} words */
+const wordsOf = ({ text, bold, code, named, tint, hue }) => {
+  /** @type {HTMLElement | string} */
+  let shown = text;
+  if (named !== undefined) {
+    shown = make("span", `named ${named}`, text);
+    if (tint) shown.style.setProperty("--tint", cssColour(tint));
+    if (hue) shown.style.setProperty("--hue", cssColour(hue));
+  }
+  if (code) shown = make("code", "", shown);
+  return bold ? make("strong", "", shown) : shown;
+};
+
+/** @param {Stop} stop */
+const captionOf = ({ title, says }) => {
+  const paragraphs = says.map((paragraph) => make("p", "", ...paragraph.map(wordsOf)));
+  return title ? [make("p", "title", title), ...paragraphs] : paragraphs;
+};
+
+/** @param {Pick<Sign, "icon" | "filled">} sign */
+const signOf = (sign) => make("span", "sign", iconOf(sign));
+
+/** The instruction of a move, and the buttons for presses that have no place on the stage. @param {Stop} stop @param {HTMLElement[]} buttons */
+const howOf = ({ yourMove }, buttons) => {
+  const rows = yourMove?.how ? [make("div", "how", signOf(yourMove.how), make("span", "", yourMove.how.text))] : [];
+  return buttons.length > 0 ? [...rows, make("div", "how", ...buttons)] : rows;
+};
+
+export class FilmPlayer {
+  /** The whole player. It fills the box that contains it. */
+  element;
+  /** The shadow root around the element must adopt these. */
+  sheets;
+  film;
+  /** The number of the shown stop. While a reel plays, it is that of the stop behind. */
+  #place = 0;
+  /** `null` unless a reel plays. @type {{ timer: number, arrived: (() => void)[] } | null} */
+  #way = null;
+  #pressedAt = -Infinity;
+  #onNeed;
+  #stage = make("div", "stage");
+  #view = make("div", "view");
+  #status = make("p", "status");
+  #outline = make("ul", "unseen");
+  #says = make("div", "says");
+  #how = make("div", "");
+  #meanwhile = make("p", "meanwhile");
+  #back = make("button", "back");
+  #next = make("button", "next");
+
+  /**
+   * @param {Film} film
+   * @param {object} settings
+   * @param {number} settings.step The caption to begin with. The film must have it.
+   * @param {(why: "press" | "stop") => void} settings.onNeed The reader wants to change the run, or has come to a stop that needs the program.
+   */
+  constructor(film, { step, onNeed }) {
+    this.film = film;
+    this.#onNeed = onNeed;
+    filmSheet ??= sheetOf(FILM_STYLES);
+    this.sheets = [filmSheet, sheetOf(colourRules(film))];
+    this.#stage.append(this.#view, this.#outline);
+    this.#stage.addEventListener("click", (event) => this.#pressStage(event));
+    this.#outline.ariaLabel = film.words.outline;
+    this.#status.role = "status";
+    this.element = make("div", "film", this.#stage, this.#status, this.#card());
+    Object.assign(this.element, { role: "group", ariaLabel: film.title, dir: film.direction });
+    this.element.addEventListener("keydown", (event) => this.#pressKey(event));
+    // The author's captions have the language of the page, which the lab may lack.
+    for (const own of [this.#stage, this.#status, this.#how, this.#meanwhile, this.#back]) own.lang = film.languageTag;
+    new ResizeObserver(() => this.#fit()).observe(this.#stage);
+    this.#show(film.stops.findIndex((stop) => stop.step === step));
+  }
+
+  /** The stop that is shown, or from which a reel has started. */
+  get stop() {
+    return this.film.stops[this.#place];
+  }
+
+  get isMoving() {
+    return this.#way !== null;
+  }
+
+  /** The height that the card leaves for the picture. */
+  get stageHeight() {
+    return this.#stage.clientHeight;
+  }
+
+  /** Tells the reader how the program is doing. @param {"loading" | "failed"} what */
+  say(what) {
+    this.#status.textContent = this.film.words[what];
+  }
+
+  /** Waits until no reel plays. @returns {Promise<void>} */
+  whenStill() {
+    return new Promise((resolve) => (this.#way ? this.#way.arrived.push(resolve) : resolve()));
+  }
+
+  /** Goes to the end of the reel that plays. */
+  skip() {
+    if (this.#way) this.#arrive(this.#place + 1);
+  }
+
+  #card() {
+    const { words, stops } = this.film;
+    this.#says.ariaLive = "polite";
+    this.#says.ariaAtomic = this.#meanwhile.ariaHidden = "true";
+    // Invisible copies of all captions keep the card as high as the longest one. So the picture does not move.
+    const room = (stop) => {
+      const buttons = (stop.yourMove?.targets ?? []).filter(({ area }) => !area).map(({ sign }) => make("button", "", sign.text));
+      return make("div", "room", ...captionOf(stop), ...howOf(stop, buttons));
+    };
+    const rows = make("div", "rows", make("div", "shown", this.#says, this.#how), this.#meanwhile, ...stops.map(room));
+    const change = make("button", "change", words.change);
+    change.lang = this.film.languageTag;
+    this.#back.textContent = words.back;
+    this.#back.addEventListener("click", () => this.#goBack());
+    this.#next.addEventListener("click", () => this.#goOn());
+    change.addEventListener("click", () => this.#onNeed("press"));
+    const card = make("div", "card", rows, make("div", "ways", this.#back, this.#next, change));
+    card.style.minHeight = `min(100% - ${this.film.height}px, 100% - 160px)`;
+    return card;
+  }
+
+  /** Puts the picture into the middle of the stage, and makes it smaller if it must. assets/embed.js does the same. */
+  #fit() {
+    const { clientWidth, clientHeight } = this.#stage;
+    const { width, height } = this.film;
+    const scale = Math.min(1, clientWidth / width, clientHeight / height);
+    const left = Math.round((clientWidth - scale * width) / 2);
+    const top = Math.round((clientHeight - scale * height) / 2);
+    this.#view.style.transform = `translate(${left}px, ${top}px) scale(${scale})`;
+  }
+
+  /** @param {number} place */
+  #show(place) {
+    const way = this.#way;
+    clearTimeout(way?.timer);
+    this.#way = null;
+    this.#place = place;
+    const { stop } = this;
+    const { onStage, inCard } = this.#targets();
+    this.#view.replaceChildren(restingPicture(this.film, place), ...onStage);
+    this.#outline.replaceChildren(...stop.outline.map((line) => make("li", "", line)));
+    this.element.classList.remove("moving");
+    this.element.dataset.place = String(place);
+    this.#says.replaceChildren(...captionOf(stop));
+    this.#how.replaceChildren(...howOf(stop, inCard));
+    this.#back.ariaDisabled = String(place === 0);
+    this.#next.textContent = stop.next;
+    this.#next.ariaDisabled = String(Boolean(stop.needsProgram));
+    // Until the reader has made their move, this is not the best thing to press.
+    this.#next.classList.toggle("second", Boolean(stop.yourMove));
+    for (const resolve of way?.arrived ?? []) resolve();
+  }
+
+  /** The reader comes to a stop. @param {number} place */
+  #arrive(place) {
+    this.#keepFocus();
+    this.#show(place);
+    if (this.stop.needsProgram) this.#onNeed("stop");
+  }
+
+  /** The buttons of a move. When all of them have been pressed, the film goes on. */
+  #targets() {
+    const targets = this.stop.yourMove?.targets ?? [];
+    const open = new Set(targets);
+    /** @param {Target} target */
+    const buttonOf = (target) => {
+      const { sign, area } = target;
+      const button = area ? make("button", area.round ? "target round" : "target", signOf(sign)) : make("button", "", sign.text);
+      if (area) {
+        button.ariaLabel = button.title = sign.text;
+        const place = { left: area.x, top: area.y, "--wide": area.width, "--high": area.height };
+        for (const [name, pixels] of Object.entries(place)) button.style.setProperty(name, `${Number(pixels)}px`);
+      }
+      button.addEventListener("click", ({ timeStamp }) => {
+        this.#pressedAt = timeStamp;
+        open.delete(target);
+        button.ariaDisabled = "true";
+        if (area) button.replaceChildren(signOf(DONE));
+        if (open.size === 0) this.#goOn();
+      });
+      return button;
+    };
+    const onStage = targets.filter(({ area }) => area).map(buttonOf);
+    const inCard = targets.filter(({ area }) => !area).map(buttonOf);
+    if (onStage.length === 0) return { onStage, inCard };
+    const group = Object.assign(make("div", "", ...onStage), { role: "group", ariaLabel: this.film.words.yourMove });
+    return { onStage: [group], inCard };
+  }
+
+  /** The buttons of a move disappear. The keyboard must not lose its place with them. */
+  #keepFocus() {
+    if (this.#view.matches(":focus-within") || this.#how.matches(":focus-within")) this.#next.focus({ preventScroll: true });
+  }
+
+  #goBack() {
+    if (this.#way) this.#show(this.#place);
+    else if (this.#place > 0) this.#arrive(this.#place - 1);
+  }
+
+  /** Plays the way to the next stop. A second press skips it. */
+  #goOn() {
+    if (this.stop.needsProgram) return this.#onNeed("press");
+    if (this.stop.isLast) return this.#arrive(0);
+    const to = this.#place + 1;
+    if (this.#way || wantsNoMotion()) return this.#arrive(to);
+    const { reelMs, meanwhile } = this.film.stops[to];
+    this.#keepFocus();
+    this.#way = { timer: setTimeout(() => this.#arrive(to), reelMs), arrived: [] };
+    this.#view.replaceChildren(movingPicture(this.film, to));
+    // A caption is only true at its own moment.
+    this.element.classList.add("moving");
+    this.#meanwhile.textContent = meanwhile;
+    this.#back.ariaDisabled = "false";
+    this.#next.textContent = this.film.words.skip;
+    this.#next.classList.remove("second");
+  }
+
+  /** @param {MouseEvent} event */
+  #pressStage({ timeStamp }) {
+    if (timeStamp - this.#pressedAt < DOUBLE_PRESS_MS) return;
+    if (!this.stop.yourMove || this.#way) return this.#onNeed("press");
+    // The reader has missed a target. That is no reason to load the program.
+    if (wantsNoMotion()) return;
+    for (const sign of this.#view.querySelectorAll(".sign")) sign.animate({ scale: [1, 1.4, 1] }, { duration: 450, iterations: 2 });
+  }
+
+  /** The same keys as in the lab. @param {KeyboardEvent} event */
+  #pressKey(event) {
+    const key = event.key.toLowerCase();
+    if (event.ctrlKey || event.metaKey || event.altKey || !["n", "b"].includes(key)) return;
+    // Sites and slides have their own meaning for these keys.
+    event.stopPropagation();
+    if (key === "n") this.#goOn();
+    else this.#goBack();
+  }
+}

@@ -1,0 +1,83 @@
+//! Makes `recraft-lab.js`, the script of the element. Its sources are modules. But a page of another origin must be able to load
+//! it with a plain `<script>`, so it is one file without imports.
+//!
+//! A bundler would do this, but the page must also build where only Rust is installed. So the modules keep two rules: an import is
+//! one line that renames nothing, and no two modules declare the same name.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::failure::{Failure, OrFail, Outcome};
+use crate::project;
+
+/// The player alone, as a module. The page loads it for the film of a story.
+pub const PLAYER: &str = "film-player.js";
+
+pub fn add(folder: &Path) -> Outcome {
+    let assets = project::root().join("assets");
+    let element = joined(&assets.join("recraft-lab.js"))?;
+    // The block keeps all names out of the page.
+    fs::write(folder.join("recraft-lab.js"), format!("{{\n{element}}}\n"))
+        .or_fail("the element cannot be written")?;
+    let player = joined(&assets.join("element").join(PLAYER))?;
+    fs::write(folder.join(PLAYER), format!("{player}export {{ FilmPlayer, loadFilm }};\n"))
+        .or_fail("the player cannot be written")
+}
+
+/// A module in one text with all that it imports.
+fn joined(module: &Path) -> Outcome<String> {
+    let mut text = String::new();
+    append(module, &mut Vec::new(), &mut text)?;
+    Ok(text)
+}
+
+fn append(module: &Path, done: &mut Vec<PathBuf>, text: &mut String) -> Outcome {
+    if done.iter().any(|other| other == module) {
+        return Ok(());
+    }
+    done.push(module.to_owned());
+    let at = |failure: Failure| failure.at(project::shown(module));
+    let source = fs::read_to_string(module).or_fail("a module of the element cannot be read").map_err(at)?;
+    let mut own = String::new();
+    for line in source.lines() {
+        if line.starts_with("import ") {
+            let name = imported(line)
+                .ok_or_else(|| at(Failure::new(format!("this import cannot be joined: {line}"))))?;
+            append(&module.with_file_name(name), done, text)?;
+        } else {
+            own.push_str(line.strip_prefix("export ").unwrap_or(line));
+            own.push('\n');
+        }
+    }
+    text.push_str(&own);
+    Ok(())
+}
+
+/// The file in a line such as `import { a, b } from "./file.js";`.
+fn imported(line: &str) -> Option<&str> {
+    let (names, file) = line.strip_prefix("import { ")?.split_once(" } from \"./")?;
+    if names.contains(" as ") { None } else { file.strip_suffix("\";") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_element_has_each_module_once_and_before_its_use() {
+        let text = joined(&project::root().join("assets/recraft-lab.js")).unwrap();
+        assert!(!text.lines().any(|line| line.starts_with("import ") || line.starts_with("export ")));
+        let places = ["const loadFilm =", "class FilmPlayer", "class RecraftLab"].map(|name| {
+            assert_eq!(text.matches(name).count(), 1, "{name}");
+            text.find(name)
+        });
+        assert!(places.is_sorted());
+    }
+
+    #[test]
+    fn an_import_that_renames_is_refused() {
+        assert_eq!(imported("import { a, b } from \"./element/c.js\";"), Some("element/c.js"));
+        assert_eq!(imported("import { a as b } from \"./c.js\";"), None);
+        assert_eq!(imported("import {"), None);
+    }
+}
