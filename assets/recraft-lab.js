@@ -52,7 +52,6 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
   const CAPTIONS = 80;
   /** A film loads when its figure is this near to the window, so that it is there before the reader. */
   const NEAR = "600px";
-  const FADE_MS = 200;
   /** The lines of a scenario that are shown as captions. */
   const SAYS = /^[^#"\n]*\b((say|ask)\s*["“]|you are\b)/im;
   /** What Markdown tools leave in a text that they have taken for Markdown. */
@@ -115,7 +114,7 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
     .start { position: absolute; inset-block-end: 12px; inset-inline-start: 12px; min-height: 40px; padding: 0 16px; border: 0; border-radius: 8px; background: #1d2433; color: #fff; font: 600 15px system-ui, sans-serif; cursor: pointer; }
     .start[hidden] { display: none; }
     .before.alone { position: static; }
-    @media print { .start, .film, slot[name="frame"].replaced, :host([film]) slot[name="frame"] { display: none !important; } .before, .before.gone { display: block; position: static; } }`);
+    @media print { .start, .film, .hint, slot[name="frame"].replaced, :host([film]) slot[name="frame"] { display: none !important; } .before, .before.gone { display: block; position: static; } }`);
 
   /** The red, green and blue of a colour that is written in another way, such as oklch(…). This is slow. */
   const painted = (color) => {
@@ -469,17 +468,15 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
     }
 
     /** @param {FilmPlayer} player */
-    #fadeToLab({ element }) {
-      const hasFocus = element.matches(":focus-within");
+    #fadeToLab(player) {
+      const hasFocus = player.element.matches(":focus-within");
       this.#player = null;
       this.#undoFilm.abort();
       this.#undoFilm = null;
       this.#frame.inert = false;
       this.#reveal();
       if (hasFocus) this.#frame.focus();
-      element.inert = true;
-      const fade = element.animate({ opacity: [1, 0] }, { duration: wantsNoMotion() ? 0 : FADE_MS, fill: "forwards" });
-      fade.addEventListener("finish", () => element.remove());
+      player.leave();
     }
 
     #endFilm() {

@@ -13,8 +13,8 @@
  */
 /**
  * @typedef {{ fingerprint: number, language: string, languageTag: string, direction: string, title: string, width: number, height: number,
- *   fonts: string, ground: Colour, colours: Record<string, Colour>, firstStep: number, stops: Stop[], reels: Shape[],
- *   words: Record<"back" | "skip" | "change" | "loading" | "failed" | "outline" | "yourMove", string> }} Film
+ *   fonts: string, ground: Colour, colours: Record<string, Colour>, firstStep: number, startStep: number, stops: Stop[],
+ *   reels: Shape[], words: Record<"back" | "skip" | "change" | "loading" | "failed" | "ready" | "outline" | "yourMove", string> }} Film
  */
 
 const FILM_VERSION = 1;

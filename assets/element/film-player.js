@@ -9,6 +9,12 @@ import { FILM_STYLES } from "./film-styles.js";
 const DONE = { icon: "M3.4 8.4l3 3 6.2-6.6", filled: false };
 /** After the press that ends a move, another one within this many milliseconds is the second half of a double click. */
 const DOUBLE_PRESS_MS = 400;
+const FADE_MS = 200;
+/** How long the hint stays after the lab has taken over. */
+const HINT_MS = 5_000;
+
+/** @param {number} ms */
+const pause = (ms) => new Promise((done) => setTimeout(done, ms));
 
 /** @type {<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, className: string, ...children: (Node | string)[]) => HTMLElementTagNameMap[Tag]} */
 const make = (tag, className, ...children) => {
@@ -66,9 +72,12 @@ export class FilmPlayer {
   film;
   /** The number of the shown stop. While a reel plays, it is that of the stop behind. */
   #place = 0;
+  /** The number of the stop at which the figure starts again. */
+  #start;
   /** `null` unless a reel plays. @type {{ timer: number, arrived: (() => void)[] } | null} */
   #way = null;
   #pressedAt = -Infinity;
+  #wantsChange = false;
   #onNeed;
   #stage = make("div", "stage");
   #view = make("div", "view");
@@ -84,7 +93,7 @@ export class FilmPlayer {
    * @param {Film} film
    * @param {object} settings
    * @param {number} settings.step The caption to begin with. The film must have it.
-   * @param {(why: "press" | "stop") => void} settings.onNeed The reader wants to change the run, or has come to a stop that needs the program.
+   * @param {() => void} settings.onNeed The reader wants to change the run, or has come to a stop that needs the program.
    */
   constructor(film, { step, onNeed }) {
     this.film = film;
@@ -101,6 +110,7 @@ export class FilmPlayer {
     // The author's captions have the language of the page, which the lab may lack.
     for (const own of [this.#stage, this.#status, this.#how, this.#meanwhile, this.#back]) own.lang = film.languageTag;
     new ResizeObserver(() => this.#fit()).observe(this.#stage);
+    this.#start = film.stops.findIndex((stop) => stop.step === film.startStep);
     this.#show(film.stops.findIndex((stop) => stop.step === step));
   }
 
@@ -121,6 +131,21 @@ export class FilmPlayer {
   /** Tells the reader how the program is doing. @param {"loading" | "failed"} what */
   say(what) {
     this.#status.textContent = this.film.words[what];
+  }
+
+  /** Fades into what is behind the film, and leaves the page. A reader who has asked to change the run then learns how. */
+  async leave() {
+    const duration = wantsNoMotion() ? 0 : FADE_MS;
+    const hasHint = this.#wantsChange && !this.stop.yourMove && !this.stop.needsProgram;
+    this.#status.textContent = hasHint ? this.film.words.ready : "";
+    this.element.classList.add("leaving");
+    const parts = [...this.element.children].filter((part) => part !== this.#status);
+    for (const part of parts) Object.assign(part, { inert: true }).animate({ opacity: [1, 0] }, { duration, fill: "forwards" });
+    await pause(duration);
+    for (const part of parts) part.remove();
+    this.element.classList.replace("film", "hint");
+    if (hasHint) await pause(HINT_MS);
+    this.element.remove();
   }
 
   /** Waits until no reel plays. @returns {Promise<void>} */
@@ -148,7 +173,7 @@ export class FilmPlayer {
     this.#back.textContent = words.back;
     this.#back.addEventListener("click", () => this.#goBack());
     this.#next.addEventListener("click", () => this.#goOn());
-    change.addEventListener("click", () => this.#onNeed("press"));
+    change.addEventListener("click", () => this.#askForChange());
     const card = make("div", "card", rows, make("div", "ways", this.#back, this.#next, change));
     card.style.minHeight = `min(100% - ${this.film.height}px, 100% - 160px)`;
     return card;
@@ -190,7 +215,7 @@ export class FilmPlayer {
   #arrive(place) {
     this.#keepFocus();
     this.#show(place);
-    if (this.stop.needsProgram) this.#onNeed("stop");
+    if (this.stop.needsProgram) this.#onNeed();
   }
 
   /** The buttons of a move. When all of them have been pressed, the film goes on. */
@@ -234,8 +259,8 @@ export class FilmPlayer {
 
   /** Plays the way to the next stop. A second press skips it. */
   #goOn() {
-    if (this.stop.needsProgram) return this.#onNeed("press");
-    if (this.stop.isLast) return this.#arrive(0);
+    if (this.stop.needsProgram) return this.#onNeed();
+    if (this.stop.isLast) return this.#arrive(this.#start);
     const to = this.#place + 1;
     if (this.#way || wantsNoMotion()) return this.#arrive(to);
     const { reelMs, meanwhile } = this.film.stops[to];
@@ -250,10 +275,15 @@ export class FilmPlayer {
     this.#next.classList.remove("second");
   }
 
+  #askForChange() {
+    this.#wantsChange = true;
+    this.#onNeed();
+  }
+
   /** @param {MouseEvent} event */
   #pressStage({ timeStamp }) {
     if (timeStamp - this.#pressedAt < DOUBLE_PRESS_MS) return;
-    if (!this.stop.yourMove || this.#way) return this.#onNeed("press");
+    if (!this.stop.yourMove || this.#way) return this.#askForChange();
     // The reader has missed a target. That is no reason to load the program.
     if (wantsNoMotion()) return;
     for (const sign of this.#view.querySelectorAll(".sign")) sign.animate({ scale: [1, 1.4, 1] }, { duration: 450, iterations: 2 });

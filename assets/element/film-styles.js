@@ -1,12 +1,12 @@
 // A film looks like the lab that takes over from it. So these are the colours of styles/critical.css, and the sizes of styles/embed.css,
 // styles/lesson.css and styles/moves.css. crates/film/src/shape.rs counts on the sizes of the card.
 export const FILM_STYLES = `
-.film { all: initial; position: absolute; inset: 0 0 auto; display: flex; flex-direction: column; box-sizing: border-box; height: 100%; overflow: hidden;
+.film, .hint { all: initial; position: absolute; inset: 0 0 auto; display: flex; flex-direction: column; box-sizing: border-box; height: 100%; overflow: hidden;
 container-type: inline-size; border: 1px solid rgb(127 127 127 / 35%); border-radius: 8px; background: var(--surface) padding-box; color: var(--ink); visibility: inherit;
 font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif; font-variant-numeric: tabular-nums;
 --surface: light-dark(#fff, #14171e); --sunken: light-dark(#f1f3f6, #0a0d12); --line: light-dark(#e1e3e6, #262930); --ink: light-dark(#1b1f29, #eceef3);
 --ink-2: light-dark(#505560, #adb1ba); --yours: light-dark(#b35a08, #f8ad42); --yours-word: light-dark(#833d00, #ffc56a); }
-.film:dir(rtl) { direction: rtl; }
+.leaving { border-color: transparent; background: none; pointer-events: none; }
 .film * { box-sizing: border-box; }
 .film p { margin: 0; }
 .film :focus-visible { outline: 2px solid light-dark(#7734cb, #cba9ff); outline-offset: 1px; }
@@ -16,7 +16,7 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 .status { position: absolute; inset: 8px 8px auto; width: fit-content; pointer-events: none; }
 .status:not(:empty) { padding: 4px 12px; border: 1px solid var(--line); border-radius: 15px; background: var(--surface); font-size: 14px; }
 .unseen { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }
-.card { display: flex; flex-direction: column; gap: 4px; padding: 12px; border-top: 1px solid var(--line); max-height: calc(100% - 160px); }
+.card { display: flex; flex-direction: column; gap: 4px; padding: 12px; border-top: 1px solid var(--line); background: var(--surface); max-height: calc(100% - 160px); }
 .rows { display: grid; flex: 1 1 auto; grid-template-columns: minmax(0, 1fr); overflow: auto; }
 .rows > * { grid-area: 1 / 1; font-size: 16px; overflow-wrap: anywhere; }
 .room, .moving .shown, .film:not(.moving) .meanwhile { visibility: hidden; }

@@ -38,7 +38,10 @@ impl Poster<'_> {
         let mut image = self.still(self.wide, "src");
         image.insert("alt".into(), self.story.title().into());
         // The picture stands where the film will have it.
-        image.insert("style".into(), "display:block;margin:1px auto;max-width:100%;height:auto".into());
+        image.insert(
+            "style".into(),
+            "display:block;margin:1px auto;width:auto;max-width:100%;height:auto".into(),
+        );
         let parts = [("source", source), ("img", image)];
         let parts = parts.map(|(tag, attributes)| Node::Element { tag, attributes, children: Vec::new() });
         vec![plain("picture", parts.into()), plain("ol", self.captions())]

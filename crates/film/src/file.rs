@@ -65,6 +65,8 @@ struct Metadata<'a> {
     words: Buttons,
     /// The step at which the figure begins without the attribute `step`, if the film has it.
     first_step: usize,
+    /// The step for which the film was drawn. The reels up to there are only still pictures.
+    start_step: usize,
     stops: &'a [Stop],
 }
 
@@ -77,6 +79,8 @@ struct Buttons {
     change: &'static str,
     loading: &'static str,
     failed: &'static str,
+    /// What the reader can do when the program is there.
+    ready: &'static str,
     outline: &'static str,
     your_move: &'static str,
 }
@@ -95,7 +99,8 @@ impl Film {
         let mut film =
             Self { stage, start: Scene::default(), colours, reels: String::new(), stops: Vec::new() };
         for place in story.places() {
-            let has_way = kind == Reels::Ways && !film.stops.is_empty();
+            // Few readers go back before the start, so all others need not load the ways there.
+            let has_way = kind == Reels::Ways && place > story.start;
             let reel = if has_way { camera.go_on_to(place) } else { camera.jump_to(place) };
             film.reels += &format!("<g>{}</g>", reel.animation.body_once(&mut film.colours));
             if film.reels.len() > BYTES_MAX {
@@ -128,10 +133,12 @@ impl Film {
                 change: t!("Change the run"),
                 loading: t!("The simulator is loading…"),
                 failed: t!("The simulator did not load. Press “Change the run” to try again."),
+                ready: t!("Press a node to crash it or to cut it off."),
                 outline: t!("Outline of the stage"),
                 your_move: t!("Your move"),
             },
-            first_step: usize::from(!story.lesson.has_opening),
+            first_step: story.step_at(0),
+            start_step: story.step_at(story.start),
             stops: &self.stops,
         };
         // Quotation marks need no escape between tags, and JSON has many.

@@ -22,7 +22,7 @@ use crate::story::Story;
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Stop {
-    /// The number that the attribute `step` has for this caption. The beginning before the first one is 0.
+    /// See [`Story::step_at`].
     step: usize,
     /// The hash of the state, as in the lab's `state()`.
     hash: String,
@@ -114,7 +114,7 @@ impl Stop {
             outline.extend(in_words(world, &view));
         }
         Self {
-            step: place + 1 - usize::from(story.lesson.has_opening),
+            step: story.step_at(place),
             hash: format!("{:016x}", world.state_hash()),
             reel_ms: reel.animation.length_once_ms(),
             meanwhile: meanwhile(reel.left_out_us),

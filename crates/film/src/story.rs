@@ -62,6 +62,11 @@ impl Story {
         }
     }
 
+    /// The number that the attribute `step` has for a place. The opening before the author's first caption is 0.
+    pub(crate) fn step_at(&self, place: usize) -> usize {
+        place + 1 - usize::from(self.lesson.has_opening)
+    }
+
     /// `None` at the end.
     pub(crate) fn beat(&self, place: usize) -> Option<&Beat> {
         self.lesson.script.beats.get(place)

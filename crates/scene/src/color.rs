@@ -37,7 +37,7 @@ pub fn oklch(lightness: f64, chroma: f64, hue: f64) -> Rgb {
 
 /// Converts OKLCH to linear sRGB, with Björn Ottosson's matrices.
 fn linear(lightness: f64, chroma: f64, hue: f64) -> [f64; 3] {
-    let (sin, cos) = hue.to_radians().sin_cos();
+    let (sin, cos) = libm::sincos(hue.to_radians());
     let (a, b) = (chroma * cos, chroma * sin);
     let cube = |x: f64| x * x * x;
     let l = cube(lightness + 0.396_337_777_4 * a + 0.215_803_757_3 * b);
@@ -57,7 +57,8 @@ fn in_gamut(linear: [f64; 3]) -> Option<Rgb> {
     }
     let channel = |value: f64| {
         let value = value.clamp(0.0, 1.0);
-        let gamma = if value <= 0.003_130_8 { value * 12.92 } else { 1.055 * value.powf(1.0 / 2.4) - 0.055 };
+        let gamma =
+            if value <= 0.003_130_8 { value * 12.92 } else { 1.055 * libm::pow(value, 1.0 / 2.4) - 0.055 };
         (gamma * 255.0).round() as u8
     };
     Some(Rgb(channel(linear[0]), channel(linear[1]), channel(linear[2])))
@@ -68,7 +69,7 @@ impl Rgb {
     fn luminance(self) -> f64 {
         let linear = |channel: u8| {
             let value = f64::from(channel) / 255.0;
-            if value <= 0.040_45 { value / 12.92 } else { ((value + 0.055) / 1.055).powf(2.4) }
+            if value <= 0.040_45 { value / 12.92 } else { libm::pow((value + 0.055) / 1.055, 2.4) }
         };
         0.2126 * linear(self.0) + 0.7152 * linear(self.1) + 0.0722 * linear(self.2)
     }

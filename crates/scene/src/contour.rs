@@ -100,7 +100,7 @@ fn evenly(outline: &[Point]) -> Vec<Point> {
         let count = (last + outline.len() - first) % outline.len() + 1;
         let side: Vec<Point> = outline.iter().copied().cycle().skip(first).take(count).collect();
         // The points are closer near the corners, where the line bends.
-        let share = |step: usize| (FRAC_PI_2 * step as f32 / SIDE_POINTS as f32).sin().powi(2);
+        let share = |step: usize| libm::sinf(FRAC_PI_2 * step as f32 / SIDE_POINTS as f32).powi(2);
         points.extend((0..SIDE_POINTS).map(|step| along(&side, share(step))));
     }
     points

@@ -18,7 +18,7 @@ impl Point {
     /// screen.
     #[must_use]
     pub fn unit(angle: f32) -> Self {
-        let (sin, cos) = angle.sin_cos();
+        let (sin, cos) = libm::sincosf(angle);
         pt(cos, sin)
     }
 
@@ -46,7 +46,7 @@ impl Point {
 
     #[must_use]
     pub fn length(self) -> f32 {
-        self.x.hypot(self.y)
+        (self.x * self.x + self.y * self.y).sqrt()
     }
 
     /// The distance between two points.
@@ -76,7 +76,7 @@ impl Point {
 
     /// The angle of the vector.
     pub(crate) fn angle(self) -> f32 {
-        self.y.atan2(self.x)
+        libm::atan2f(self.y, self.x)
     }
 
     /// The mean of some points, or the origin if there are none.

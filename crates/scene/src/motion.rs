@@ -239,7 +239,7 @@ impl Motion {
 
     /// How far the halo of the thing at which the reader points has swollen, from 0 to 1.
     pub(crate) fn pulse(&self) -> f32 {
-        (std::f32::consts::PI * self.pointed_s / PULSE_S).sin().powi(2)
+        libm::sinf(std::f32::consts::PI * self.pointed_s / PULSE_S).powi(2)
     }
 
     /// A halo pulses a few times and then rests, so that a name with the focus does not keep the page busy.

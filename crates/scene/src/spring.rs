@@ -31,7 +31,7 @@ impl Spring {
             return true;
         }
         let slope = self.velocity + RATE * offset;
-        let decay = (-RATE * dt).exp();
+        let decay = libm::expf(-RATE * dt);
         self.value = target + (offset + slope * dt) * decay;
         self.velocity = (self.velocity - RATE * slope * dt) * decay;
         false

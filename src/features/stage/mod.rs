@@ -8,6 +8,7 @@
 //! | `pointer` | turns clicks and drags into actions of the session |
 //! | `line` | a line that the user draws to cut the network |
 //! | `tools` | the toolbar and the wheel: zoom, scissors, terms |
+//! | `message_tools`, `node_tools` | the buttons beside a selected message, and beside a node of a figure |
 //! | `tips` | texts that explain a badge or a tool |
 //! | `questions` | the questions about a slide, below the board |
 
@@ -16,6 +17,7 @@ mod covered;
 pub mod cue;
 mod line;
 pub mod message_tools;
+mod node_tools;
 pub mod picture;
 mod pointer;
 pub mod questions;
@@ -50,7 +52,7 @@ pub struct Stage {
     holds_for_drag: bool,
     /// While the user moves a border of a planned split: the key at which the border was before.
     border_began_at: Option<String>,
-    /// The buttons beside a message.
+    /// The buttons beside a message or a node.
     pub tools: NodeRef,
     pub canvas: NodeRef,
     surface: Option<browser::Stage>,

@@ -21,6 +21,7 @@ use crate::session::Session;
 use super::Stage;
 use super::covered::covered;
 use super::cue::cue;
+use super::node_tools::node_with_tools;
 
 /// Below this share of real time, the reader can follow single messages.
 const SLOW: f64 = 0.015;
@@ -180,7 +181,7 @@ impl Stage {
     }
 
     /// Moves what lies on top of the picture to its place: the targets of a move, the ring of the first screen, and the buttons of
-    /// the selected message.
+    /// the selected message or node.
     pub fn pin(&self, page: &Page) {
         targets::pin(&page.session.presses(), &self.scene);
         if page.is_first_screen()
@@ -189,9 +190,17 @@ impl Stage {
             browser::set_variable("maybe-you", "--at", &format!("{}px {}px", node.at.x, node.at.y));
             browser::set_variable("maybe-you", "--node", &format!("{}px", node.radius));
         }
+        let size = (f64::from(self.scene.width), f64::from(self.scene.height));
+        if let Some(id) = node_with_tools(page) {
+            // The buttons keep a distance from their point, so this is inside the node.
+            let at = self
+                .scene
+                .node(id)
+                .map(|node| (f64::from(node.at.x), f64::from(node.at.y - node.radius / 2.0)));
+            return browser::pin(&self.tools, at, size);
+        }
         let Some(Target::Flight(id)) = page.session.selected_on_stage() else { return };
         let mark = self.scene.flights().find(|flight| flight.id == id);
-        let size = (f64::from(self.scene.width), f64::from(self.scene.height));
         let at = mark.map(|mark| (f64::from(mark.at.x), f64::from(mark.at.y)));
         browser::pin(&self.tools, at, size);
     }

@@ -28,6 +28,7 @@ use crate::ui::press::{act, acting, carry_out, icon_button, press, send, unless,
 
 use super::Stage;
 use super::message_tools::message_tools;
+use super::node_tools::{node_tools, node_with_tools};
 use super::pointer::within_reach;
 
 /// A stage on which nothing can be changed. It is on a page that scrolls. `above` is shown on top of the canvas.
@@ -75,6 +76,7 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
         .child(within_reach(page).map(|flight| {
             message_tools(&stage.tools, flight, &session.acts(Some(Selection::Flight(flight.id))), on)
         }))
+        .child(node_with_tools(page).map(|node| node_tools(&stage.tools, node, page)))
         .child(above)
         .child((!page.has_caption_below()).then(|| tools(stage, page)))
         .child((is_new && !is_slide(page)).then(|| {

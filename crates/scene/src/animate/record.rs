@@ -97,8 +97,16 @@ impl Recorder {
 /// The outline with half of its corners. Each curve goes from the middle of one side to the middle of the
 /// next.
 fn thinned(points: &[f32]) -> (Form, Vec<f32>) {
-    let corners: Vec<Point> =
+    /// With fewer corners, the curves cut more of each. To move the corners outward by this share makes up for it.
+    const OUTWARD: f32 = 3.0 / 16.0;
+    let kept: Vec<Point> =
         points[2..].chunks_exact(4).step_by(2).map(|curve| pt(curve[0], curve[1])).collect();
+    let moved = |place: usize| {
+        let between =
+            kept[(place + kept.len() - 1) % kept.len()].towards(kept[(place + 1) % kept.len()], 0.5);
+        kept[place].towards(between, -OUTWARD)
+    };
+    let corners: Vec<Point> = (0..kept.len()).map(moved).collect();
     let middle =
         |place: usize| corners[place % corners.len()].towards(corners[(place + 1) % corners.len()], 0.5);
     let begin = middle(corners.len() - 1);
@@ -136,9 +144,9 @@ impl Brush for Recorder {
         // Use curves, because the flags of an SVG arc cannot change gradually.
         let pieces = ((to - from) / FRAC_PI_2 - 1e-3).ceil().clamp(1.0, 4.0);
         let step = (to - from) / pieces;
-        let handle = 4.0 / 3.0 * (step / 4.0).tan() * radius;
+        let handle = 4.0 / 3.0 * libm::tanf(step / 4.0) * radius;
         let at = |angle: f32| centre.plus(Point::unit(angle).times(radius));
-        let along = |angle: f32| pt(-angle.sin(), angle.cos()).times(handle);
+        let along = |angle: f32| pt(-libm::sinf(angle), libm::cosf(angle)).times(handle);
         self.step('M', &[at(from)]);
         for piece in 0..pieces as usize {
             let (from, to) = (from + step * piece as f32, from + step * (piece + 1) as f32);

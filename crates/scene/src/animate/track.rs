@@ -10,6 +10,9 @@ pub(super) struct Moment {
 /// If a value changes by more than this between two scenes, it jumps instead of moving.
 const LEAP: f32 = 24.0;
 
+/// The eye notices less of an error in a thing that moves. So the tolerance is this many times larger between two rests.
+const ON_THE_WAY: f32 = 3.0;
+
 /// If a value stays the same for this long, it is a rest, in milliseconds.
 const REST_MS: f32 = 240.0;
 
@@ -71,7 +74,7 @@ pub(super) fn moments(
         for place in ends {
             let from = kept[kept.len() - 1];
             if place > from {
-                simplify(samples, (from, place), tolerance, &time, &mut kept);
+                simplify(samples, (from, place), ON_THE_WAY * tolerance, &time, &mut kept);
             }
         }
         moments.extend(

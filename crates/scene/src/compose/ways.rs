@@ -30,7 +30,9 @@ pub(super) fn clear_bow(from: Point, to: Point, wished: f32, nodes: &[Spot]) -> 
             let aside = node.at.minus(from).dot(along.left()) - 4.0 * share * (1.0 - share) * bow;
             // Where the way is steep, it is nearer to the node than it is beside it.
             let slope = 4.0 * (1.0 - 2.0 * share) * bow / length;
-            is_end || !(0.0..1.0).contains(&share) || aside.abs() >= CLEAR * node.radius * slope.hypot(1.0)
+            is_end
+                || !(0.0..1.0).contains(&share)
+                || aside.abs() >= CLEAR * node.radius * libm::hypotf(slope, 1.0)
         })
     };
     let bends = (0..=BENDS_MAX).flat_map(|steps| [BEND, -BEND].map(|bend| bend * f32::from(steps)));

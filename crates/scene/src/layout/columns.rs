@@ -225,5 +225,5 @@ fn are_apart(cells: &[Vec<Cell>]) -> bool {
 
 /// The width of a block, relative to one with three nodes.
 fn weight(block: &Block) -> f32 {
-    (block.nodes.len() as f32 / 3.0).powf(0.75).max(1.0)
+    libm::powf(block.nodes.len() as f32 / 3.0, 0.75).max(1.0)
 }

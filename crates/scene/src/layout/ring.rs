@@ -105,7 +105,7 @@ mod tests {
     #[test]
     fn nodes_are_evenly_spaced_on_the_ellipse() {
         let places = ring(9, 1, HALF);
-        let off = places.iter().map(|at| (at.x / HALF.x).hypot(at.y / HALF.y));
+        let off = places.iter().map(|at| libm::hypotf(at.x / HALF.x, at.y / HALF.y));
         assert!(off.into_iter().all(|off| (off - 1.0).abs() < 1e-3));
         let steps: Vec<f32> = (0..9).map(|i| places[i].distance(places[(i + 1) % 9])).collect();
         let (least, most) = steps.iter().fold((f32::MAX, 0.0_f32), |(l, m), &s| (l.min(s), m.max(s)));

@@ -47,7 +47,7 @@ pub(super) fn stadium(frame: Rect, brush: &mut dyn Brush) {
         // An arc would be a separate part of the path.
         for eighth in 1..=4_u8 {
             let to = from + f32::from(eighth) * FRAC_PI_4;
-            brush.quad_to(at(to - FRAC_PI_8, radius / FRAC_PI_8.cos()), at(to, radius));
+            brush.quad_to(at(to - FRAC_PI_8, radius / libm::cosf(FRAC_PI_8)), at(to, radius));
         }
     }
     brush.close();

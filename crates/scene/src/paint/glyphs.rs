@@ -299,7 +299,7 @@ fn star(at: Point, s: f32, ink: Ink, brush: &mut dyn Brush) {
     let (long, short) = (s * 1.15, s * 0.4);
     let points: Vec<Point> = (0..8)
         .map(|n| {
-            let (sin, cos) = (std::f32::consts::FRAC_PI_4 * n as f32).sin_cos();
+            let (sin, cos) = libm::sincosf(std::f32::consts::FRAC_PI_4 * n as f32);
             let arm = if n % 2 == 0 { long } else { short };
             at.plus(pt(cos * arm, sin * arm))
         })
