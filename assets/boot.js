@@ -116,7 +116,9 @@ const recall = (key) => {
   }
 };
 // The program decides what the page begins with (src/app/start.rs). This only chooses what stands there until then.
-const asksForNothing = !embedded && location.hash === "" && [...options.keys()].every((name) => /^(lang|theme|utm_.*|.*clid)$/.test(name));
+const wishes = [...options.keys()].filter((name) => !/^(lang|theme|utm_.*|.*clid)$/.test(name));
+const asksOnlyFor = (...names) => !embedded && location.hash === "" && wishes.every((name) => names.includes(name));
+const asksForNothing = asksOnlyFor();
 const isFirstScreen = asksForNothing && recall("recraft-sandbox") === null;
 document.querySelector(isFirstScreen ? ".placeholder[hidden]" : ".placeholder.first")?.remove();
 document.querySelector(".placeholder")?.removeAttribute("hidden");
@@ -124,6 +126,10 @@ const posterName = () => {
   if (isFirstScreen) return innerWidth < innerHeight ? "first-tall" : "first-wide";
   if (asksForNothing) return "five";
   return options.get("scenario") ?? options.get("story");
+};
+const scheme = () => {
+  const { theme } = document.documentElement.dataset;
+  return theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches) ? "dark" : "light";
 };
 // The first moment of the run, until the program has started: of a linked scenario, or of the cluster with which the lab begins. The build names
 // the pictures that there are.
@@ -135,14 +141,54 @@ const showFirstMoment = () => {
   if (!stage || !document.body.dataset.posters?.split(" ").includes(name)) return undefined;
   const picture = new Image();
   picture.alt = "";
-  const isDark = theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);
-  picture.src = `posters/${name}.${isDark ? "dark" : "light"}.svg`;
+  picture.src = `posters/${name}.${scheme()}.svg`;
   stage.append(picture);
   return new Promise((done) => {
     picture.addEventListener("load", () => requestAnimationFrame(() => setTimeout(done)));
     // A hidden page is never painted.
     setTimeout(done, document.hidden ? 0 : 1000);
   });
+};
+// Films move while the program loads. A page that the service worker has stored starts too soon for them.
+const hasFilms = () => Boolean(document.body.dataset.films) && (window.origin === "null" || !navigator.serviceWorker?.controller);
+// The cluster of the first screen. The program goes on from the moment that the visitor has reached (src/features/first_screen/mod.rs).
+const playFirstScreen = (language) => {
+  if (!isFirstScreen || !hasFilms() || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+  const film = new Image();
+  film.alt = "";
+  film.src = `films/${posterName()}.${language}.${scheme()}.svg`;
+  film.addEventListener("load", () => {
+    const stage = document.querySelector(".placeholder-stage");
+    stage?.replaceChildren(film);
+    if (stage) document.documentElement.dataset.filmBegan = String(performance.now());
+  });
+};
+// The reader can go through the first captions of a linked story until the program is there. It then begins at their caption.
+const playStory = async (language, program) => {
+  const name = posterName();
+  if (!asksOnlyFor("scenario", "story") || !hasFilms() || !document.body.dataset.films.split(" ").includes(name)) return;
+  const stage = document.querySelector(".placeholder-stage");
+  const load = async () => {
+    // On a fast line, the film would only flash.
+    await new Promise((done) => setTimeout(done, 300));
+    const { FilmPlayer, loadFilm } = await import(address("./film-player.js"));
+    const film = await loadFilm(`films/${name}.${language}.svg`, stage.clientWidth - 2);
+    return new FilmPlayer(film, { step: 1, onNeed: () => {} });
+  };
+  const player = await Promise.race([load().catch(() => undefined), program.then(() => undefined)]);
+  if (!player) return;
+  const box = document.createElement("div");
+  const root = box.attachShadow({ mode: "open" });
+  root.adoptedStyleSheets = player.sheets;
+  root.append(player.element);
+  player.element.style.colorScheme = scheme();
+  stage.replaceChildren(box);
+  stage.parentElement.classList.add("with-film");
+  await program;
+  await player.whenStill();
+  if (player.stop.step <= 1) return;
+  options.set("step", String(player.stop.step));
+  history.replaceState(null, "", `?${options}`);
 };
 // The button that leads into the course. The program is told of an early press when it is there.
 let isPressed = false;
@@ -174,8 +220,12 @@ try {
     show(t("Loading…"), "text");
     document.querySelector(".first-ways")?.append(earlyButton());
     // The program must not delay the picture, either.
-    await Promise.all([showFirstMoment(), firstPaint()]);
-    await start(compile(), language.words());
+    const firstMoment = showFirstMoment();
+    playFirstScreen(language.code());
+    await Promise.all([firstMoment, firstPaint()]);
+    const compiled = compile();
+    const loaded = Promise.all([compiled, language.words()]);
+    await start(compiled, Promise.all([loaded, playStory(language.code(), loaded)]));
     if (isPressed) document.getElementById("start")?.click();
     // What is needed without a network is fetched when the reader no longer waits for anything.
     if (location.protocol !== "blob:") setTimeout(() => keepForLater(language.code()).catch(() => {}), 3000);

@@ -54,6 +54,15 @@ pub fn mark_ready() {
     }
 }
 
+/// For how many milliseconds the visitor has watched the film of the first screen, which `assets/boot.js` shows while the program
+/// loads. Only the first call gets this time.
+pub fn take_time_of_film() -> Option<f64> {
+    const BEGAN: &str = "data-film-began";
+    let began_ms: f64 = document()?.document_element()?.get_attribute(BEGAN)?.parse().ok()?;
+    set_root_attribute(BEGAN, None);
+    Some(performance()?.now() - began_ms)
+}
+
 /// The title of the page, which tabs and bookmarks show.
 pub fn title() -> String {
     document().map(|document| document.title()).unwrap_or_default()

@@ -131,6 +131,7 @@ pub fn document(dist: &Path) -> Outcome<String> {
         .append_element_content_handler(element!("body", |body| {
             // There are no pictures beside it.
             body.remove_attribute("data-posters");
+            body.remove_attribute("data-films");
             body.append(&blocks, ContentType::Html);
             Ok(())
         }));

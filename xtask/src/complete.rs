@@ -4,7 +4,7 @@
 //! - the script of the element, which is joined from modules;
 //! - smaller scripts and styles;
 //! - `embed.html`, the page for embedded labs, and the pictures that it shows before it starts;
-//! - the essay;
+//! - the films of the first screen and of the first stories, and the essay;
 //! - the service worker, which stores the page for use without a network.
 
 use std::env;
@@ -12,13 +12,14 @@ use std::fs;
 use std::iter;
 use std::mem;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use lol_html::html_content::ContentType;
 use lol_html::{RewriteStrSettings, element, rewrite_str, text};
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
-use crate::process::{cargo_natively, command, run_aside};
+use crate::process::{cargo_natively, command, output, run_aside};
 use crate::setup::{minified, minify, minify_scripts};
 use crate::{element, essay, offline, preview, project, words};
 
@@ -55,14 +56,16 @@ pub fn complete(form: Form, folder: &Path) -> Outcome {
         fs::write(folder.join("embed.html"), embedded(page)?).or_fail("embed.html cannot be written")
     };
     element::add(folder)?;
-    essay::add(folder)?;
     if form == Form::Quick {
+        essay::add_with_pictures(folder)?;
         add_embedded(&page)?;
         return offline::add_nothing(folder);
     }
     minify_scripts(folder)?;
-    eprintln!("Drawing the pictures of embedded labs");
+    eprintln!("Drawing pictures and films");
+    run_aside(cargo_natively("build").args(["--example", "posters", "--example", "films"]))?;
     add_posters(folder)?;
+    add_films(folder)?;
     let page = with_posters(&page, folder)?;
     add_embedded(&page)?;
     fs::write(folder.join("index.html"), preview::with_address(&page)?)
@@ -125,12 +128,16 @@ fn with_reloading(page: &str) -> Outcome<String> {
     rewrite_str(page, settings).or_fail("the page cannot be changed for development")
 }
 
-/// Names the pictures in the page, so that its scripts can show one of them while the program loads.
+/// Names the pictures and the films in the page, so that its scripts can show one of them while the program loads.
 fn with_posters(page: &str, folder: &Path) -> Outcome<String> {
     let files = project::files(&folder.join("posters"))?;
     let names = files.iter().filter_map(|file| file.file_name()?.to_str()?.strip_suffix(".light.svg"));
     let names = names.collect::<Vec<_>>().join(" ");
+    let films = project::files(&folder.join("films"))?;
+    let stories = films.iter().filter_map(|file| file.file_name()?.to_str()?.strip_suffix(".en.svg"));
+    let stories = stories.collect::<Vec<_>>().join(" ");
     let settings = RewriteStrSettings::new().append_element_content_handler(element!("body", |body| {
+        body.set_attribute("data-films", &stories)?;
         body.set_attribute("data-posters", &names)?;
         Ok(())
     }));
@@ -142,9 +149,22 @@ fn with_posters(page: &str, folder: &Path) -> Outcome<String> {
 fn add_posters(folder: &Path) -> Outcome {
     let posters = folder.join("posters");
     fs::create_dir_all(&posters).or_fail("the folder for the pictures cannot be made")?;
-    run_aside(cargo_natively("build").args(["--example", "posters"]))?;
-    let draw = project::build_folder().join("debug/examples/posters");
-    run_aside(command(draw.with_extension(env::consts::EXE_EXTENSION)).arg(posters))
+    run_aside(example("posters").arg(posters))
+}
+
+/// Draws the films of the first screen and of the first stories, and adds the essay with its films.
+fn add_films(folder: &Path) -> Outcome {
+    let text = output(example("films").arg(folder).arg(essay::source())).ok_or_else(|| {
+        Failure::new("the films cannot be drawn")
+            .advice("run `cargo run --example films -- dist docs/how-a-cluster-splits.md`")
+    })?;
+    essay::add(folder, &text)
+}
+
+fn example(name: &str) -> Command {
+    command(
+        project::build_folder().join("debug/examples").join(name).with_extension(env::consts::EXE_EXTENSION),
+    )
 }
 
 #[cfg(test)]

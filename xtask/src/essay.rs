@@ -1,9 +1,10 @@
 //! Puts the essay of the book beside the lab, so that each copy of the lab has it without mdBook.
 //!
-//! Its pictures are in the repository: `recraft markdown` draws them. So this needs no native build of the simulator.
+//! Its pictures are in the repository: `recraft markdown` draws them. So the quick page needs no native build of the simulator.
+//! The release page has films instead.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use pulldown_cmark::{Parser, html};
 
@@ -13,18 +14,31 @@ use crate::{preview, project};
 /// How the names of its text, its page and its pictures begin.
 pub const NAME: &str = "how-a-cluster-splits";
 
-pub fn add(folder: &Path) -> Outcome {
-    let read =
-        |path: &str| fs::read_to_string(project::root().join(path)).or_fail("the essay cannot be read");
-    let source = format!("docs/{NAME}.md");
-    let text = with_labs(&read(&source)?).ok_or_else(|| {
-        Failure::new("a scenario has no picture").at(&source).advice("run `recraft markdown` with this file")
+/// The text of the essay.
+pub fn source() -> PathBuf {
+    project::root().join(format!("docs/{NAME}.md"))
+}
+
+/// Adds the essay with the pictures of the repository in its figures.
+pub fn add_with_pictures(folder: &Path) -> Outcome {
+    let text = fs::read_to_string(source()).or_fail("the essay cannot be read")?;
+    let text = with_labs(&text).ok_or_else(|| {
+        Failure::new("a scenario has no picture")
+            .at(project::shown(&source()))
+            .advice("run `recraft markdown` with this file")
     })?;
-    let mut body = String::new();
-    html::push_html(&mut body, Parser::new(&text));
-    let page = preview::with_address(&read("assets/essay.html")?.replace("<!-- text -->", &body))?;
-    fs::write(folder.join(format!("{NAME}.html")), page).or_fail("the essay cannot be written")?;
+    add(folder, &text)?;
     project::copy(&project::root().join("docs").join(NAME), &folder.join(NAME))
+}
+
+/// Adds the page of the essay. `text` is its Markdown, with an element for each figure.
+pub fn add(folder: &Path, text: &str) -> Outcome {
+    let frame =
+        fs::read_to_string(project::root().join("assets/essay.html")).or_fail("the essay cannot be read")?;
+    let mut body = String::new();
+    html::push_html(&mut body, Parser::new(text));
+    let page = preview::with_address(&frame.replace("<!-- text -->", &body))?;
+    fs::write(folder.join(format!("{NAME}.html")), page).or_fail("the essay cannot be written")
 }
 
 /// Puts each picture into a live figure with its scenario. The options of a block are valid attributes.

@@ -13,7 +13,7 @@ use crate::process::{cargo, output};
 use crate::project;
 
 /// The sources that Cargo does not name as crates.
-const OTHERS: [&str; 20] = [
+const OTHERS: [&str; 21] = [
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -21,6 +21,7 @@ const OTHERS: [&str; 20] = [
     "LICENSE-WHATWG",
     "Trunk.toml",
     "assets",
+    "crates/figure",
     "docs/how-a-cluster-splits",
     "docs/how-a-cluster-splits.md",
     "experiments",

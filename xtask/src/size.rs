@@ -17,7 +17,7 @@ pub const BUDGET_BYTES: usize = 2_000_000;
 
 /// The files that the page needs for its start, by the beginning of their paths, and perhaps the end. A visit loads one
 /// file of each line: for example, the texts of one language. A browser test compares this with a real visit.
-const FIRST_VISIT: [&[&str]; 10] = [
+const FIRST_VISIT: [&[&str]; 11] = [
     &["index.html"],
     &["icon.svg"],
     &["manifest.webmanifest"],
@@ -26,6 +26,7 @@ const FIRST_VISIT: [&[&str]; 10] = [
     &["words/languages.json"],
     &["words/", ".txt"],
     &["posters/first-"],
+    &["films/first-"],
     &["recraft-lab-", ".js"],
     &["recraft-lab-", ".wasm"],
 ];
@@ -125,12 +126,9 @@ fn print(weights: &Weights) {
     line(total(&weights.first_visit), &format!("together (the limit is {} kB)", BUDGET_BYTES / 1000));
     println!("Loaded later, on request, or by other pages:");
     let (posters, others): (Vec<_>, Vec<_>) =
-        weights.others.iter().partition(|file| file.path.starts_with("posters/"));
+        weights.others.iter().partition(|file| file.path.contains('/') && file.path.ends_with(".svg"));
     others.iter().for_each(|file| line(file.gzip_bytes, &file.path));
-    line(
-        posters.iter().map(|file| file.gzip_bytes).sum(),
-        &format!("{} pictures in posters/", posters.len()),
-    );
+    line(posters.iter().map(|file| file.gzip_bytes).sum(), &format!("{} pictures and films", posters.len()));
     if !setup::is_optimising() {
         println!("(built without wasm-opt, which is missing here: larger than it need be)");
     }

@@ -52,8 +52,17 @@ impl Passed<'_> {
 /// Returns all errors, each with line and column: `12:5: found …`.
 pub fn with_figures(
     text: &str,
-    mut figure: impl FnMut(&Block<'_>, &Passed<'_>) -> Result<String, String>,
+    figure: impl FnMut(&Block<'_>, &Passed<'_>) -> Result<String, String>,
 ) -> Result<String, Vec<String>> {
+    let (out, errors) = with_right_figures(text, figure);
+    if errors.is_empty() { Ok(out) } else { Err(errors) }
+}
+
+/// The same, but a wrong block stays text. Returns the new text and the errors.
+pub fn with_right_figures(
+    text: &str,
+    mut figure: impl FnMut(&Block<'_>, &Passed<'_>) -> Result<String, String>,
+) -> (String, Vec<String>) {
     let mut out = String::with_capacity(text.len());
     let mut errors = Vec::new();
     for piece in pieces(text) {
@@ -63,13 +72,19 @@ pub fn with_figures(
                 Ok(told) if told.options.is_text => out.push_str(block.whole),
                 Ok(told) => match figure(&block, &told) {
                     Ok(figure) => out.push_str(&block.replaced_by(&figure)),
-                    Err(why) => errors.push(format!("{}:1: {why}", block.line)),
+                    Err(why) => {
+                        out.push_str(block.whole);
+                        errors.push(format!("{}:1: {why}", block.line));
+                    }
                 },
-                Err(wrong) => errors.extend(wrong),
+                Err(wrong) => {
+                    out.push_str(block.whole);
+                    errors.extend(wrong);
+                }
             },
         }
     }
-    if errors.is_empty() { Ok(out) } else { Err(errors) }
+    (out, errors)
 }
 
 /// Reads and runs a block.

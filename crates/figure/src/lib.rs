@@ -6,6 +6,7 @@
 mod animation;
 mod block;
 mod fences;
+mod live;
 mod log;
 mod markdown;
 mod moments;
@@ -29,8 +30,9 @@ use recraft_sim::run::Moment;
 use recraft_sim::world::World;
 
 pub use animation::animation;
-pub use block::{Passed, fragment, html, link, with_figures};
+pub use block::{Passed, fragment, html, link, with_figures, with_right_figures};
 pub use fences::Block;
+pub use live::{Films, element, element_with_film};
 pub use log::{log_animation, log_diagram, log_picture};
 pub use markdown::{Document, Settings, lab_of};
 pub use moments::{captioned, evenly, moment_at, moment_or_end};

@@ -21,7 +21,10 @@ fn main() -> ExitCode {
     let read = stdin().read_to_string(&mut input).map_err(|error| error.to_string());
     match read.and_then(|_| mdbook_recraft::preprocess(&input)) {
         Ok(book) => {
-            println!("{book}");
+            for warning in book.warnings {
+                eprintln!("warning: {warning}");
+            }
+            println!("{}", book.json);
             ExitCode::SUCCESS
         }
         Err(error) => {

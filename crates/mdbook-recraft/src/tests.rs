@@ -3,11 +3,16 @@
 use recraft_share::{Shared, text};
 use serde_json::{Value, json};
 
-use crate::{chapter, preprocess};
+use crate::{Figures, preprocess};
 
 const BOOK: &str = "# Title\n\nSome text.\n\n```recraft size=small at=300ms\nrecraft scenario 1\ntitle \"A <crash>\"\nnodes 3\nuntil c1 has a leader\n\ncrash the leader of c1\n```\n\nMore.\n";
 
 const SCRIPT: &str = "recraft-lab.js";
+
+fn chapter(text: &str, script: &str, depth: usize) -> Result<String, Vec<String>> {
+    let (text, wrong) = Figures { script: script.into(), ..Figures::default() }.chapter(text, depth);
+    if wrong.is_empty() { Ok(text) } else { Err(wrong) }
+}
 
 #[test]
 fn a_scenario_block_becomes_a_lab_with_a_picture() {
@@ -89,11 +94,44 @@ fn the_preprocessor_converts_a_book_and_names_files_in_errors() {
         json!([{ "config": { "preprocessor": { "recraft": { "script": "lab/recraft-lab.js" } } } }, { items: [top, "Separator"] }]).to_string()
     };
     for items in ["items", "sections"] {
-        let book: Value = serde_json::from_str(&preprocess(&input(BOOK, items)).unwrap()).unwrap();
+        let book: Value = serde_json::from_str(&preprocess(&input(BOOK, items)).unwrap().json).unwrap();
         let content = book[items][0]["Chapter"]["sub_items"][0]["Chapter"]["content"].as_str().unwrap();
         assert!(content.contains("<recraft-lab") && content.contains("../lab/recraft-lab.js"), "{content}");
-        let error = preprocess(&input(&BOOK.replace("nodes 3", "nodes lots"), items)).unwrap_err();
-        assert!(error.starts_with("a/b.md:8:7: "), "{error}");
+        let wrong = input(&BOOK.replace("nodes 3", "nodes lots"), items);
+        let warned = preprocess(&wrong).unwrap();
+        assert!(warned.warnings[0].starts_with("a/b.md:8:7: "), "{:?}", warned.warnings);
+        assert!(warned.json.contains("```recraft size=small") && !warned.json.contains("<recraft-lab"));
+        let error = preprocess(&wrong.replace("\"script\":", "\"strict\":true,\"script\":")).unwrap_err();
+        assert_eq!(error, warned.warnings[0]);
     }
     assert!(preprocess("{}").is_err() && preprocess("[").is_err());
+}
+
+#[test]
+fn the_sources_of_a_book_have_the_films_that_it_shows_and_keep_all_other_files() {
+    let root = std::env::temp_dir().join(format!("mdbook-recraft-{}", std::process::id()));
+    let folder = root.join("text/recraft-films");
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join("own.svg"), "").unwrap();
+    let build = |caption: &str, language: &str| {
+        let text = format!("```recraft\nrecraft scenario 1\nnodes 3\nsay \"{caption}\"\n```\n");
+        let chapter = json!({ "Chapter": { "content": text, "path": "a/b.md" } });
+        let context = json!({ "root": root, "config": { "book": { "src": "text", "language": language } } });
+        let book = preprocess(&json!([context, { "items": [chapter] }]).to_string()).unwrap().json;
+        let files =
+            std::fs::read_dir(&folder).unwrap().map(|file| file.unwrap().file_name().into_string().unwrap());
+        let mut files: Vec<String> = files.collect();
+        files.sort();
+        (book, files)
+    };
+    let (book, first) = build("One.", "en");
+    assert!(
+        first.len() == 3 && book.contains(&format!("film=\\\"../recraft-films/{}", first[1])),
+        "{first:?} {book}"
+    );
+    let (_, second) = build("Two.", "de");
+    assert!(second.len() == 3 && second != first, "{second:?}");
+    let (book, third) = build("Dos.", "es-MX");
+    assert!(third == ["own.svg"] && book.contains("<recraft-lab") && !book.contains("film="), "{third:?}");
+    std::fs::remove_dir_all(root).unwrap();
 }

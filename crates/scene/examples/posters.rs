@@ -19,8 +19,6 @@ use recraft_sim::run::Run;
 
 /// About the size of an embedded lab's stage.
 const SIZE: (f32, f32) = (760.0, 360.0);
-/// About the size of the stage of the first screen, on a computer and on a phone. `assets/boot.js` shows it while the program loads.
-const FIRST: [(&str, (f32, f32)); 2] = [("first-wide", (700.0, 640.0)), ("first-tall", (366.0, 400.0))];
 
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = std::env::args().nth(1).ok_or("say into which folder")?;
@@ -34,7 +32,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         for (name, run) in &runs {
             fs::write(file(name), svg(&still(&run.play(0), &view(SIZE))))?;
         }
-        for (name, size) in FIRST {
+        for (name, size) in first_screen::STAGES {
             fs::write(file(name), first_picture(&view(size)))?;
         }
     }

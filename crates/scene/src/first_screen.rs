@@ -4,6 +4,10 @@ use recraft_history::lesson::{Cue, Kind, Kinds};
 
 use crate::view::{Covered, Labels, View};
 
+/// About the size of the stage of the first screen, on a computer and on a phone. `assets/boot.js` shows
+/// pictures with these names while the program loads.
+pub const STAGES: [(&str, (f32, f32)); 2] = [("first-wide", (700.0, 640.0)), ("first-tall", (366.0, 400.0))];
+
 /// Only the marks that need no explanation.
 #[must_use]
 pub fn cue() -> Cue {

@@ -4,9 +4,10 @@
 pub mod model;
 pub mod view;
 
+use crate::browser;
 use crate::page::Page;
 use crate::page::places::DialogEvent;
-use crate::session::{Action, MoveStep};
+use crate::session::{Action, MoveStep, Session};
 
 #[derive(Default)]
 pub struct FirstScreen {
@@ -19,6 +20,9 @@ impl FirstScreen {
         *self = Self::default();
         if page.is_first_screen() {
             run(page);
+            if let Some(watched_ms) = browser::take_time_of_film() {
+                catch_up(&mut page.session, watched_ms);
+            }
         }
     }
 
@@ -40,5 +44,14 @@ fn run(page: &mut Page) {
     page.session.act(Action::Move(MoveStep::Run));
     if page.device.is_still() {
         page.session.avoid_motion_in_move();
+    }
+}
+
+/// Plays what the visitor has already seen in the film, so that the election does not begin again.
+fn catch_up(session: &mut Session, mut real_ms: f64) {
+    const FRAME_MS: f64 = 20.0;
+    while real_ms >= FRAME_MS && session.playback().is_moving() {
+        session.advance(FRAME_MS);
+        real_ms -= FRAME_MS;
     }
 }
