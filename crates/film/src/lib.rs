@@ -25,6 +25,8 @@ mod request;
 mod shape;
 mod stop;
 mod story;
+#[cfg(test)]
+mod tests;
 
 use std::collections::BTreeMap;
 

@@ -9,9 +9,11 @@ use super::host::{ask, frame, open};
 fn in_figure(page: &Page, number: usize, script: &str) -> Outcome {
     page.wait_until(script, || {
         let is_true: bool = page.script(&format!(
-            "const lab = window.document.querySelector('recraft-lab:nth-of-type({number})');
+            "const lab = window.document.querySelectorAll('recraft-lab')[{number} - 1];
              lab.scrollIntoView({{ block: 'center' }});
-             const document = lab.querySelector('iframe')?.contentDocument;
+             // In the release page, a film comes first.
+             lab.shadowRoot?.querySelector('.film .change')?.click();
+             const document = lab.querySelector('iframe:not([inert])')?.contentDocument;
              return Boolean(document?.body && ({script}));"
         ))?;
         Ok(is_true)

@@ -18,6 +18,7 @@ mod everywhere;
 mod explore;
 mod figure_3;
 mod files;
+mod films;
 mod first_screen;
 mod harness;
 mod hold;

@@ -1,0 +1,381 @@
+//! Figures with a film: the reader steps through them without the program, and the lab takes over when somebody needs it.
+
+use std::fs;
+use std::path::PathBuf;
+use std::sync::atomic::Ordering;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use recraft_e2e::{
+    Look, OrFail, Outcome, Page, Running, Site, Size, in_each_browser, in_each_browser_as, key, tested_page,
+};
+use recraft_film::{Figure, Request, answer, draw, english_library};
+use recraft_script::{parse, play};
+use serde_json::{Value, json};
+use xtask::page::Form;
+
+use super::host::{ask, frame, lab, open};
+
+const CRASH: &str = "recraft scenario 1\nnodes 3\nnames n1 \"db\"\nn1 times out\nuntil everything is settled\n\
+    say \"n1 is the **primary**.\"\nyour move \"Now stop n1.\"\ncrash n1\nuntil c1 has a leader\nsay \"Another node leads.\"";
+
+const QUESTION: &str =
+    "recraft scenario 1\nnodes 3\nsay \"Three nodes.\"\nask \"Who leads?\" answer \"No node yet.\"";
+
+fn figure(code: &str) -> Figure {
+    let attributes = [("id", "a"), ("code", code)].map(|(name, value)| (name.to_owned(), value.to_owned()));
+    draw(&Request { attributes: attributes.into(), address: String::new() }, &[])
+}
+
+/// A page with a figure. Its origin is not that of the lab, and its policy is as strict as a film allows.
+struct Host {
+    name: &'static str,
+    figure: Figure,
+    /// It runs before the script of the lab.
+    script: &'static str,
+    lab: Running,
+}
+
+impl Host {
+    fn of(name: &'static str, code: &str) -> Outcome<Self> {
+        Ok(Self { name, figure: figure(code), script: "", lab: lab()? })
+    }
+
+    fn open(&self, page: &Page) -> Outcome {
+        let folder =
+            PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("{}-{}", self.name, page.browser()));
+        let _ = fs::remove_dir_all(&folder);
+        fs::create_dir_all(&folder).or_fail("the host's folder cannot be made")?;
+        let lab = self.lab.url();
+        let html = format!(
+            "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'><title>Host</title>\
+             <link rel=icon href='data:,'><script defer src=host.js></script><script defer src='{lab}recraft-lab.js'></script>\
+             <body style='margin:0'>{}<p>After</p>",
+            self.figure.html
+        );
+        let files = self.figure.files.iter().map(|(name, content)| (name.as_str(), content.as_str()));
+        for (name, content) in files.chain([("index.html", html.as_str()), ("host.js", self.script)]) {
+            fs::write(folder.join(name), content).or_fail("the host cannot be written")?;
+        }
+        let policy = format!(
+            "Content-Security-Policy: default-src 'none'; script-src 'self' {lab}; style-src-attr 'unsafe-inline'; img-src data:; \
+             connect-src 'self'; frame-src {lab}; require-trusted-types-for 'script'"
+        );
+        page.go_to(&Site { headers: vec![policy], ..Site::new(folder) }.start(0)?.url())
+    }
+}
+
+/// Waits until a condition holds. It has the element as `lab`, and finds the parts of the film with `part`.
+fn wait(page: &Page, condition: &str) -> Outcome {
+    page.wait_until(condition, || {
+        page.script(&format!(
+            "const lab = document.querySelector('recraft-lab, .placeholder-stage > div');
+             const part = (css) => lab?.shadowRoot?.querySelector(css);
+             return Boolean({condition});"
+        ))
+    })
+}
+
+fn wait_for_caption(page: &Page, text: &str) -> Outcome {
+    wait(page, &format!("part('.film:not(.moving) .says')?.textContent === '{text}'"))
+}
+
+fn wait_for_lab(page: &Page) -> Outcome {
+    wait(page, "!part('.film') && lab.querySelector('iframe:not([inert])')")
+}
+
+/// Clicks a part of the film with the mouse.
+fn press(page: &Page, css: &str) -> Outcome {
+    let [x, y]: [f64; 2] = page.script(&format!(
+        "const lab = document.querySelector('recraft-lab, .placeholder-stage > div');
+         const {{ x, y, width, height }} = lab.shadowRoot.querySelector('{css}').getBoundingClientRect();
+         return [x + width / 2, y + height / 2];"
+    ))?;
+    page.click_at(x, y)
+}
+
+/// Fails unless the only report of the browser has this text.
+fn expect_report(page: &Page, text: &str) -> Outcome {
+    page.wait_until(text, || Ok(page.trouble()?.iter().any(|report| report.to_string().contains(text))))?;
+    page.forget_reports()
+}
+
+#[test]
+fn a_reader_goes_through_a_film_without_the_program() {
+    in_each_browser(|page| {
+        Host::of("film", CRASH)?.open(page)?;
+        wait_for_caption(page, "db is the primary.")?;
+        wait(page, "lab.offsetHeight === 535 && part('ul').textContent.includes('db, leader')")?;
+        press(page, ".next")?;
+        wait_for_caption(page, "Now stop db.")?;
+        wait(page, "part('.target').ariaLabel === 'Crash db' && part('.next').textContent === 'Show me'")?;
+        // A press beside the target is a miss, and no wish for the program.
+        page.click_at(20.0, 40.0)?;
+        press(page, ".target")?;
+        // This word is hidden at the beginning and at the end of the reel, so it proves that the browser plays it.
+        wait(
+            page,
+            "[...part('.view').querySelectorAll('text')].some((it) => it.textContent === 'candidate' && it.getBoundingClientRect().width > 0)",
+        )?;
+        wait_for_caption(page, "Another node leads.")?;
+        wait(
+            page,
+            "part('.view').textContent.includes('down') && !part('.view').textContent.includes('candidate')",
+        )?;
+        wait(page, "lab.shadowRoot.activeElement === part('.next') || !lab.shadowRoot.activeElement")?;
+        press(page, ".back")?;
+        wait_for_caption(page, "Now stop db.")?;
+        page.script::<()>("document.querySelector('#a').shadowRoot.querySelector('.next').focus();")?;
+        page.press(key::ENTER)?;
+        page.press("n")?;
+        wait_for_caption(page, "Another node leads.")?;
+        page.script::<()>("document.body.style.setProperty('color', 'white');")?;
+        wait(page, "getComputedStyle(part('.stage')).backgroundColor === 'rgb(13, 16, 23)'")?;
+        assert!(page.all("iframe")?.is_empty());
+        Ok(())
+    });
+}
+
+/// The share of the figure's pixels that differ by more than 32 of 255 in two pictures of the window.
+fn share_of_difference(page: &Page, pictures: [&[u8]; 2]) -> Outcome<f64> {
+    page.script(&format!(
+        "const {{ x, y, width, height }} = document.querySelector('#a').getBoundingClientRect();
+         const pixels = async (picture) => {{
+             const image = new Image();
+             image.src = 'data:image/png;base64,' + picture;
+             await image.decode();
+             const context = Object.assign(document.createElement('canvas'), {{ width, height }}).getContext('2d');
+             context.drawImage(image, -x, -y, innerWidth, image.height * innerWidth / image.width);
+             return context.getImageData(0, 0, width, height).data;
+         }};
+         return Promise.all({}.map(pixels)).then(([one, other]) => {{
+             let differ = 0;
+             for (let at = 0; at < one.length; at += 4) differ += [0, 1, 2].some((it) => Math.abs(one[at + it] - other[at + it]) > 32);
+             return differ / (one.length / 4);
+         }});",
+        json!(pictures.map(|picture| STANDARD.encode(picture)))
+    ))
+}
+
+#[test]
+fn the_lab_takes_over_at_the_same_caption_with_the_same_picture() {
+    let hash = format!("{:016x}", play(&parse(CRASH).unwrap()).world.state_hash());
+    in_each_browser(|page| {
+        let host = Host::of("taking-over", CRASH)?;
+        for width in [390, 690, 762] {
+            host.open(page)?;
+            page.script::<()>(&format!("document.body.style.width = '{width}px';"))?;
+            let picture = if width < 600 { 340 } else { 686 };
+            wait(page, &format!("part('.film svg')?.getAttribute('width') === '{picture}'"))?;
+            for _ in 0..3 {
+                page.script::<()>("document.querySelector('#a').shadowRoot.querySelector('.next').click();")?;
+            }
+            wait_for_caption(page, "Another node leads.")?;
+            let film = page.picture()?;
+            assert_eq!(ask(page, "#a", "state()")?["hash"], json!(hash));
+            wait_for_lab(page)?;
+            page.within(&frame(page, "#a")?, |page| {
+                page.wait_for_text("Another node leads.")?;
+                page.wait_for_rest()
+            })?;
+            let share = share_of_difference(page, [&film, &page.picture()?])?;
+            eprintln!("{} at {width} px: {:.1} % of the pixels differ", page.browser(), 100.0 * share);
+            assert!(share < 0.05, "{width} px: {share}");
+            wait(page, "lab.offsetHeight === 535")?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn a_reader_who_wants_to_change_the_run_can_crash_a_node() {
+    in_each_browser_as(&Look { size: Size::PHONE, ..Look::default() }, |page| {
+        Host::of("changing", CRASH)?.open(page)?;
+        wait_for_caption(page, "db is the primary.")?;
+        let [x, y]: [f64; 2] = page.script(
+            "const texts = [...document.querySelector('#a').shadowRoot.querySelectorAll('text')];
+             const { x, y, width } = texts.find((it) => it.textContent === 'n2').getBoundingClientRect();
+             return [x + width / 2, y + 8];",
+        )?;
+        press(page, ".change")?;
+        wait_for_lab(page)?;
+        wait(page, "part('.hint')?.textContent.startsWith('Press a node')")?;
+        page.click_at(x, y)?;
+        page.within(&frame(page, "#a")?, |page| page.find("#tool-crash")?.click())?;
+        page.wait_until("n2 to be down", || Ok(ask(page, "#a", "state()")?["nodes"][1]["up"] == false))?;
+        // A number leads back to the script.
+        let state = ask(page, "#a", "step(3)")?;
+        assert_eq!((&state["nodes"][0]["up"], &state["nodes"][1]["up"]), (&json!(false), &json!(true)));
+        Ok(())
+    });
+}
+
+#[test]
+fn a_question_loads_the_program_and_the_film_stays_usable_if_that_fails() {
+    in_each_browser(|page| {
+        let site = Site { headers: vec!["Cache-Control: no-store".into()], ..Site::new(tested_page()) };
+        let is_down = site.down.clone();
+        Host { lab: site.start(0)?, ..Host::of("question", QUESTION)? }.open(page)?;
+        wait_for_caption(page, "Three nodes.")?;
+        is_down.store(true, Ordering::Relaxed);
+        press(page, ".next")?;
+        wait_for_caption(page, "Who leads?")?;
+        wait(page, "part('.status').textContent.includes('is loading')")?;
+        press(page, ".back")?;
+        wait_for_caption(page, "Three nodes.")?;
+        wait(page, "part('.status').textContent.includes('did not load')")?;
+        expect_report(page, "There is no answer")?;
+        is_down.store(false, Ordering::Relaxed);
+        press(page, ".next")?;
+        wait_for_lab(page)?;
+        page.within(&frame(page, "#a")?, |page| page.wait_for_text("See the answer"))
+    });
+}
+
+#[test]
+fn a_page_that_waits_for_the_lab_gets_it_without_a_press() {
+    const EARLY: &str = "const lab = document.querySelector('#a');
+        lab.addEventListener('recraft-ready', async () => (lab.dataset.heard = (lab.dataset.heard ?? '') + (await lab.step('caption')).nodes.length));";
+    const LISTENS: &str = "customElements.whenDefined('recraft-lab').then(() => { const lab = document.querySelector('#a');
+        lab.addEventListener('recraft-ready', () => (lab.dataset.heard = (lab.dataset.heard ?? '') + 3)); });";
+    const AWAITS: &str = "customElements.whenDefined('recraft-lab').then(async () => { const lab = document.querySelector('#a');
+        await lab.ready; lab.dataset.heard = 3; });";
+    const ASKS: &str = "customElements.whenDefined('recraft-lab').then(async () => { const lab = document.querySelector('#a');
+        lab.dataset.heard = (await lab.state()).nodes.length; });";
+    in_each_browser(|page| {
+        for script in [EARLY, LISTENS, AWAITS, ASKS] {
+            Host { script, ..Host::of("waiting", CRASH)? }.open(page)?;
+            wait(page, "lab.dataset.heard")?;
+            wait_for_lab(page)?;
+            ask(page, "#a", "events('milestones')")?;
+            assert_eq!(ask(page, "#a", "command('crash n3')")?["nodes"][2]["up"], false, "{script}");
+            assert_eq!(
+                ask(page, "#a", "load({ preset: 'five', seed: 1 })")?["nodes"].as_array().map(Vec::len),
+                Some(5)
+            );
+            wait(page, "lab.dataset.heard === '3'")?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn a_film_that_is_missing_outdated_or_changed_is_not_shown() {
+    let changed = |from: &str, to: &str| {
+        let mut figure = figure(CRASH);
+        figure.files.values_mut().for_each(|file| *file = file.replacen(from, to, 1));
+        figure
+    };
+    let mut missing = figure(CRASH);
+    missing.files.clear();
+    let mut outdated = figure(CRASH);
+    outdated.html = outdated.html.replace("nodes 3", "nodes 5");
+    let cases = [
+        (missing, "answers with 404"),
+        (outdated, "another scenario"),
+        (changed("<defs><g>", "<defs><g><script>alert(1)</script>"), "contains <script>"),
+        (changed("<circle ", "<circle onclick=\"alert(1)\" "), "the attribute onclick"),
+        (changed("attributeName=\"display\"", "attributeName=\"href\""), "the attribute href"),
+    ];
+    in_each_browser(|page| {
+        for (figure, why) in &cases {
+            Host { figure: figure.clone(), ..Host::of("no-film", CRASH)? }.open(page)?;
+            page.within(&frame(page, "#a")?, |page| page.wait_for_text("is the primary."))?;
+            expect_report(page, why)?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn the_buttons_beside_the_captions_of_an_author_have_the_language_of_the_page() {
+    in_each_browser(|page| {
+        let own =
+            "<recraft-lab id=a code='recraft scenario 1\nnodes 3\nsay \"Uno.\"\nsay \"Dos.\"'></recraft-lab>";
+        open(
+            page,
+            "language",
+            &format!("<div lang=es-MX>{own}<recraft-lab id=b scenario=merge></recraft-lab></div>"),
+        )?;
+        page.within(&frame(page, "#a")?, |page| page.wait_for_text("Siguiente"))?;
+        // The library is translated, so it follows the reader.
+        page.within(&frame(page, "#b")?, |page| page.wait_for_text("Next"))
+    });
+}
+
+#[test]
+fn webassembly_draws_the_same_films_as_native_code() {
+    in_each_browser(|page| {
+        page.open("preset=three")?;
+        for name in ["split-vote", "chapter-1", "watch-a-split"] {
+            let request = json!({ "attributes": { "scenario": name }, "address": "" }).to_string();
+            let drawn: Value = page.script(&format!(
+                "return (async () => {{
+                    const program = await import(new URL('many_runs.js', location.href));
+                    await program.default();
+                    const {{ table, scenarios }} = window.recraftWords;
+                    program.speak(table);
+                    return JSON.parse(program.figure({}, scenarios)).html;
+                }})();",
+                json!(request)
+            ))?;
+            let native: Value = serde_json::from_str(&answer(&request, &english_library())).unwrap();
+            // The element has the hash of both files.
+            assert!(drawn == native["html"] && drawn.to_string().contains("film="), "{name}");
+        }
+        Ok(())
+    });
+}
+
+/// The program does not arrive until the test calls `letProgramCome()`.
+const HOLD_PROGRAM: &str = "const waits = new Promise((done) => (window.letProgramCome = done));
+    const { fetch } = window;
+    window.fetch = async (address, ...rest) => (String(address).endsWith('.wasm') && (await waits), fetch(address, ...rest));";
+
+/// Opens the page while its program is held back. Returns `false` for the quick page, which has no films.
+fn open_without_program(page: &Page, query: &str) -> Outcome<bool> {
+    if tested_page() == Form::Quick.folder() {
+        return Ok(false);
+    }
+    let site = Site { first_script: Some(HOLD_PROGRAM), ..Site::new(tested_page()) }.start(0)?;
+    page.go_to(&format!("{}{query}", site.url()))?;
+    Ok(true)
+}
+
+#[test]
+fn the_first_screen_moves_before_the_program_is_there_and_then_goes_on() {
+    in_each_browser(|page| {
+        if !open_without_program(page, "")? {
+            return Ok(());
+        }
+        page.find(".placeholder-stage img[src^='films/first-']")?;
+        let first = page.picture()?;
+        page.wait_until("a movement", || Ok(page.picture()? != first))?;
+        page.script::<()>("document.documentElement.dataset.filmBegan -= 20000; window.letProgramCome();")?;
+        page.find("[data-ready]")?;
+        let outline = page.find("#outline")?;
+        assert_eq!(outline.attribute("data-playing")?.as_deref(), Some("false"), "the election begins again");
+        page.wait_for_text("All five have the apple.")
+    });
+}
+
+#[test]
+fn a_linked_story_plays_its_film_and_the_lab_begins_at_the_same_caption() {
+    in_each_browser(|page| {
+        if !open_without_program(page, "?scenario=watch-a-split")? {
+            return Ok(());
+        }
+        wait(page, "part('.film .next')")?;
+        press(page, ".next")?;
+        wait(
+            page,
+            "part('.film:not(.moving)')?.dataset.place > 0 && part('.back').ariaDisabled === 'false'",
+        )?;
+        let caption: String =
+            page.script("return document.querySelector('.placeholder-stage > div').shadowRoot.querySelector('.says').textContent;")?;
+        page.script::<()>("window.letProgramCome();")?;
+        page.find("#lesson[data-place='1']")?;
+        assert_eq!(page.find("#lesson .caption-text")?.text()?, caption);
+        Ok(())
+    });
+}
