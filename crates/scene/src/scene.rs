@@ -313,6 +313,8 @@ pub struct NodeMark {
     /// The radius of its ring.
     pub radius: f32,
     pub face: Face,
+    /// Whether it does not vote. Then it is square, which shows at any size and without colours.
+    pub is_learner: bool,
     pub hue: u16,
     /// Whether it cannot reach a quorum. Then it is grey.
     pub idle: bool,

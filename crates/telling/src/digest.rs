@@ -14,13 +14,16 @@ use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, standing};
+use crate::learners::learners;
 
 impl<'a> Facts<'a> {
     /// The facts about the present state of the world.
     #[must_use]
     pub fn of(world: &'a World) -> Self {
         let lineage = world.lineage();
-        let nodes: Vec<NodeFacts<'a>> = world.servers().map(|server| node_facts(server, world)).collect();
+        let learners = learners(world);
+        let nodes: Vec<NodeFacts<'a>> =
+            world.servers().map(|server| node_facts(server, world, &learners)).collect();
         let clusters = cluster_facts(world);
         let newest = world.checks().violations().max_by_key(|violation| violation.at_us);
         let mut facts = Self {
@@ -96,7 +99,7 @@ fn refused(world: &World) -> Vec<ClusterId> {
     recent.filter_map(cluster).collect()
 }
 
-fn node_facts<'a>(server: &'a Server, world: &World) -> NodeFacts<'a> {
+fn node_facts<'a>(server: &'a Server, world: &World, learners: &NodeSet) -> NodeFacts<'a> {
     let now_us = world.now_us();
     let node = server.node_or_disk();
     let timer = server.timer(Timer::Election);
@@ -104,6 +107,7 @@ fn node_facts<'a>(server: &'a Server, world: &World) -> NodeFacts<'a> {
     NodeFacts {
         id: node.id(),
         standing: standing(server.node()),
+        is_learner: learners.contains(node.id()),
         cluster: node.cluster(),
         at: node.at(),
         log: node.log(),

@@ -40,6 +40,8 @@ pub enum Standing {
 pub struct NodeFacts<'a> {
     pub id: NodeId,
     pub standing: Standing,
+    /// Whether it is one of the [learners](crate::learners).
+    pub is_learner: bool,
     /// Its cluster. If the node is down, this comes from its disk.
     pub cluster: Option<ClusterId>,
     /// Its epoch and term.

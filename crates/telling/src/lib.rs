@@ -10,6 +10,7 @@
 //! - [`harm`] says which logs have lost a committed entry through a violation, and which still have it.
 //! - [`data`] says what clients ask and get, and what each node keeps.
 //! - [`doing`] says in a few words what each group of nodes needs or does.
+//! - [`learners`] says which nodes do not vote.
 //! - [`managing`] says what the external manager does, and [`promise`] what a promise to merge has just prevented.
 //! - [`now`] describes the present state in two sentences, and [`waiting`] says what each cluster waits for. Both
 //!   are phrasings of its situation.
@@ -32,6 +33,7 @@ pub mod doing;
 pub mod facts;
 pub mod glyph;
 pub mod harm;
+pub mod learners;
 mod loyalty;
 pub mod managing;
 pub mod node_log;

@@ -39,6 +39,20 @@ impl PlacedBoard<'_> {
             }
             marks.push(Mark::Board(BoardMark::Down { node: row.node, frame, label }));
         }
+        marks.extend(self.words_for_learners(scene));
+        marks
+    }
+
+    /// The word beside each learner, unless its place is taken or too narrow. The square of the node is always there.
+    fn words_for_learners(&self, scene: &Scene) -> Vec<Mark> {
+        let mut marks = Vec::new();
+        for (row, _) in self.placed().filter(|(row, _)| !row.is_down && !self.is_you(row.node)) {
+            let Some(node) = scene.node(row.node) else { continue };
+            let words = Words { bold: false, ..self.beside(node, t!("learner"), 0.0, Ink::Text) };
+            if node.is_learner && words.bounds().x >= self.grid.left {
+                marks.push(Mark::Words(words));
+            }
+        }
         marks
     }
 

@@ -50,6 +50,7 @@ fn hide_the_unknown(node: &mut NodeMark, board: &Board, viewpoint: &Viewpoint) {
     if node.id == viewpoint.node {
         return;
     }
+    node.is_learner = false;
     node.ring = None;
     node.paused = false;
     node.pulling = false;

@@ -51,6 +51,7 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             at,
             radius,
             face: face(node.role, if shows_term { node.term } else { None }, motion.crowned(node.id)),
+            is_learner: node.is_learner,
             hue: subject.hue(node.cluster.or(node.member_of).unwrap_or(ClusterId(0))),
             idle: without_quorum.any(|side| side.contains(node.id)),
             ring: timer(subject, node),
@@ -79,6 +80,9 @@ fn timer(subject: &Subject, node: &Node) -> Option<f32> {
 
 fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge {
     if !view.terms {
+        if node.role == Role::Learner {
+            return Badge { full: t!("learner").to_owned(), brief: String::new() };
+        }
         if node.has_lease {
             return Badge { full: t!("has a lease").to_owned(), brief: t!("lease").to_owned() };
         }
@@ -95,7 +99,6 @@ fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge
             Badge { full: text.to_owned(), brief: String::new() }
         }
         Role::Down | Role::Spare => Badge::default(),
-        Role::Learner => Badge { full: t!("learner").to_owned(), ..term(subject, node) },
         _ if shows_term => term(subject, node),
         _ => Badge::default(),
     }

@@ -26,6 +26,9 @@ const COVERS: f32 = 0.8;
 const INSIDE: f32 = 0.86;
 /// Half the width of a crown on which there is room for a number.
 const LEAST_CROWN: f32 = 19.0;
+/// Half the side of a learner's square, and the radius of its corners, in radii. So it takes about the room of a ring.
+const SQUARE: f32 = 0.9;
+const SQUARE_CORNER: f32 = 0.36;
 /// Up to this many nodes are drawn separately.
 const SEPARATE: usize = 12;
 
@@ -36,7 +39,7 @@ pub(super) fn nodes(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     let is_crowd = marks.len() > SEPARATE && !scene.light.dims();
     let all = marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
     let (mut followers, others): (Vec<&NodeMark>, Vec<&NodeMark>) =
-        all.partition(|node| is_crowd && node.face == Face::Follower);
+        all.partition(|node| is_crowd && node.face == Face::Follower && !node.is_learner);
     followers.sort_by_key(|node| style(node));
     followers.iter().for_each(|node| halo(node, brush));
     rings(&followers, brush);
@@ -82,6 +85,11 @@ fn node(node: &NodeMark, brush: &mut dyn Brush) {
             brush.stroke(Stroke::new(Ink::Muted, (r * 0.07).max(1.5)).dashed(1.0, r * 0.26));
             letters(node, Ink::Muted, brush);
         }
+        Face::Follower if node.is_learner => {
+            shape(node, r, Ink::OnSolid, brush);
+            brush.stroke(Stroke::new(line(node), (r * EDGE).max(1.5)));
+            letters(node, name_ink(node), brush);
+        }
         Face::Follower => {
             rings(&[node], brush);
             letters(node, name_ink(node), brush);
@@ -103,6 +111,15 @@ fn node(node: &NodeMark, brush: &mut dyn Brush) {
             brush.stroke(Stroke::new(line(node), pen));
             letters(node, name_ink(node), brush);
         }
+    }
+}
+
+/// Fills the disc of a node, or the square of a learner.
+fn shape(node: &NodeMark, radius: f32, ink: Ink, brush: &mut dyn Brush) {
+    if node.is_learner {
+        brush.plate(Rect::square(node.at, SQUARE * radius), SQUARE_CORNER * radius, ink, 1.0);
+    } else {
+        brush.disc(node.at, radius, ink, 1.0);
     }
 }
 
@@ -165,7 +182,7 @@ fn halo(node: &NodeMark, brush: &mut dyn Brush) {
 fn down(node: &NodeMark, brush: &mut dyn Brush) {
     let pen = (node.radius * EDGE).max(1.5);
     let r = node.radius - pen / 2.0;
-    brush.disc(node.at, r, Ink::Stage, 1.0);
+    shape(node, r, Ink::Stage, brush);
     brush.fill(Ink::Down, 0.3);
     brush.stroke(Stroke::new(Ink::Down, pen));
     // Grey alone is not enough for every reader. On the board, the row has the word.
@@ -267,7 +284,7 @@ fn inner_line(node: &NodeMark) -> Option<(f32, (&str, f32))> {
 /// The text for the lower rim of a node, if there is more room for it than inside.
 fn on_rim(node: &NodeMark) -> Option<&str> {
     let says_more = node.things.is_empty() || matches!(node.face, Face::Down | Face::Candidate);
-    let is_needed = node.needs_term || (says_more && node.radius >= 2.0 * LEAST_LETTERS);
+    let is_needed = node.needs_term || node.is_learner || (says_more && node.radius >= 2.0 * LEAST_LETTERS);
     if !is_needed || node.name_size.is_some() {
         return None;
     }

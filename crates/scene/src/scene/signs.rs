@@ -94,6 +94,7 @@ fn add_log(signs: &mut SmallSet<Sign>, strip: &Strip) {
 
 fn add_node(signs: &mut SmallSet<Sign>, node: &NodeMark) {
     signs.insert(match node.face {
+        Face::Follower if node.is_learner => Sign::Learner,
         Face::Follower => Sign::Follower,
         Face::Leader { .. } => Sign::Leader,
         Face::Candidate => Sign::Candidate,

@@ -115,6 +115,8 @@ pub(crate) struct Node<'a> {
     pub timer: Option<f32>,
     /// While it collects the data of merged clusters: each of them, and whether it has its data.
     pub parts: Vec<(ClusterId, bool)>,
+    /// Unlike its role, this stays while it is down.
+    pub is_learner: bool,
     pub has_lease: bool,
     pub is_pulling: bool,
     pub is_paused: bool,
@@ -143,6 +145,7 @@ impl Node<'_> {
             more_things: 0,
             timer: None,
             parts: Vec::new(),
+            is_learner: false,
             has_lease: false,
             is_pulling: false,
             is_paused: false,

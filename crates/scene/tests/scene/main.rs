@@ -13,6 +13,7 @@ mod failures;
 mod gestures;
 mod harm;
 mod labels;
+mod learners;
 mod library;
 mod light;
 mod lines;

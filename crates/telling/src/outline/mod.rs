@@ -104,6 +104,10 @@ impl ClusterItem {
             members = names.list(&view.configuration.members),
             leader
         );
+        if !view.configuration.learners.is_empty() {
+            line.push_str(signs().comma);
+            line.push_str(&t!("learners {learners}", learners = names.list(&view.configuration.learners)));
+        }
         let ended = view.ended.then(|| t!("ended").to_owned());
         let keys = (view.epoch > 0).then(|| keys(view.ranges()));
         for more in ended.into_iter().chain(keys).chain(stage(view.stage(), names)) {

@@ -115,6 +115,7 @@ pub fn data<'a>(facts: &Facts<'a>, asked: &[&'a Key], node: &NodeFacts<'a>) -> V
         details.push(tn!(more, "{count} more value", "{count} more values"));
     }
     if node.cluster.is_none()
+        && !node.is_learner
         && let Some(cluster) = facts.seat(node)
     {
         details.push(t!("counts as a member of {cluster}, but has no data", cluster));

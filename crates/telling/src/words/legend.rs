@@ -15,6 +15,8 @@ pub enum Mark {
     Candidate,
     /// A node that asks whether it could win an election.
     PreCandidate,
+    /// A node that receives the log, but does not vote.
+    Learner,
     Down,
     /// A node whose process is paused.
     Paused,
@@ -97,7 +99,7 @@ fn item(mark: Mark, title: &'static str, meaning: &'static str) -> Item {
     Item { mark, title, meaning }
 }
 
-fn nodes_and_logs() -> [Item; 16] {
+fn nodes_and_logs() -> [Item; 17] {
     [
         item(
             Mark::Follower,
@@ -116,6 +118,13 @@ fn nodes_and_logs() -> [Item; 16] {
             Mark::PreCandidate,
             t!("Pre-candidate"),
             t!("A thin, broken ring. The node only asks whether it could win. Its term stays the same."),
+        ),
+        item(
+            Mark::Learner,
+            t!("Learner"),
+            t!(
+                "A square. The node receives the log, but it does not vote. It does not count for the quorum."
+            ),
         ),
         item(
             Mark::ElectionRing,

@@ -1,9 +1,11 @@
 //! Texts about the roles of nodes.
 
-use recraft_protocol::node::Role;
+use recraft_protocol::node::{Node, Role};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_words::t;
+
+use crate::learners::learners;
 
 /// The name of a role.
 #[must_use]
@@ -23,14 +25,20 @@ pub fn title_of(server: &Server, world: &World) -> &'static str {
     match server.node() {
         None => t!("down"),
         Some(node) if world.is_paused(node.id()) => t!("paused"),
+        Some(node) if learners(world).contains(node.id()) => t!("learner"),
         Some(node) => title(node.role()),
     }
 }
 
-/// What a node in this role does, in one sentence.
+/// What a node does in its role, in a sentence or two.
 #[must_use]
-pub fn meaning(role: &Role) -> &'static str {
-    match role {
+pub fn meaning(node: &Node, world: &World) -> &'static str {
+    if learners(world).contains(node.id()) {
+        return t!(
+            "It receives entries from the leader, but it does not vote. It does not count for the quorum."
+        );
+    }
+    match node.role() {
         Role::Spare => t!("It does not belong to any cluster. You can add it to one."),
         Role::Follower { .. } => {
             t!(

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use recraft_protocol::types::EpochTerm;
+use recraft_protocol::types::{EpochTerm, NodeSet};
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
+use recraft_telling::learners::learners;
 use recraft_words::NUMBERS;
 
 use crate::browser::Value;
@@ -30,10 +31,11 @@ pub fn state(page: &Page) -> Value {
 fn of_run(session: &Session) -> Vec<(&'static str, Value)> {
     let world = session.world();
     let violations = world.checks().violations().map(|violation| violation.property);
+    let learners = learners(world);
     vec![
         ("seed", Value::Text(session.seed().to_string())),
         ("clusters", Value::List(world.clusters().iter().map(cluster).collect())),
-        ("nodes", Value::List(world.servers().map(node).collect())),
+        ("nodes", Value::List(world.servers().map(|server| node(server, &learners)).collect())),
         ("violations", Value::names(violations)),
         // As a text, because a JavaScript number would lose some digits.
         ("hash", Value::Text(format!("{:016x}", world.state_hash()))),
@@ -111,13 +113,20 @@ fn cluster(view: &ClusterView) -> Value {
     ])
 }
 
-fn node(server: &Server) -> Value {
+fn node(server: &Server, learners: &NodeSet) -> Value {
     let node = server.node_or_disk();
     let EpochTerm { epoch, term } = node.at();
+    let role = if !server.is_up() {
+        "down"
+    } else if learners.contains(server.id()) {
+        "learner"
+    } else {
+        node.role().name()
+    };
     Value::Record(vec![
         ("id", Value::text(server.id().to_string())),
         ("up", Value::Flag(server.is_up())),
-        ("role", Value::text(if server.is_up() { node.role().name() } else { "down" })),
+        ("role", Value::text(role)),
         ("cluster", Value::name(node.cluster())),
         ("epoch", Value::count(epoch.into())),
         ("term", Value::count(term.into())),
@@ -127,6 +136,9 @@ fn node(server: &Server) -> Value {
 
 #[cfg(test)]
 mod tests {
+    use recraft_protocol::types::{ClusterId, NodeId};
+    use recraft_sim::command::Command;
+
     use super::*;
     use crate::session::{Action, Preset, Speed};
 
@@ -155,6 +167,23 @@ mod tests {
         assert_eq!(state.field("nodes").items().iter().filter(leading).count(), 1);
         assert_eq!(state.field("hash"), &Value::text(format!("{:016x}", session.world().state_hash())));
         assert_eq!(state.field("seed"), &Value::text("3"));
+    }
+
+    #[test]
+    fn a_learner_is_reported_as_one() {
+        let mut session = session_with_leader();
+        let mut settings = *session.world().settings();
+        settings.extensions.learners = true;
+        session.act(Action::Do(Command::SetSettings { settings }));
+        session.act(Action::Do(Command::AddSpare { node: NodeId(9) }));
+        let add = NodeSet::from([9]);
+        session.act(Action::Do(Command::ChangeLearners {
+            cluster: ClusterId(1),
+            add,
+            remove: NodeSet::new(),
+        }));
+        let state = Value::Record(of_run(&session));
+        assert_eq!(state.field("nodes").items().last().unwrap().field("role"), &Value::text("learner"));
     }
 
     #[test]

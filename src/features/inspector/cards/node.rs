@@ -83,7 +83,7 @@ impl NodeCard {
             up: server.is_up(),
             role: role(server, world),
             plain: plain_raft(world),
-            meaning: meaning(server),
+            meaning: meaning(server, world),
             hue: node.cluster().map(|cluster| session.hue_of(cluster)),
             cluster: node.cluster(),
             at: node.at(),
@@ -116,12 +116,12 @@ fn role(server: &Server, world: &World) -> String {
     }
 }
 
-fn meaning(server: &Server) -> &'static str {
+fn meaning(server: &Server, world: &World) -> &'static str {
     match server.node() {
         None => {
             t!("It is not running. Its term, vote and log are still on disk; everything in memory is lost.")
         }
-        Some(node) => roles::meaning(node.role()),
+        Some(node) => roles::meaning(node, world),
     }
 }
 

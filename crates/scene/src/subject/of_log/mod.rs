@@ -132,6 +132,7 @@ impl<'a> LogSource<'a> {
             term: state.term.map(|term| term.term),
             follows: self.follows(node, state),
             log: trace.format.shows_entries().then(|| self.log(node, state)),
+            is_learner: state.role == Some(log::Role::Learner),
             is_alarmed: self.is_alarmed(node),
             is_in_focus: selected.or(of_the_event) == Some(node),
             ..Node::named(id(node), self.names.get(node.place()).cloned().unwrap_or_default())

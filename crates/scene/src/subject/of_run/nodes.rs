@@ -30,7 +30,9 @@ fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames, c
             thing.presence = Presence::Saved;
         }
     }
-    let can_time_out = matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
+    // The timer of a learner does not start an election.
+    let can_time_out =
+        !node.is_learner && matches!(node.standing, Standing::Follower { .. } | Standing::Candidate { .. });
     let has_lease =
         |node: &protocol::Node| node.settings().extensions.reads == Reads::Lease && node.has_lease();
     Node {
@@ -47,6 +49,7 @@ fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames, c
         more_things: facts.held_besides(node, &facts.asked, &held),
         timer: if can_time_out { node.timer } else { None },
         parts: parts(facts, node, &held),
+        is_learner: node.is_learner,
         has_lease: node.node.is_some_and(has_lease),
         is_pulling: node.pulling,
         is_paused: node.paused,
@@ -69,6 +72,7 @@ fn has_forgotten_commits(facts: &Facts, node: &NodeFacts) -> bool {
 
 fn role(node: &NodeFacts) -> Role {
     match &node.standing {
+        Standing::Follower { .. } | Standing::Spare if node.is_learner => Role::Learner,
         Standing::Follower { .. } => Role::Follower,
         Standing::Leader => Role::Leader,
         Standing::Down => Role::Down,
