@@ -10,7 +10,7 @@ use recraft_script::lesson::word_for_next;
 use recraft_script::moves::{Choice, instruction, label};
 use recraft_sim::world::World;
 use recraft_telling::facts::Facts;
-use recraft_telling::outline::Outline;
+use recraft_telling::outline::{OnStage, Outline};
 use recraft_telling::words::lists::duration;
 use recraft_words::punctuation::with_whole_logs;
 use recraft_words::t;
@@ -108,7 +108,8 @@ impl Stop {
     pub(crate) fn at(story: &Story, place: usize, camera: &Camera<'_>, reel: &Reel) -> Self {
         let world = camera.world();
         let facts = Facts::of(world);
-        let mut outline = Outline::of_run(world, &facts, &facts.asked_keys(), false).lines(world.names());
+        let stage = OnStage { is_moving: false, shows_quorum: reel.last.cue.shows_quorum() };
+        let mut outline = Outline::of_run(world, &facts, &facts.asked_keys(), stage).lines(world.names());
         let view = camera.view_at(place);
         if view.board.is_some() && !story.needs_program(place) {
             outline.extend(in_words(world, &view));

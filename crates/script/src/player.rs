@@ -375,8 +375,11 @@ impl<'a> Player<'a> {
     fn say(&mut self, line: usize, caption: &Caption) -> Result<(), String> {
         let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
         let mut showing = showing.collect::<Result<Vec<_>, _>>()?;
-        if self.scenario.kept.contains(&Kind::Terms) {
-            showing.push(lesson::Shown::Kind(Kind::Terms));
+        // Even a picture with all marks has large terms and the quorum only if its caption asks for them.
+        for kind in [Kind::Terms, Kind::Quorum] {
+            if self.scenario.kept.contains(&kind) {
+                showing.push(lesson::Shown::Kind(kind));
+            }
         }
         let (text, phrases) = read_links(&self.with_names(&caption.text));
         let see = caption.see.clone();

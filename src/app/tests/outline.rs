@@ -1,9 +1,15 @@
 //! The outline says what the stage shows, so that a student who cannot see can answer the same questions.
 
+use std::rc::Rc;
+
+use recraft_history::lesson::Lesson;
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still;
 use recraft_scene::scene::{Face, LinkKind, Look, Mark, Scene};
 use recraft_scene::view::{BoardView, View};
+use recraft_script::lesson::script;
+use recraft_script::library::Entry;
+use recraft_script::{parse, play};
 use recraft_sim::command::Command;
 use recraft_sim::flight::Endpoint;
 use recraft_telling::outline::{NodeItem, Outline};
@@ -145,7 +151,7 @@ fn the_outline_names_a_lost_write_where_the_stage_shows_it() {
     let text = "recraft scenario 1\nseed 7\nnodes 5\nset mistake vote-for-stale-log\nuntil everything is settled\n\
         partition n4 n5\nk1 puts apple = red\nuntil k1 is answered\nafter 200ms\ncrash n1 n2\nheal\n\
         n4 times out\nuntil n4 leads\nuntil n3 has deleted entries";
-    let report = recraft_script::play(&recraft_script::parse(text).expect("it can be read"));
+    let report = play(&parse(text).expect("it can be read"));
     let mut session = Session::new(Preset::Five, 1);
     session.load(report.run, report.world.now_us());
     let scene = still(session.world(), &View::sized(1200.0, 700.0));
@@ -165,4 +171,20 @@ fn under_load_the_outline_has_the_logs_only_during_a_pause() {
     assert!(names_log(&session));
     session.act(Action::TogglePlay);
     assert!(!names_log(&session));
+}
+
+#[test]
+fn the_outline_names_learners_and_tells_the_quorum_while_the_stage_does() {
+    let text = "recraft scenario 1\nnodes 3\nspares n4\nset learners on\nn1 times out\nuntil everything is settled\n\
+                add learner n4 to c1\nuntil everything is settled\nsay \"A\"\nsay \"B\" showing quorum";
+    let mut lesson = Lesson::clone(Entry::all()[0].lesson());
+    lesson.script = script(play(&parse(text).expect("a scenario")));
+    for (place, end) in [(0, "leader n1, learners n4"), (1, "leader n1, learners n4, quorum: 2 of 3")] {
+        let mut session = Session::new(Preset::Three, 1);
+        session.play_lesson(Rc::new(lesson.clone()), place);
+        let outline = Outline::of(&session);
+        let line = outline.clusters[0].line(session.names());
+        assert!(line.ends_with(end), "{line}");
+        assert!(line_of(&outline, NodeId(4)).starts_with("n4, learner, "));
+    }
 }

@@ -1,7 +1,7 @@
 //! Fills the outline with what the reader may know of the run.
 
 use recraft_telling::facts::Facts;
-use recraft_telling::outline::{Outline, data};
+use recraft_telling::outline::{OnStage, Outline, data};
 use recraft_telling::words::turn::{knowledge, knowledge_without_logs};
 use recraft_words::punctuation::signs;
 
@@ -29,5 +29,6 @@ pub fn of_session(session: &Session) -> Outline {
     if let Some(told) = session.told_violation() {
         facts.tell(told);
     }
-    Outline::of_run(world, &facts, &asked, session.playback().is_moving())
+    let shows_quorum = session.lesson().is_some_and(|card| card.cue().shows_quorum());
+    Outline::of_run(world, &facts, &asked, OnStage { is_moving: session.playback().is_moving(), shows_quorum })
 }

@@ -27,11 +27,13 @@ pub enum Kind {
     Progress,
     /// The external manager. It does not wait for its name while it works or is down.
     Manager,
+    /// The size of each cluster's quorum. It always waits for its name.
+    Quorum,
 }
 
 impl Kind {
     /// Each kind with its word in the scenario language.
-    pub const WORDS: [(&'static str, Self); 12] = [
+    pub const WORDS: [(&'static str, Self); 13] = [
         ("entries", Self::Entries),
         ("votes", Self::Votes),
         ("clients", Self::Clients),
@@ -44,6 +46,7 @@ impl Kind {
         ("differences", Self::Differences),
         ("progress", Self::Progress),
         ("manager", Self::Manager),
+        ("quorum", Self::Quorum),
     ];
 }
 
@@ -53,7 +56,8 @@ pub struct Kinds(u16);
 
 impl Kinds {
     pub const NONE: Self = Self(0);
-    pub const ALL: Self = Self(u16::MAX);
+    /// What a picture has if its author chooses nothing: all kinds but the quorum.
+    pub const ALL: Self = Self(!(1 << Kind::Quorum as u16));
 
     #[must_use]
     pub const fn with(self, kind: Kind) -> Self {
@@ -165,7 +169,14 @@ impl Cue {
     /// Whether the author has chosen this kind for this step. A question without `showing` has all kinds, but has chosen none.
     #[must_use]
     pub fn asks_for(&self, kind: Kind) -> bool {
-        self.shown != Kinds::ALL && self.shows(kind)
+        let has_all = self.shown.union(Kinds::ALL) == self.shown;
+        !has_all && self.shows(kind)
+    }
+
+    /// A picture that has all marks anyway knows of its caption only what it names.
+    #[must_use]
+    pub fn shows_quorum(&self) -> bool {
+        self.shows(Kind::Quorum) || self.names(Shown::Kind(Kind::Quorum))
     }
 
     #[must_use]
@@ -218,7 +229,13 @@ impl Script {
             if self.marks == Marks::All {
                 // Its author has chosen what is lit with `showing` alone.
                 let named = caption.map(|beat| beat.shows().to_vec()).unwrap_or_default();
-                cues.push(Cue { named, turn, ..Cue::default() });
+                cues.push(Cue {
+                    named,
+                    turn,
+                    shown: self.kinds_at(place),
+                    used: used.union(Kinds::ALL),
+                    ..Cue::default()
+                });
                 continue;
             }
             has_written_name |= beat.is_some_and(writes_cluster_name);
@@ -256,10 +273,14 @@ impl Script {
     }
 
     fn kinds_at(&self, place: usize) -> Kinds {
-        let Marks::Named(kept) = &self.marks else { return Kinds::ALL };
         // An answer has the marks of its question.
         let mut before = self.beats.iter().take(place.saturating_add(1)).rev();
-        let Some(beat) = before.find(|beat| !matches!(beat.says, Says::Answer { .. })) else {
+        let beat = before.find(|beat| !matches!(beat.says, Says::Answer { .. }));
+        let Marks::Named(kept) = &self.marks else {
+            let shows = beat.map(Beat::shows).unwrap_or_default();
+            return Kinds::ALL.union(shows.iter().copied().filter_map(Shown::kind).collect());
+        };
+        let Some(beat) = beat else {
             return kept.iter().copied().collect();
         };
         // A turn in the ring has its own marks.
@@ -292,4 +313,5 @@ code_of_choice!(Kind {
     9 => Differences,
     10 => Progress,
     11 => Manager,
+    12 => Quorum,
 });

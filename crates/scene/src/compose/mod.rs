@@ -30,6 +30,7 @@ mod moves;
 mod nodes;
 mod parting;
 mod pointers;
+mod quorum;
 mod refusal;
 mod regions;
 mod space;
@@ -135,6 +136,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     scene.sink_messages();
     headers::key_line(subject, view, motion, &mut scene);
     titles::titles(subject, view, motion, &mut placer);
+    quorum::quorums(subject, motion, &scene, &mut placer);
     bridge::bridges(subject, motion.seen(), &mut placer);
     headers::title_of_spares(subject, view, motion, &mut placer);
     regions::disks(subject, motion, &scene, &mut placer);
@@ -189,6 +191,7 @@ fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) 
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();
     changed::changed_rules(subject, view, &mut placer);
+    quorum::quorums(subject, motion, &scene, &mut placer);
     ballots::ballots(subject, motion, &mut scene, &mut placer);
     let mut space = Space::around(&scene, &[], view, motion);
     placer.place(&mut space, &mut scene);

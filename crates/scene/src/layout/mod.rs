@@ -198,6 +198,9 @@ const LOW: f32 = 450.0;
 /// A ring that has less height than this uses the width of the stage instead.
 const FLAT_RING: f32 = 485.0;
 
+/// The height of the caption below a cluster, relative to its text size.
+pub(crate) const CAPTION: f32 = 3.8;
+
 /// The height of a line that names a rule which is off.
 pub(crate) const NOTE: f32 = 22.0;
 /// The background of such a line must not cover the outline above it.
@@ -300,16 +303,20 @@ struct Uses {
     clients: bool,
     entries: bool,
     votes: bool,
+    /// The number of lines that tell a quorum.
+    quorum_lines: usize,
 }
 
 impl Uses {
     fn of(subject: &Subject) -> Self {
         let cue = &subject.cue;
+        let lines = subject.clusters.iter().map(|cluster| cluster.quorum.len());
         Self {
             keys: subject.knows_keys && (cue.uses(Kind::Keys) || subject.is_proposing_split()),
             clients: (subject.knows_keys || !subject.clients.is_empty()) && cue.uses(Kind::Clients),
             entries: cue.uses(Kind::Entries),
             votes: subject.knows_keys && cue.uses(Kind::Votes),
+            quorum_lines: lines.fold(usize::from(cue.uses(Kind::Quorum)), usize::max),
         }
     }
 }
@@ -420,7 +427,7 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     let most = if count > 6 { 0.8 * scale.ring } else { scale.ring };
     let reach = if crowded || !plan.uses.entries { Reach::COMPACT } else { Reach::FULL };
     let head = Head::of(plan, view);
-    let below = if plan.captions { 3.8 * scale.word } else { 0.0 };
+    let below = room_below(plan, &scale);
     let whole = |places| Places { crowded, head, title_size: scale.title, word_size: scale.word, ..places };
     let mut places = if plan.is_ring() {
         let packed = |above: f32| {
@@ -482,6 +489,17 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
     places.spots.sort_by_key(|spot| spot.node);
     places.seats = doors::seats(plan, &places);
     Places { ballots, manager, ..places }
+}
+
+/// The height below the clusters, for what they wait for or for their quorums.
+fn room_below(plan: &Plan, scale: &Scale) -> f32 {
+    let captions = if plan.captions { CAPTION * scale.word } else { 0.0 };
+    match plan.uses.quorum_lines {
+        0 => captions,
+        // One line lies on the lower edge of the outline. A caption sends it to the upper edge.
+        1 => captions.max(0.8 * scale.title),
+        _ => captions + 3.0 * LEAST_LETTERS,
+    }
 }
 
 /// The box of the manager. Stopped nodes hold no elections, so it uses the strip of the ballots if there is one. Then no node

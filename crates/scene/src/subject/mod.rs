@@ -243,6 +243,8 @@ pub(crate) struct Cluster {
     pub can_forget_split: bool,
     /// What it waits for, if the view asks for captions.
     pub waiting: Option<Waiting>,
+    /// The lines that tell its quorum, if the caption asks for it.
+    pub quorum: Vec<String>,
 }
 
 impl Cluster {
@@ -261,6 +263,7 @@ impl Cluster {
             doing: None,
             can_forget_split: false,
             waiting: None,
+            quorum: Vec::new(),
         }
     }
 }

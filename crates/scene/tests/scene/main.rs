@@ -24,6 +24,7 @@ mod outlines;
 mod overlaps;
 mod places;
 mod plain;
+mod quorum;
 mod signs;
 mod stage;
 mod stages;

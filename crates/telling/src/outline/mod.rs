@@ -11,7 +11,7 @@ use recraft_words::{NodeNames, t};
 use crate::words::keys::keys;
 use crate::words::reconfiguration::stage;
 
-pub use of_run::data;
+pub use of_run::{OnStage, data};
 
 /// What its source does not know is `None` or empty.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -39,6 +39,8 @@ pub struct Outline {
 pub struct ClusterItem {
     pub view: ClusterView,
     pub nodes: Vec<NodeItem>,
+    /// Its quorum in words, while the stage shows it.
+    pub quorum: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -110,7 +112,8 @@ impl ClusterItem {
         }
         let ended = view.ended.then(|| t!("ended").to_owned());
         let keys = (view.epoch > 0).then(|| keys(view.ranges()));
-        for more in ended.into_iter().chain(keys).chain(stage(view.stage(), names)) {
+        for more in ended.into_iter().chain(self.quorum.clone()).chain(keys).chain(stage(view.stage(), names))
+        {
             line.push_str(signs().comma);
             line.push_str(&more);
         }

@@ -9,7 +9,7 @@ use crate::promise::Forbidden;
 use crate::words::environment::span;
 use crate::words::lists::{all_of, duration, missing};
 use crate::words::reconfiguration::{config_letter, config_short};
-use crate::words::{messages, roles};
+use crate::words::{messages, quorum, roles};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Entry;
 use recraft_protocol::settings::Reads;
@@ -27,10 +27,19 @@ use super::{ClientItem, ClusterItem, Disk, NodeItem, Outline};
 /// More entries would take too long to read out. The stage shows fewer.
 const ENTRIES_MAX: Index = 12;
 
+/// What the stage does. The outline follows it.
+#[derive(Clone, Copy, Debug)]
+pub struct OnStage {
+    /// While time passes, the outline leaves out what changes too fast to read.
+    pub is_moving: bool,
+    pub shows_quorum: bool,
+}
+
 impl Outline {
-    /// `asked` are the keys whose values the stage shows. While the run `is_moving`, the outline leaves out what changes fast.
+    /// `asked` are the keys whose values the stage shows.
     #[must_use]
-    pub fn of_run<'a>(world: &World, facts: &Facts<'a>, asked: &[&'a Key], is_moving: bool) -> Self {
+    pub fn of_run<'a>(world: &World, facts: &Facts<'a>, asked: &[&'a Key], stage: OnStage) -> Self {
+        let OnStage { is_moving, shows_quorum } = stage;
         let harm = facts.harmed_entries();
         let item = |id: NodeId| node(world, facts, asked, &harm, facts.node(id)?, is_moving);
         let client = |mut says: Says| {
@@ -42,7 +51,8 @@ impl Outline {
         };
         let cluster = |view: ClusterView| {
             let nodes = view.nodes.iter().filter_map(item).collect();
-            ClusterItem { view, nodes }
+            let quorum = if shows_quorum { quorum::with_names(world, view.cluster) } else { Vec::new() };
+            ClusterItem { view, nodes, quorum }
         };
         let messages = world.flights().map(|flight| (flight.id, message(flight, world.names())));
         let spares = world.servers().filter(|server| server.node_or_disk().cluster().is_none());

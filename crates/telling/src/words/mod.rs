@@ -24,6 +24,7 @@ pub mod merge;
 pub mod messages;
 pub mod outside;
 pub mod past;
+pub mod quorum;
 pub mod reconfiguration;
 pub mod refusals;
 pub mod roles;

@@ -19,6 +19,7 @@ use recraft_telling::doing::Doing;
 use recraft_telling::harm::HarmedEntry;
 use recraft_telling::managing::Managing;
 use recraft_telling::promise::Forbidden;
+use recraft_telling::words::quorum;
 use recraft_telling::words::settings::missing_rule;
 
 use crate::board::{Board, Knowledge};
@@ -103,6 +104,11 @@ impl<'a> RunSource<'a> {
         if subject.board.is_none() && subject.has_titles() && !view.asks {
             for cluster in &mut subject.clusters {
                 cluster.doing = facts.cluster(cluster.id).map(|own| Doing::of(facts, own));
+            }
+        }
+        if cue.shows_quorum() {
+            for cluster in &mut subject.clusters {
+                cluster.quorum = quorum::in_numbers(world, cluster.id);
             }
         }
         if subject.board.is_none() && subject.has_key_line() {

@@ -21,6 +21,7 @@ pub(super) fn draw_over(subject: &mut Subject, facts: &Facts, me: &protocol::Nod
     for cluster in &mut subject.clusters {
         cluster.without_quorum.clear();
         cluster.doing = None;
+        cluster.quorum.clear();
         cluster.can_forget_split = true;
     }
     for group in &mut subject.groups {
