@@ -1,6 +1,6 @@
 //! The names of a scenario's nodes in small places. Like those of a log, they keep the part in which they differ.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use recraft_protocol::table::Table;
@@ -10,6 +10,7 @@ use recraft_words::NodeNames;
 use recraft_words::safe_name::safe_name;
 use recraft_words::wide::columns;
 
+use crate::subject::Node;
 use crate::text::width;
 
 /// The most characters of a name in a picture. Sentences have the whole name.
@@ -29,7 +30,15 @@ impl ShortNames {
     pub(crate) fn fitting(room: f32, size: f32, names: &NodeNames) -> Self {
         let mut forms = (SHORTEST..=LONGEST).rev().map(|length| Self::of_length(length, names));
         let fitting = forms.find(|form| form.0.values().all(|name| width(name, size) <= room));
-        fitting.unwrap_or_else(|| Self::of_length(SHORTEST, names))
+        fitting.unwrap_or_else(|| Self::of_length(SHORTEST, names).without_ellipses())
+    }
+
+    /// For the smallest places. The ellipses stay if two nodes would look like one without them.
+    fn without_ellipses(self) -> Self {
+        let bare: Table<NodeId, String> =
+            self.0.iter().map(|(node, name)| (*node, name.replace('…', ""))).collect();
+        let different: BTreeSet<&String> = bare.values().collect();
+        if different.len() == bare.len() { Self(bare) } else { self }
     }
 
     fn of_length(length_max: usize, names: &NodeNames) -> Self {
@@ -56,6 +65,19 @@ impl ShortNames {
         Self(labels)
     }
 
+    /// The same for the nodes of a log, which have no numbers. They have no labels here unless all fit and differ.
+    pub(crate) fn fitting_in_log(room: f32, size: f32, nodes: &[Node]) -> Self {
+        let whole: Vec<Arc<str>> = nodes.iter().map(|node| node.name.as_str().into()).collect();
+        for length in (SHORTEST..=LONGEST).rev() {
+            let forms = short(&whole, length);
+            let differ = forms.iter().collect::<BTreeSet<_>>().len() == forms.len();
+            if differ && forms.iter().all(|name| width(name, size) <= room) {
+                return Self(nodes.iter().map(|node| node.id).zip(forms).collect());
+            }
+        }
+        Self(Table::new())
+    }
+
     /// `None` if the scenario has not named this node.
     pub(crate) fn get(&self, node: NodeId) -> Option<String> {
         self.0.get(&node).cloned()
@@ -68,9 +90,14 @@ impl ShortNames {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
+
+    #[test]
+    fn the_nodes_of_a_log_keep_the_part_in_which_their_names_differ() {
+        let nodes = [Node::named(NodeId(0), "infra7".into()), Node::named(NodeId(1), "infra8".into())];
+        let names = ShortNames::fitting_in_log(width("…a7", 13.0), 13.0, &nodes);
+        assert_eq!([0, 1].map(|node| names.of(NodeId(node))), ["…a7", "…a8"]);
+    }
 
     #[test]
     fn two_nodes_never_have_the_same_label() {

@@ -1,6 +1,7 @@
 //! Draws nodes, with the data that they have.
 
 use recraft_history::lesson::{Kind, Shown};
+use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, EpochTerm};
 use recraft_telling::words::lists::time_in_brief;
 use recraft_words::t;
@@ -24,14 +25,15 @@ struct Badge {
 }
 
 pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
-    let radii = subject.nodes.iter().filter_map(|node| motion.at(node.id)).map(|(_, radius)| radius);
-    let names =
-        ShortNames::fitting(NodeMark::NAME_ROOM * radii.fold(0.0, f32::max), LEAST_LETTERS, subject.names);
+    // A spare node is smaller than a member, so each size has its own forms of the names.
+    let mut names_by_room: Table<u32, ShortNames> = Table::new();
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if !scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
             continue;
         }
+        let room = (NodeMark::NAME_ROOM * radius).floor();
+        let names = names_by_room.or_insert_with(room as u32, || short_names(subject, room));
         let mut without_quorum = subject.clusters.iter().flat_map(|cluster| &cluster.without_quorum);
         let is_selected = node.is_in_focus || view.selection == Some(Target::Node(node.id));
         let steps_back = scene.light.node_steps_back(node.id);
@@ -63,6 +65,15 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             hovered: view.hover == Some(Target::Node(node.id)),
             alarmed: node.is_alarmed,
         }));
+    }
+}
+
+fn short_names(subject: &Subject, room: f32) -> ShortNames {
+    let has_own_names = subject.nodes.iter().any(|node| node.name != node.id.to_string());
+    if subject.names.written().is_empty() && has_own_names {
+        ShortNames::fitting_in_log(room, LEAST_LETTERS, &subject.nodes)
+    } else {
+        ShortNames::fitting(room, LEAST_LETTERS, subject.names)
     }
 }
 

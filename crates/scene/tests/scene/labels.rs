@@ -8,7 +8,9 @@ use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{Mark, Scene, Voice};
 use recraft_scene::view::{Covered, View};
+use recraft_script::{lesson, parse, play};
 use recraft_sim::command::Command;
+use recraft_sim::world::World;
 
 use crate::access::painted;
 use crate::check::Check;
@@ -161,4 +163,21 @@ fn a_cluster_answers_clients_only_after_its_leader_has_committed() {
     let status = |name| wide_picture_of(name).titles().next().unwrap().status.clone().unwrap().text;
     assert_eq!(status("17-merging-clusters.13"), "has a leader");
     assert_eq!(status("17-merging-clusters.15"), "answers clients");
+}
+
+#[test]
+fn a_node_of_any_size_keeps_the_part_in_which_the_names_differ() {
+    let text = r#"recraft scenario 1
+        nodes 3
+        spares n4
+        names n1 "infra0", n2 "infra1", n3 "infra2", n4 "infra3""#;
+    let world = World::new(lesson::script(play(&parse(text).expect("a scenario"))).run.setup);
+    for size in [(1280.0, 500.0), (688.0, 340.0), (388.0, 280.0), (300.0, 200.0)] {
+        let scene = still(&world, &view(size));
+        for (node, digit) in (1..).zip(['0', '1', '2', '3']) {
+            let texts = painted(&scene, |mark| matches!(mark, Mark::Node(own) if own.id.0 == node)).texts;
+            let name = texts.first().map(|(text, ..)| text.as_str()).unwrap_or_default();
+            assert!(name.ends_with(digit), "{name:?} at {size:?}");
+        }
+    }
 }
