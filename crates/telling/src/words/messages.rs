@@ -145,7 +145,8 @@ fn body_label(message: &Message, names: &NodeNames) -> String {
             t!("heartbeat, {at}", at = short_time(message.at))
         }
         Body::Append { entries, .. } | Body::PulledLog { entries, .. } => entries_label(entries),
-        Body::AppendAccepted { matched, .. } => t!("log up to {matched}", matched),
+        Body::AppendAccepted { matched: 0, .. } => t!("OK").to_owned(),
+        Body::AppendAccepted { matched, .. } => t!("I have entry {index}", index = matched),
         Body::AppendRefused { reason } => {
             t!("no: {reason}", reason = short_append_refusal(reason))
         }
