@@ -4,7 +4,7 @@ use crate::contour::oval;
 use crate::geometry::{Point, Rect, pt};
 
 use super::groups::NodeGroup;
-use super::ring::{even, ring};
+use super::ring::{even, ring, steep};
 use super::{FEW, Home, Outline, Places, Reach, Spot};
 
 /// The sizes that a cluster needs, in addition to its nodes.
@@ -30,6 +30,9 @@ const FLATTEST_LARGE: f32 = 2.8;
 const HIGHEST: f32 = 1.3;
 /// The room for large terms below the cells of a log, in radii. In a flat or tall ring, a crown can be right below them.
 const TERMS: f32 = 0.25;
+/// How far a log with the largest cells reaches below the middle of its node, in radii, and the room for its band, in pixels.
+const DEEPEST_LOG: f32 = 1.72;
+const AROUND_LOG: f32 = 4.0;
 /// The radius from which nodes count as large.
 const LARGE: f32 = 40.0;
 
@@ -111,6 +114,7 @@ fn candidates(count: usize, field: Rect, room: &Room, radius: f32) -> Option<(Po
             if has_terms { Reach { down: room.reach.down + TERMS, ..room.reach } } else { room.reach };
         let boxes: Vec<Rect> = places.iter().map(|&at| reach.footprint(at, radius)).collect();
         boxes.iter().enumerate().all(|(i, a)| boxes[..i].iter().all(|b| !a.overlaps(b)))
+            && (count > FEW || room.reach != Reach::FULL || are_crowns_free(places, radius))
     };
     let found = |half: Point, places: Vec<Point>| free(&places).then_some((half, places));
     match count {
@@ -137,7 +141,19 @@ fn candidates(count: usize, field: Rect, room: &Room, radius: f32) -> Option<(Po
                 _ => 4,
             };
             found(half, even(count, half))
+                .or_else(|| {
+                    if count == 4 && half.x > HIGHEST * half.y { found(half, steep(half)) } else { None }
+                })
                 .or_else(|| (1..=rings).find_map(|rings| found(half, ring(count, rings, half))))
         }
     }
+}
+
+/// Whether each node has room for a crown below the log of a node that stands right above it.
+fn are_crowns_free(places: &[Point], radius: f32) -> bool {
+    let needed = (DEEPEST_LOG + Reach::FULL.up) * radius + AROUND_LOG;
+    let is_too_near = |upper: &Point, lower: &Point| {
+        (upper.x - lower.x).abs() < radius && upper.y < lower.y && lower.y - upper.y < needed
+    };
+    places.iter().all(|upper| places.iter().all(|lower| !is_too_near(upper, lower)))
 }

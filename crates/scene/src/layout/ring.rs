@@ -13,6 +13,13 @@ pub(super) fn even(count: usize, half: Point) -> Vec<Point> {
     (0..count).map(towards).map(|towards| pt(towards.x * half.x, towards.y * half.y)).collect()
 }
 
+/// The places of four nodes on a flat ellipse, with more room between the rows than [`even`] leaves.
+#[must_use]
+pub(super) fn steep(half: Point) -> Vec<Point> {
+    let (x, y) = (0.55 * half.x, 0.835 * half.y);
+    vec![pt(-x, y), pt(-x, -y), pt(x, -y), pt(x, y)]
+}
+
 /// The places of `count` nodes with equal distances, on `rings` ellipses around the origin. `half` has the
 /// half axes of the largest one.
 #[must_use]

@@ -2,7 +2,7 @@
 //! holds for every kind of mark.
 
 use recraft_history::lesson::Part;
-use recraft_scene::compose::still_at;
+use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::paint::{Face as Lettering, paint};
 use recraft_scene::scene::{Align, BoardMark, Face, Mark, Scene, YouMark};
@@ -13,6 +13,7 @@ use recraft_words::wide::is_wide;
 
 use crate::access::Painted;
 use crate::check::Check;
+use crate::stage::played;
 use crate::steps::STAGES;
 
 /// The height of capital letters, relative to the text size.
@@ -151,5 +152,18 @@ fn no_text_covers_anything_at_the_turns_of_levels() {
     for language in ["es", "zh"] {
         xtask::words::speak(language).expect("a language");
         assert_eq!(faults_at_turns(), [""; 0], "{language}");
+    }
+}
+
+#[test]
+fn a_crown_keeps_away_from_the_log_above_it() {
+    let world = played("nodes 4\nn1 times out\nuntil everything is settled");
+    for (width, height) in [(1280.0, 500.0), (760.0, 340.0), (688.0, 300.0), (388.0, 280.0), (390.0, 600.0)] {
+        let scene = still(&world, &View::sized(width, height));
+        let leader = scene.nodes().next().expect("n1");
+        let top_of_crown = leader.at.y - 1.34 * leader.radius;
+        for strip in scene.strips().filter(|strip| strip.y < leader.at.y) {
+            assert!(strip.y + strip.h + 2.0 <= top_of_crown, "{} at {width} × {height}", strip.node);
+        }
     }
 }
