@@ -48,7 +48,10 @@ export interface Clock {
   ms: number;
   /** How far the run has been played. */
   headMs: number;
+  /** Whether time passes. */
   playing: boolean;
+  /** Whether it passes only up to the next caption or event, and then stops by itself. */
+  stepping: boolean;
   /** Whether all messages and timers are on hold. Then time passes, but nothing happens. */
   held: boolean;
   /** Simulated seconds in a real second. */

@@ -10,8 +10,8 @@ use recraft_words::NUMBERS;
 
 use crate::browser::Value;
 use crate::page::Page;
-use crate::session::Session;
 use crate::session::feed::Line;
+use crate::session::{Playback, Session};
 
 use super::{Level, log};
 
@@ -45,13 +45,23 @@ fn of_run(session: &Session) -> Vec<(&'static str, Value)> {
 /// The clock: the present time, the end of the played part, and the speed.
 pub fn clock(page: &Page) -> Value {
     let watched = page.watched();
+    let [playing, stepping] = movement(watched.playback);
     Value::Record(vec![
         ("ms", Value::ms(watched.now_us)),
         ("headMs", Value::ms(watched.head_us)),
-        ("playing", Value::Flag(watched.playback.is_playing())),
+        playing,
+        stepping,
         ("held", Value::Flag(watched.is_held)),
         ("speed", Value::Number(watched.playback.speed.factor())),
     ])
+}
+
+/// Whether time passes, and whether it stops by itself. An element that is moved in its page must not play on after a step.
+fn movement(playback: &Playback) -> [(&'static str, Value); 2] {
+    [
+        ("playing", Value::Flag(playback.is_moving())),
+        ("stepping", Value::Flag(playback.glides_to().is_some())),
+    ]
 }
 
 /// The number of the last event that has happened.
@@ -184,6 +194,17 @@ mod tests {
         }));
         let state = Value::Record(of_run(&session));
         assert_eq!(state.field("nodes").items().last().unwrap().field("role"), &Value::text("learner"));
+    }
+
+    #[test]
+    fn time_is_reported_to_pass_also_during_a_step() {
+        let flags = |playback: &Playback| movement(playback).map(|(_, flag)| flag == Value::Flag(true));
+        let mut playback = Playback::default();
+        assert_eq!(flags(&playback), [false, false]);
+        playback.glide(0, 1_000);
+        assert_eq!(flags(&playback), [true, true]);
+        playback.play();
+        assert_eq!(flags(&playback), [true, false]);
     }
 
     #[test]
