@@ -30,7 +30,9 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
   const film = options.get("film")?.split("-").map(Number);
   if (film) {
     page.dataset.film = "";
-    ["picture-width", "picture-height", "stage-height", "height"].forEach((name, place) => page.style.setProperty(`--film-${name}`, `${film[place]}px`));
+    ["picture-width", "picture-height", "stage-height", "height"].forEach((name, place) =>
+      page.style.setProperty(`--film-${name}`, `${film[place]}px`),
+    );
   }
   // As in assets/element/film-player.js, the picture is in the middle of the stage, and becomes smaller if it must.
   const fitPicture = ({ clientWidth, clientHeight }) => {

@@ -649,6 +649,8 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
 
     async #loadOwn() {
       const from = this.#from;
+      // A step would have stopped by itself.
+      const playsOn = from ? from.playing && !from.stepping : undefined;
       // A run with captions begins at the first one, and a log at its first broken rule, unless a moment is given.
       const ms = from?.ms ?? milliseconds(this.getAttribute("at"));
       if (this.#level) await this.#ask({ type: "events", level: this.#level });
@@ -656,13 +658,13 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
         const autoplays = flag(this, "autoplay") !== null && !wantsNoMotion();
         const what = this.hasAttribute("trace") ? { trace: await this.#file(this.getAttribute("trace")) } : { code: (await this.#text()).trim() };
         if (MARKUP.test(what.code) && SCENARIO.test(what.code)) throw this.#changed(what.code);
-        await this.#ask({ type: "load", ...what, ms, play: from?.playing ?? (autoplays || flag(this, "play") !== null) });
+        await this.#ask({ type: "load", ...what, ms, play: playsOn ?? (autoplays || flag(this, "play") !== null) });
       } else {
         const link = this.getAttribute("link");
         // The run is in the address of the frame. Only a link is also sent as a request, because its answer comes when the run has loaded.
         if (partsOf(link).hash.startsWith("r=")) await this.#ask({ type: "load", link });
         if (from || (ms !== undefined && this.hasAttribute("scenario"))) await this.#ask({ type: "seek", ms });
-        if (from?.playing) await this.#ask({ type: "play" });
+        if (playsOn) await this.#ask({ type: "play" });
         return;
       }
       this.#reveal();

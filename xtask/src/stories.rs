@@ -36,10 +36,11 @@ const MAIN: [&str; 17] = [
 /// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
 /// layout. By default, only these run in Firefox, because tests take twice as long there. `--browser firefox`
 /// runs all of them.
-const DEPEND_ON_THE_BROWSER: [&str; 12] = [
+const DEPEND_ON_THE_BROWSER: [&str; 13] = [
     "begin::",
     "embed::",
     "files::",
+    "films::",
     "keyboard::",
     "loading::",
     "marks::",
@@ -53,11 +54,13 @@ const DEPEND_ON_THE_BROWSER: [&str; 12] = [
 
 /// The tests that run in WebKit, the engine of Safari: what most visitors do, and what depends on the browser.
 /// WebKit's driver cannot do what some of the others need.
-const IN_WEBKIT: [&str; 13] = [
+const IN_WEBKIT: [&str; 15] = [
     "begin::a_click_on_the_start_button_starts_the_clock",
     "embed::messages_can_control_a_lab",
     "files::a_video_is_saved_if_the_browser_can_record_it",
     "files::the_stage_can_be_saved_as_svg_and_png",
+    "films::a_reader_goes_through_a_film_without_the_program",
+    "films::the_lab_takes_over_at_the_same_caption_with_the_same_picture",
     "lessons::a_lesson_corrects_wrong_answers_and_continues_after_a_break",
     "lessons::a_phone_shows_captions_below_the_stage_and_large_buttons",
     "same_run::runs_end_in_the_same_states_in_the_browser_and_natively",

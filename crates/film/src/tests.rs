@@ -175,7 +175,9 @@ fn a_film_that_would_be_too_large_has_only_still_pictures() {
     let captions = "after 200ms say \"More.\"\n".repeat(12);
     let figure = figure(&[(
         "code",
-        &format!("recraft scenario 1\nnodes 5\nuntil c1 has a leader\nload 5 clients\n{captions}"),
+        &format!(
+            "recraft scenario 1\nnodes 5\nuntil c1 has a leader\nload 5 clients, pausing 5ms\n{captions}"
+        ),
     )]);
     assert_eq!(of_stops(&figure, "step").len(), 12);
     assert!(!wide_file(&figure).contains("<animate"));

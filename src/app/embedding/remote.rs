@@ -300,6 +300,9 @@ impl App {
     fn play(&mut self, plays: bool) -> Result<(), Refusal> {
         if plays {
             self.page.session.pass_captions();
+        } else if self.page.has_run() && self.page.playback().glides_to().is_some() {
+            // A step that is on its way stops, too.
+            self.page.session.pause();
         }
         if self.page.playback().is_playing() == plays {
             return Ok(());

@@ -182,7 +182,7 @@ fn the_outline_names_learners_and_tells_the_quorum_while_the_stage_does() {
     for (place, end) in [(0, "leader n1, learners n4"), (1, "leader n1, learners n4, quorum: 2 of 3")] {
         let mut session = Session::new(Preset::Three, 1);
         session.play_lesson(Rc::new(lesson.clone()), place);
-        let outline = Outline::of(&session);
+        let outline = of_session(&session);
         let line = outline.clusters[0].line(session.names());
         assert!(line.ends_with(end), "{line}");
         assert!(line_of(&outline, NodeId(4)).starts_with("n4, learner, "));

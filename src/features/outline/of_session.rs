@@ -30,5 +30,10 @@ pub fn of_session(session: &Session) -> Outline {
         facts.tell(told);
     }
     let shows_quorum = session.lesson().is_some_and(|card| card.cue().shows_quorum());
-    Outline::of_run(world, &facts, &asked, OnStage { is_moving: session.playback().is_moving(), shows_quorum })
+    Outline::of_run(
+        world,
+        &facts,
+        &asked,
+        OnStage { is_moving: session.playback().is_moving(), shows_quorum },
+    )
 }

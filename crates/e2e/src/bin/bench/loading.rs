@@ -1,13 +1,13 @@
 //! Measures the size of the page, and how long a first visit takes: from this machine, and through a slow connection.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use recraft_e2e::{Browser, Look, Outcome, Page, copy_of_the_page};
 use serde::Deserialize;
 use xtask::failure::OrFail;
-use xtask::site::Site;
+use xtask::site::{Running, Site};
 use xtask::{project, size};
 
 use crate::table::{Goal, Row, Table};
@@ -15,8 +15,8 @@ use crate::table::{Goal, Row, Table};
 const ROUNDS: usize = 5;
 
 /// The connection of a phone with a weak signal: 1.6 Mbit/s, which Lighthouse calls “slow 4G”.
-const SLOW_BYTES_PER_SECOND: u32 = 200_000;
-const SLOW_LATENCY: Duration = Duration::from_millis(150);
+pub const SLOW_BYTES_PER_SECOND: u32 = 200_000;
+pub const SLOW_LATENCY: Duration = Duration::from_millis(150);
 
 /// Presses Play as soon as a visitor could. The page draws in the frame after it is ready, so the second frame finds the picture.
 const PRESS_PLAY: &str = "() => {
@@ -54,7 +54,10 @@ pub fn measure(table: &mut Table) -> Outcome {
     let kilobytes = |bytes: usize| bytes as f64 / 1000.0;
     let budget = Goal::Under(kilobytes(size::BUDGET_BYTES));
     table.add(Row::new("what a first visit loads, after gzip", kilobytes(size::weighed()?), "kB", budget));
-    let folder = gzipped_copy()?;
+    let folder = copy_of_the_page("gzipped")?;
+    gzip_files(&folder)?;
+    let movements = (0..ROUNDS).map(|_| first_movement_ms(&folder)).collect::<Outcome<Vec<_>>>()?;
+    table.add(Row::of("the first screen moves, at 1.6 Mbit/s", &movements, "ms", Goal::Under(1000.0)));
     for is_slow in [false, true] {
         let visits = (0..ROUNDS).map(|_| visit(&folder, is_slow)).collect::<Outcome<Vec<_>>>()?;
         let connection = if is_slow { "at 1.6 Mbit/s" } else { "from this machine" };
@@ -71,18 +74,31 @@ pub fn measure(table: &mut Table) -> Outcome {
 }
 
 /// The files are packed before the visits, so that the time of packing is not measured.
-fn gzipped_copy() -> Outcome<PathBuf> {
-    let folder = copy_of_the_page("gzipped")?;
-    for file in project::files(&folder)? {
+pub fn gzip_files(folder: &Path) -> Outcome {
+    for file in project::files(folder)? {
         let packed = size::gzipped(&file).or_fail("a file of the page cannot be read")?;
         fs::write(&file, packed).or_fail("a packed file cannot be written")?;
     }
-    Ok(folder)
+    Ok(())
+}
+
+pub fn serve_gzipped(folder: &Path) -> Outcome<Running> {
+    Site { headers: vec!["Content-Encoding: gzip".to_owned()], ..Site::new(folder) }.start(0)
+}
+
+/// When the cluster of the first screen begins to move, on the slow connection. Its film comes before the program.
+fn first_movement_ms(folder: &Path) -> Outcome<f64> {
+    let page = Page::start(Browser::Chromium, &Look::default())?;
+    page.throttle(SLOW_LATENCY, SLOW_BYTES_PER_SECOND)?;
+    page.go_to(&serve_gzipped(folder)?.url())?;
+    page.wait_for("the film", || {
+        page.script("return Number(document.documentElement.dataset.filmBegan) || null;")
+    })
 }
 
 /// Each visit has a new profile, so nothing comes from a cache.
 fn visit(folder: &Path, is_slow: bool) -> Outcome<Visit> {
-    let site = Site { headers: vec!["Content-Encoding: gzip".to_owned()], ..Site::new(folder) }.start(0)?;
+    let site = serve_gzipped(folder)?;
     let page = Page::start(Browser::Chromium, &Look::default())?;
     if is_slow {
         page.throttle(SLOW_LATENCY, SLOW_BYTES_PER_SECOND)?;

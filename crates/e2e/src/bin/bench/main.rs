@@ -11,6 +11,7 @@
 //! - `what_if`: the time until the first and the last dots of an experiment;
 //! - `frames`: the script time of a frame, for clusters of several sizes under load (`measure=1`);
 //! - `loading`: the size of the page, and the time until the first picture and until Play works, also on a slow connection;
+//! - `figures`: with `--figures`, what a live figure costs a page, beside a Mermaid diagram;
 //! - `idle`: what still happens while the run is paused;
 //! - `long`: with `--long`, ten minutes at high speed.
 #![expect(
@@ -18,11 +19,13 @@
     reason = "a program has no outside; `pub` says what a module offers its neighbours"
 )]
 
+mod figures;
 mod frames;
 mod history;
 mod idle;
 mod loading;
 mod long;
+mod memory;
 mod simulator;
 mod table;
 mod what_if;
@@ -60,6 +63,9 @@ struct Options {
     /// Measure only the frames
     #[arg(long, conflicts_with_all = ["long", "loading"])]
     frames: bool,
+    /// Measure only a live figure, beside a diagram. Name the folder `dist` of Mermaid's npm package
+    #[arg(long, value_name = "FOLDER", conflicts_with_all = ["long", "loading", "frames"])]
+    figures: Option<PathBuf>,
     /// Compare the frames with those of another built page, such as the dist/ of an earlier commit
     #[arg(long, value_name = "FOLDER")]
     beside: Option<PathBuf>,
@@ -80,6 +86,11 @@ fn main() -> ExitCode {
 
 fn run(options: &Options) -> Outcome {
     let mut table = Table::new(options.json);
+    if let Some(mermaid) = &options.figures {
+        figures::measure(mermaid, &mut table)?;
+        table.finish();
+        return Ok(());
+    }
     if !options.frames {
         loading::measure(&mut table)?;
     }
