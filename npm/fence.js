@@ -49,16 +49,9 @@ const readOptions = (info) => {
   return options;
 };
 
-/**
- * The attributes of the figure for a fenced block, or `null` if it is another block. With the option `text`, it stays text.
- * @param {string | null | undefined} info What stands after the fence. @param {string} code @returns {Record<string, string> | null}
- */
-export const figure = (info, code) => {
-  const [language, ...written] = readOptions(info ?? "");
-  // Astro drops `autoplay` if it has no value.
-  const options = written.map(([name, value]) => [name, value === "" && FLAGS.includes(name) ? "true" : value]);
+/** The attributes of the figure for a block with these options. @param {string[][]} options @param {string} code @returns {Record<string, string>} */
+export const attributesOf = (options, code) => {
   const names = options.map(([name]) => name);
-  if (language?.[0] !== "recraft" || names.includes("text")) return null;
   const unknown = names.filter((name) => !NAMES.includes(name)).join(" ");
   return {
     size: "small",
@@ -69,12 +62,49 @@ export const figure = (info, code) => {
 };
 
 /**
- * What replaces a code block in the tree of a Markdown text, if the block is a figure.
- * @param {{ lang?: string | null, meta?: string | null, value: string }} block
+ * The attributes of the figure for a fenced block, or `null` if it is another block. With the option `text`, it stays text.
+ * @param {string | null | undefined} info What stands after the fence. @param {string} code @returns {Record<string, string> | null}
  */
-export const figureNode = ({ lang, meta, value }) => {
-  const hProperties = figure(`${lang} ${meta ?? ""}`, value);
+export const figure = (info, code) => {
+  const [language, ...written] = readOptions(info ?? "");
+  if (language?.[0] !== "recraft" || written.some(([name]) => name === "text")) return null;
+  // Astro drops `autoplay` if it has no value.
+  const options = written.map(([name, value]) => [name, value === "" && FLAGS.includes(name) ? "true" : value]);
+  return attributesOf(options, code);
+};
+
+/** A scenario without the spaces around its lines. Markdown tools differ in how many of them they keep. @param {string} code */
+export const trimmedLines = (code) => code.replace(/[ \t\r]*\n[ \t\r]*/g, "\n").replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, "");
+
+/** A text that is the same for the same figure, whichever tool has read its block. @param {Record<string, string>} attributes */
+export const figureKey = ({ code = "", ...options }) => JSON.stringify([options, trimmedLines(code)]);
+
+/** An element of HTML, or a text, as a node in the tree of a Markdown text. @param {import("./drawing/drawer.mjs").Content} content @returns {object} */
+const markdownNode = (content) => {
+  if (typeof content === "string") return { type: "text", value: content };
+  return { type: "recraftLab", children: content.children.map(markdownNode), data: { hName: content.tag, hProperties: content.attributes } };
+};
+
+/** @typedef {(attributes: Record<string, string>) => Pick<import("./drawing/drawer.mjs").Figure, "attributes" | "children">} Draw */
+
+/**
+ * What replaces a code block in the tree of a Markdown text, if the block is a figure. Without `draw`, the figure has no film.
+ * @param {{ lang?: string | null, meta?: string | null, value: string }} block @param {Draw} [draw]
+ */
+export const figureNode = ({ lang, meta, value }, draw) => {
+  const written = figure(`${lang} ${meta ?? ""}`, value);
+  if (!written) return undefined;
+  const { attributes, children } = draw ? draw(written) : { attributes: written, children: [] };
   // In MDX, Astro takes `controls` for the flag of a video, and drops its value.
-  if (hProperties?.controls) hProperties["data-controls"] = hProperties.controls;
-  return hProperties ? { type: "recraftLab", children: [], data: { hName: "recraft-lab", hProperties } } : undefined;
+  const repeated = attributes.controls ? { "data-controls": attributes.controls } : {};
+  return markdownNode({ tag: "recraft-lab", attributes: { ...attributes, ...repeated }, children });
+};
+
+/** Replaces all blocks in the tree of a Markdown text (mdast) that are figures. @param {any} node @param {Draw} [draw] */
+export const replaceBlocks = (node, draw) => {
+  for (const child of node.children ?? []) {
+    const replacement = child.type === "code" && figureNode(child, draw);
+    if (replacement) Object.assign(child, replacement, { value: undefined });
+    else replaceBlocks(child, draw);
+  }
 };

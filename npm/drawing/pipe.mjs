@@ -1,0 +1,9 @@
+// Draws the figures of one page for recraft_mkdocs.py, in a copy of the lab. Reads JSON from its input, and prints the figures as JSON.
+import process from "node:process";
+import { json } from "node:stream/consumers";
+import { fileURLToPath } from "node:url";
+import { Drawer } from "./drawer.mjs";
+
+const { blocks, address, lang } = /** @type {{ blocks: Record<string, string>[], address: string, lang: string }} */ (await json(process.stdin));
+const drawer = new Drawer(fileURLToPath(new URL("..", import.meta.url)));
+console.log(JSON.stringify(blocks.map((attributes) => drawer.draw(attributes, { address, lang }))));
