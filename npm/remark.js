@@ -1,13 +1,6 @@
 // For every tool with remark: fenced blocks with the language `recraft` become figures, in Markdown and in MDX.
-import { figureNode } from "./fence.js";
+//
+// This is the plugin for browsers, which has no films. Node gets remark-films.js under the same name.
+import { replaceBlocks } from "./fence.js";
 
-export default () => {
-  const walk = (node) => {
-    for (const child of node.children ?? []) {
-      const figure = child.type === "code" && figureNode(child);
-      if (figure) Object.assign(child, figure, { value: undefined });
-      else walk(child);
-    }
-  };
-  return walk;
-};
+export default () => (tree) => replaceBlocks(tree);
