@@ -24,6 +24,8 @@ use crate::{bundle, page, project, setup};
 pub(crate) const LICENCES: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "LICENSE-WHATWG"];
 /// The hook for MkDocs, which is beside the page in every package.
 const HOOK: &str = "recraft_mkdocs.py";
+/// The scripts with which this hook draws films.
+const DRAWING: &str = "drawing";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 const ABOUT_THE_PAGE: &str = "\
@@ -114,6 +116,14 @@ pub(crate) fn licences(under: &str) -> Outcome<Vec<Entry>> {
     LICENCES.iter().map(|name| Entry::read(format!("{under}{name}"), &project::root().join(name))).collect()
 }
 
+/// The hook for MkDocs with its scripts, under a path that is empty or ends with a slash.
+fn for_mkdocs(under: &str) -> Outcome<Vec<Entry>> {
+    let source = project::root().join("npm");
+    let mut files = entries(&source.join(DRAWING), &format!("{under}{DRAWING}/"))?;
+    files.push(Entry::read(format!("{under}{HOOK}"), &source.join(HOOK))?);
+    Ok(files)
+}
+
 /// The version that a tag names, or else that of the project.
 fn version(tag: Option<&str>) -> &str {
     let named = tag.map(|tag| tag.strip_prefix('v').unwrap_or(tag));
@@ -140,7 +150,7 @@ fn npm(page: &Path, version: &str) -> Outcome<PathBuf> {
     }
     files.extend(licences("package/")?);
     files.extend(entries(page, "package/page/")?);
-    files.push(Entry::read(format!("package/page/{HOOK}"), &source.join(HOOK))?);
+    files.extend(for_mkdocs("package/page/")?);
     unpack(&files, &project::root().join("target/npm")).or_fail("the npm package cannot be written")?;
     write("recraft-lab.tgz", &tar(&files)?)
 }
@@ -197,7 +207,7 @@ fn page_archive(page: &Path) -> Outcome<PathBuf> {
 fn files_of_page_archive(page: &Path) -> Outcome<Vec<Entry>> {
     let mut files = entries(page, "")?;
     files.push(Entry::new("README.txt", ABOUT_THE_PAGE));
-    files.push(Entry::read(HOOK, &project::root().join("npm").join(HOOK))?);
+    files.extend(for_mkdocs("")?);
     Ok(files)
 }
 
