@@ -7,8 +7,8 @@ use crate::failure::Outcome;
 use crate::process::{cargo_natively, command, run};
 use crate::{project, setup};
 
-/// Checks the format, the types and the usual mistakes of all scripts. Then checks the workflows, tests the reader of code
-/// blocks, and compares our interpreter of rules with Node.js.
+/// Checks the format, the types and the usual mistakes of all scripts. Then checks the workflows, tests the scripts that read
+/// and draw code blocks, and compares our interpreter of rules with Node.js.
 pub fn check() -> Outcome {
     let scripts = project::sources(&["*.js", "*.mjs", "*.d.ts"])?;
     let is_script = |file: &&PathBuf| file.extension().is_some_and(|extension| extension != "ts");
@@ -30,7 +30,7 @@ pub fn check() -> Outcome {
             scripts.iter().filter(is_script),
         ),
         workflows(),
-        reader_of_code_blocks(),
+        code_blocks(),
         rules_against_node(),
     ];
     // One mistake does not hide the others.
@@ -47,9 +47,12 @@ fn tool<'a>(program: &str, options: &[&str], files: impl IntoIterator<Item = &'a
     node
 }
 
-fn reader_of_code_blocks() -> Command {
+fn code_blocks() -> Command {
     let mut node = command("node");
-    node.arg("--test").arg("crates/figure/tests/options/fence.test.mjs");
+    node.arg("--test");
+    for name in ["blocks", "drawer", "fence"] {
+        node.arg(format!("crates/figure/tests/options/{name}.test.mjs"));
+    }
     node
 }
 

@@ -1,0 +1,149 @@
+// Tests the commands of the npm package, and its plugin for remark. tests/stories/sites.rs runs this in a folder where the package is installed.
+import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import process from "node:process";
+import { afterEach, beforeEach, test } from "node:test";
+
+const INSTALLED = process.cwd();
+const PACKAGE = resolve("node_modules/recraft-lab");
+const SCENARIO = 'recraft scenario 1\nnodes 3\n\nsay "Three nodes have started."\ncrash n2\nsay "n2 has crashed."\n';
+const WRONG = "recraft scenario 1\nnodes 3\ncrsh n2\n";
+const HOOK = "layouts/_default/_markup/render-codeblock-recraft.html";
+
+beforeEach(() => process.chdir(mkdtempSync(join(tmpdir(), "recraft-"))));
+afterEach(() => {
+  const folder = process.cwd();
+  process.chdir(INSTALLED);
+  rmSync(folder, { recursive: true });
+});
+
+/** @param {string[]} words */
+const lab = (...words) => spawnSync(process.execPath, [join(PACKAGE, "bin/recraft-lab.js"), ...words], { encoding: "utf8" });
+/** @param {string} file */
+const read = (file) => readFileSync(file, "utf8");
+/** @param {string} file @param {string | Buffer} content */
+const write = (file, content) => {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, content);
+};
+/** @param {string} html */
+const filmOf = (html) => / film="([^"]+)"/.exec(html)?.[1];
+/** @param {string} options @param {string} code */
+const block = (options, code) => `\`\`\`recraft ${options}\n${code}\`\`\`\n`;
+
+test("film writes a wide and a narrow film, and prints the element with picture and captions", () => {
+  write("a.scenario", SCENARIO);
+  const { status, stdout, stderr } = lab("film", "a.scenario", "--step", "1");
+  assert.deepEqual([status, stderr], [0, ""]);
+  assert.match(stdout, /^<recraft-lab .*step="1".*<img .*<li>Three nodes have started\.<\/li>.*<\/recraft-lab>\n$/);
+  const wide = filmOf(stdout);
+  const written = readdirSync("films").map((name) => `films/${name}`);
+  assert.deepEqual(written.sort(), [wide.replace(".svg", ".narrow.svg"), wide]);
+});
+
+test("film reads a file as Windows saves it", () => {
+  const windows = `\uFEFF${SCENARIO.replaceAll("\n", "\r\n")}`;
+  write("a.scenario", SCENARIO);
+  write("b.scenario", windows);
+  write("c.scenario", Buffer.from(windows, "utf16le"));
+  const [plain, ...others] = ["a", "b", "c"].map((name) => lab("film", `${name}.scenario`).stdout);
+  assert.ok(filmOf(plain));
+  assert.deepEqual(others, [plain, plain]);
+});
+
+test("film takes a name of the library, a language, a folder and an address", () => {
+  const { stdout } = lab("film", "election", "--lang", "es-MX", "--folder", "static/a", "--address", "/docs/a");
+  assert.match(stdout, /<li>[^<]*líder/);
+  assert.ok(existsSync(filmOf(stdout).replace("/docs/", "static/")));
+});
+
+test("film names the line of an error, and writes nothing", () => {
+  write("a.scenario", WRONG);
+  const { status, stdout, stderr } = lab("film", "a.scenario");
+  assert.deepEqual([status, stdout, existsSync("films")], [1, "", false]);
+  assert.match(stderr, /^recraft-lab: a\.scenario:3:1: .*crsh/);
+  assert.match(lab("film", "b.scenario").stderr, /there is no file b\.scenario/);
+  assert.match(lab("film", "a.scenario", "--force").stderr, /no option --force/);
+});
+
+test("film says why a figure has no film", () => {
+  write("a.scenario", "recraft scenario 1\nnodes 3\ncrash n2\n");
+  const { status, stdout, stderr } = lab("film", "a.scenario");
+  assert.deepEqual([status, filmOf(stdout)], [0, undefined]);
+  assert.match(stdout, /^<recraft-lab /);
+  assert.match(stderr, /caption/);
+});
+
+test("copy takes everything, or only what figures need", () => {
+  const all = (folder) => readdirSync(folder, { recursive: true }).sort();
+  lab("copy", "whole");
+  assert.deepEqual(all("whole"), all(join(PACKAGE, "page")));
+  lab("copy", "light", "--figures");
+  assert.deepEqual(
+    all("light").filter((path) => /posters|films|splits|preview/.test(String(path))),
+    [],
+  );
+  for (const page of ["light/index.html", "light/embed.html"]) {
+    assert.doesNotMatch(read(page), /data-posters|data-films/);
+    const named = [...read(page).matchAll(/="\.\/([^"]+)"/g)].map(([, path]) => path);
+    assert.ok(named.includes("boot.js"));
+    for (const path of named) assert.ok(existsSync(join("light", path)), path);
+  }
+});
+
+test("hugo warns with file and line, and removes only its own stale drawings", () => {
+  write("hugo.toml", "");
+  write("assets/recraft/0123456789abcdef.svg", "The author's picture");
+  write("content/a.md", `---\ntitle: A\n---\n${block("{step=1}", SCENARIO)}`);
+  assert.equal(lab("hugo").stderr, "");
+  const first = readdirSync("assets/recraft");
+  assert.ok(first.some((name) => name.endsWith(".narrow.svg")));
+
+  write("content/a.md", `---\ntitle: A\n---\n${block("step=1", WRONG)}`);
+  const { status, stderr } = lab("hugo");
+  assert.equal(status, 0);
+  assert.match(stderr, /a\.md:4: Hugo ignores options without braces.*\n.*a\.md:7:1: .*crsh/);
+  const kept = readdirSync("assets/recraft").filter((name) => first.includes(name));
+  assert.deepEqual(kept, ["0123456789abcdef.svg"]);
+});
+
+test("hugo leaves a hook that the author has changed or written", () => {
+  write("hugo.toml", "");
+  write("content/a.md", "");
+  lab("hugo");
+  const ours = read(HOOK);
+  write(HOOK, ours.replaceAll("\n", "\r\n"));
+  assert.deepEqual([lab("hugo").stderr, read(HOOK)], ["", ours]);
+
+  write(HOOK, `${ours}<hr>`);
+  assert.match(lab("hugo").stderr, /is your own file/);
+  assert.equal(read(HOOK), `${ours}<hr>`);
+
+  rmSync(HOOK);
+  write("layouts/_markup/render-codeblock-recraft.html", "{{ .Inner }}");
+  assert.match(lab("hugo").stderr, /is your own file/);
+  assert.ok(!existsSync(HOOK));
+});
+
+test("hugo writes nothing outside a Hugo site", () => {
+  assert.match(lab("hugo").stderr, /folder of your Hugo site/);
+  assert.deepEqual(readdirSync("."), []);
+});
+
+test("the plugin for remark draws films only if it has a folder and an address", () => {
+  const run = (options) => {
+    const script = `import recraft from "recraft-lab/remark";
+      const tree = { children: [{ type: "code", lang: "recraft", value: ${JSON.stringify(SCENARIO)} }] };
+      recraft(${JSON.stringify(options)})(tree, {});
+      console.log(tree.children[0].data.hProperties.film ?? "no film");`;
+    return spawnSync(process.execPath, ["--input-type=module", "--eval", script], { cwd: INSTALLED, encoding: "utf8" });
+  };
+  assert.equal(run(undefined).stdout, "no film\n");
+  assert.match(run({ folder: resolve("films") }).stderr, /films need a folder and its address/);
+  const address = run({ folder: resolve("films"), address: "/films/" }).stdout.trim();
+  assert.match(read(`.${address}`), /<svg/);
+});

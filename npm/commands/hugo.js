@@ -1,0 +1,118 @@
+// `recraft-lab hugo` prepares a Hugo site for code blocks with the language `recraft`.
+//
+// Hugo cannot start a program. So this command draws each block before the build, and a render hook looks for the drawing.
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
+import { blocksIn, plainText } from "../blocks.js";
+import { drawer, filesIn, placed, writeFilms, writeIfChanged } from "../draw.js";
+import { attributesOf } from "../fence.js";
+import { drawingName, readOptions } from "../hugo/options.js";
+import { copyForFigures, copyWholeLab, hasOtherFiles, hasWholeLab } from "./copy.js";
+import { fail, warn } from "./messages.js";
+
+const SETTINGS = /^(config|(hugo|config)\.(toml|ya?ml|json))$/;
+const LAB = "static/lab";
+const DRAWINGS = "assets/recraft";
+const DRAWING = /^[0-9a-f]{16}\.json$/;
+/** Old and new versions of Hugo look here. */
+const HOOK = "layouts/_default/_markup/render-codeblock-recraft.html";
+/** Since version 0.146, Hugo also looks here. */
+const NEWER_HOOK = "layouts/_markup/render-codeblock-recraft.html";
+const ONLY_FOR_MKDOCS = /^(recraft_mkdocs\.py$|drawing[/\\])/;
+
+/** The hook with a first line that shows whether its author has changed it later. @param {string} template */
+const signed = (template) => {
+  const sum = createHash("sha256").update(template).digest("hex").slice(0, 16);
+  return `{{- /* Written by \`recraft-lab hugo\`, which replaces this file unless you change it. Checksum: ${sum} */ -}}\n${template}`;
+};
+
+/** @param {string} file */
+const isAuthors = (file) => {
+  const text = plainText(readFileSync(file, "utf8"));
+  return text !== signed(text.slice(text.indexOf("\n") + 1));
+};
+
+const writeHook = () => {
+  const existing = [NEWER_HOOK, HOOK].find(existsSync);
+  if (existing && isAuthors(existing)) {
+    warn(`${existing} is your own file, so it stays as it is. To get the hook for films, delete it and run this command again`);
+    return;
+  }
+  const template = readFileSync(new URL("../hugo/render-codeblock-recraft.html", import.meta.url), "utf8");
+  writeIfChanged(existing ?? HOOK, signed(plainText(template)));
+};
+
+const copyLab = () => {
+  // The site can link to its whole lab.
+  if (hasWholeLab(LAB)) copyWholeLab(LAB);
+  else copyForFigures(LAB, ONLY_FOR_MKDOCS);
+};
+
+/**
+ * Draws a block in each language of the lab, because only Hugo knows the language of a page. Returns the warnings in English.
+ * @param {string} name @param {Record<string, string>} attributes
+ */
+const drawInAllLanguages = (name, attributes) => {
+  const figures = drawer().languages.map((lang) => ({ lang, ...drawer().draw(attributes, { address: "", lang }) }));
+  const { warnings } = figures.find(({ lang }) => lang === "en");
+  const forHook = warnings.map(({ line, text }) => (line > 0 ? `line ${line} of the scenario: ${text}` : text));
+  const drawings = {};
+  for (const { lang, html, files } of figures) {
+    writeFilms(DRAWINGS, files);
+    drawings[lang] = { html, files: Object.keys(files), warnings: forHook };
+  }
+  writeIfChanged(join(DRAWINGS, `${name}.json`), `${JSON.stringify(drawings, null, 2)}\n`);
+  return warnings;
+};
+
+/** Draws the blocks of a page, and returns the names of their drawings. @param {string} file */
+const drawPage = (file) => {
+  const names = [];
+  for (const { info, code, line } of blocksIn(readFileSync(file, "utf8"))) {
+    const { options, mistake } = readOptions(info);
+    if (mistake) warn(`${file}:${line}: ${mistake}`);
+    if (options.text && options.text !== "false") continue;
+    const name = drawingName(options, code);
+    const written = Object.entries(options).filter(([option]) => option !== "text");
+    for (const warning of drawInAllLanguages(name, attributesOf(written, code))) warn(placed(warning, file, line));
+    names.push(`${name}.json`);
+  }
+  return names;
+};
+
+/** These drawings, and the films that they name. @param {string[]} drawings */
+const withFilms = (drawings) => {
+  const filmsOf = (name) => {
+    try {
+      return Object.values(JSON.parse(readFileSync(join(DRAWINGS, name), "utf8"))).flatMap(({ files }) => files.map((file) => basename(file)));
+    } catch {
+      // A merge of two branches can break a drawing. It is drawn again or removed.
+      return [];
+    }
+  };
+  return new Set([...drawings, ...drawings.flatMap(filmsOf)]);
+};
+
+/** @param {string[]} named The folders with the pages. */
+export const hugo = (named) => {
+  if (!readdirSync(".").some((name) => SETTINGS.test(name))) fail("this folder has no hugo.toml. Run the command in the folder of your Hugo site");
+  const folders = named.length > 0 ? named : ["content"];
+  for (const folder of folders) {
+    const isFolder = statSync(folder, { throwIfNoEntry: false })?.isDirectory();
+    if (!isFolder) fail(`there is no folder ${folder}. Name the folders with your pages, such as: recraft-lab hugo docs blog`);
+  }
+  if (hasOtherFiles(LAB)) fail(`${LAB} contains other files, but the lab needs this folder. Move them to another one`);
+
+  copyLab();
+  writeHook();
+  // The author can have other files in the folder. Only those that a drawing names are ours.
+  const earlier = withFilms(existsSync(DRAWINGS) ? readdirSync(DRAWINGS).filter((name) => DRAWING.test(name)) : []);
+  const pages = folders.flatMap((folder) => filesIn(folder).map((path) => join(folder, path))).filter((file) => /\.(md|markdown|mdown)$/i.test(file));
+  const drawings = pages.flatMap(drawPage);
+  const used = withFilms(drawings);
+  for (const name of earlier) {
+    if (!used.has(name)) rmSync(join(DRAWINGS, name), { force: true });
+  }
+  console.log(`The lab is in ${LAB}. Blocks drawn into ${DRAWINGS}: ${drawings.length}. Run this command again when you add or change a block.`);
+};
