@@ -13,6 +13,7 @@ use super::host::{ask, frame, lab, open};
 const EMBEDDING: &str = include_str!("../../../../docs/embedding.md");
 const API: &str = include_str!("../../../../docs/embedding-api.md");
 pub(super) const RECIPES: &str = include_str!("../../../../docs/recipes.md");
+pub(super) const FOR_AUTHORS: &str = include_str!("../../../../docs/for-authors.md");
 const PACKAGE: &str = include_str!("../../../../npm/README.md");
 
 /// What stands for the address of the lab.

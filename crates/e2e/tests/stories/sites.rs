@@ -18,7 +18,7 @@ use xtask::process::{cargo_natively, command, run_aside};
 use xtask::{page::Form, project};
 
 use super::host::{ask, frame, lab, open};
-use super::manual::{LAB, blocks, expect_runs, recipe};
+use super::manual::{FOR_AUTHORS, LAB, blocks, expect_runs, recipe};
 
 /// Copies the sources of a site into an empty folder beside the installed generator, where Node looks for it. The
 /// tests run in several browsers at the same time, and each needs its own copy.
@@ -34,9 +34,16 @@ fn sources(generator: &str, name: &str) -> Outcome<PathBuf> {
 fn with_copied_lab(generator: &str, name: &str, place: &str) -> Outcome<PathBuf> {
     let folder = sources(generator, name)?;
     install(&folder)?;
-    let program = folder.join("node_modules/recraft-lab/bin/recraft-lab.js");
-    run_aside(command("node").arg(program).args(["copy", place]).current_dir(&folder))?;
+    run_aside(&mut npx(&folder, &format!("npx ./recraft-lab.tgz copy {place} --figures")))?;
     Ok(folder)
+}
+
+/// A command of the manual, in a folder where the package is installed.
+fn npx(folder: &Path, line: &str) -> Command {
+    let words = line.strip_prefix("npx ./recraft-lab.tgz ").expect("it is a command of the package");
+    let mut node = command("node");
+    node.arg("node_modules/recraft-lab/bin/recraft-lab.js").args(words.split(' ')).current_dir(folder);
+    node
 }
 
 /// A program that pip has installed.
@@ -99,13 +106,39 @@ fn install(folder: &Path) -> Outcome {
     run_aside(npm.arg(packages().join("recraft-lab.tgz")).current_dir(folder))
 }
 
-/// The first page has a library scenario, and the next one a scenario of the author with two captions.
-fn expect_figures(page: &Page, site: &Running) -> Outcome {
+/// The first page has a library scenario. Goes on to the next one, which has a scenario of the author with two captions.
+fn open_own_figure(page: &Page, site: &Running) -> Outcome {
     page.go_to(&site.url())?;
     page.within(&frame(page, "#first")?, |page| page.wait_for_text("There is no leader yet."))?;
     next_page(page)?;
-    page.wait_until("the next page", || Ok(!page.all("recraft-lab[size=medium]")?.is_empty()))?;
-    expect_own(page, "[size=medium]")
+    page.wait_until("the next page", || Ok(!page.all("recraft-lab[size=medium]")?.is_empty()))
+}
+
+/// The captions of the author's scenario in the sites.
+const CAPTIONS: [&str; 2] = ["Three nodes have started.", "n2 has crashed."];
+
+/// A script that gives a part of the film in a figure, if it is there.
+fn in_film(lab: &str, part: &str) -> String {
+    format!("document.querySelector('{lab}')?.shadowRoot?.querySelector('.film {part}')")
+}
+
+fn wait_for_caption(page: &Page, lab: &str, caption: &str) -> Outcome {
+    let script = format!("return {}?.textContent ?? '';", in_film(lab, ".says"));
+    page.wait_until(caption, || Ok(page.script::<String>(&script)?.contains(caption)))
+}
+
+/// A figure is a film that steps through these captions without the lab. After a press, the lab goes on at the last one.
+fn expect_film(page: &Page, lab: &str, captions: &[&str]) -> Outcome {
+    page.script::<()>(&format!("document.querySelector('{lab}').scrollIntoView({{ block: 'center' }});"))?;
+    for (place, caption) in captions.iter().enumerate() {
+        if place > 0 {
+            page.script::<()>(&format!("{}.click();", in_film(lab, ".next")))?;
+        }
+        wait_for_caption(page, lab, caption)?;
+    }
+    assert!(page.all(&format!("{lab} > iframe"))?.is_empty(), "the lab loads before a press");
+    page.script::<()>(&format!("{}.click();", in_film(lab, ".change")))?;
+    page.within(&frame(page, lab)?, |page| page.wait_for_text(captions[captions.len() - 1]))
 }
 
 /// A scenario of the author begins at its first caption, goes on to the second one, and follows the colours of the page.
@@ -157,6 +190,32 @@ fn expect_whole_lab(page: &Page) -> Outcome {
         })?;
         page.script("window.whole.close();")
     })
+}
+
+#[test]
+fn the_commands_of_the_npm_package_work() -> Outcome {
+    let folder = sources("bundlers", "commands")?;
+    install(&folder)?;
+    run_aside(command("node").arg("--test").arg(generators::site("package.test.mjs")).current_dir(&folder))
+}
+
+#[test]
+fn the_steps_for_authors_give_a_film() {
+    in_each_browser(|page| {
+        let folder = sources("bundlers", "authors")?;
+        install(&folder)?;
+        let commands = blocks(FOR_AUTHORS, "sh");
+        run_aside(&mut npx(&folder, commands[0]))?;
+        write(&folder, &[("crash.scenario", blocks(FOR_AUTHORS, "recraft text")[0])])?;
+        let printed = npx(&folder, commands[1]).output().or_fail("Node does not start")?;
+        assert!(printed.status.success(), "{}", String::from_utf8_lossy(&printed.stderr));
+        let figure = format!("<link rel=icon href='data:,'>{}", String::from_utf8_lossy(&printed.stdout));
+        let html = blocks(FOR_AUTHORS, "html")[0].replace("<!-- Paste the element here. -->", &figure);
+        write(&folder, &[("index.html", &html)])?;
+        let site = Site::new(folder).start(0)?;
+        page.go_to(&site.url())?;
+        expect_film(page, "recraft-lab", &["It takes all writes.", "is down.", "have elected a new primary."])
+    });
 }
 
 #[test]
@@ -243,7 +302,11 @@ fn options_survive_a_host_that_shortens_addresses() {
 fn a_code_block_is_a_figure_in_docusaurus() {
     in_each_browser(|page| {
         let docusaurus = ("@docusaurus/core/bin/docusaurus.mjs", &["build", "--no-minify"][..]);
-        expect_figures(page, &built(("docusaurus", "docusaurus"), docusaurus, "build")?)
+        let site = built(("docusaurus", "docusaurus"), docusaurus, "build")?;
+        open_own_figure(page, &site)?;
+        // Its block is empty.
+        page.find("recraft-lab[scenario=merge][film]")?;
+        expect_film(page, "[size=medium]", &CAPTIONS)
     });
 }
 
@@ -251,7 +314,9 @@ fn a_code_block_is_a_figure_in_docusaurus() {
 #[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_astro() {
     in_each_browser(|page| {
-        expect_figures(page, &built(("astro", "astro"), ("astro/bin/astro.mjs", &["build"]), "dist")?)
+        let site = built(("astro", "astro"), ("astro/bin/astro.mjs", &["build"]), "dist")?;
+        open_own_figure(page, &site)?;
+        expect_film(page, "[size=medium]", &CAPTIONS)
     });
 }
 
@@ -259,7 +324,9 @@ fn a_code_block_is_a_figure_in_astro() {
 #[ignore = "cargo xtask test sites"]
 fn the_npm_package_works_with_next() {
     in_each_browser(|page| {
-        expect_figures(page, &built(("next", "next"), ("next/dist/bin/next", &["build"]), "out")?)
+        let site = built(("next", "next"), ("next/dist/bin/next", &["build"]), "out")?;
+        open_own_figure(page, &site)?;
+        expect_own(page, "[size=medium]")
     });
 }
 
@@ -273,10 +340,9 @@ fn a_code_block_is_a_figure_in_mkdocs_with_instant_navigation() {
         page.script::<()>("window.isFirst = true;")?;
         next_page(page)?;
         page.find(OWN)?;
-        frame(page, OWN)?;
+        expect_film(page, OWN, &["n2 has crashed."])?;
         wait_for_crash(page, OWN, 1)?;
         assert!(page.script::<bool>("return window.isFirst === true;")?, "the page was loaded again");
-        page.within(&frame(page, OWN)?, |page| page.wait_for_text("n2 has crashed."))?;
         page.script::<()>("history.back();")?;
         page.find("#first")?;
         frame(page, "#first")?;
@@ -297,7 +363,11 @@ fn the_npm_package_works_in_vitepress_and_follows_a_framework() {
         assert!(bytes < 250_000, "a page without a figure loads {bytes} bytes");
         page.go_to(&format!("{}script.html", site.url()))?;
         expect_own(page, "#script")?;
-        expect_own(page, "[title=\"A node stops\"]")?;
+        expect_film(
+            page,
+            "recraft-lab[title=\"A node stops\"]",
+            &["Three {{ nodes }} have started.", CAPTIONS[1]],
+        )?;
         page.go_to(&site.url())?;
         frame(page, "#first")?;
         next_page(page)?;
@@ -309,6 +379,50 @@ fn the_npm_package_works_in_vitepress_and_follows_a_framework() {
         assert_eq!(ask(page, "#own", "state()")?["ms"], json!(500), "the same value starts the run again");
         page.find("#other")?.click()?;
         wait_for_crash(page, "#own", 1)
+    });
+}
+
+/// Builds the Hugo site in this folder, and returns what Hugo has said.
+fn hugo(folder: &Path) -> Outcome<String> {
+    let built = command("hugo").current_dir(folder).output().or_fail("Hugo does not start")?;
+    let said = String::from_utf8_lossy(&[built.stdout, built.stderr].concat()).into_owned();
+    assert!(built.status.success(), "{said}");
+    Ok(said)
+}
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn a_code_block_is_a_figure_in_hugo() {
+    if project::find_program("hugo").is_none() {
+        eprintln!("SKIPPED: the recipe for Hugo needs the program hugo on the PATH");
+        return;
+    }
+    in_each_browser(|page| {
+        let folder = sources("hugo", "hugo")?;
+        install(&folder)?;
+        let (_, rest) = recipe("Hugo").split_once("````text\n").expect("the recipe has a block");
+        let (block, _) = rest.split_once("````").expect("the block ends");
+        write(
+            &folder,
+            &[("content/own.md", block), ("content/own.es.md", block), ("content/new.md", block)],
+        )?;
+        run_aside(&mut npx(&folder, blocks(recipe("Hugo"), "sh")[0]))?;
+        write(&folder, &[("content/new.md", &block.replace("The node", "This node"))])?;
+        let said = hugo(&folder)?;
+        assert!(said.matches("WARN").count() == 1 && said.contains("new.md:1:1"), "{said}");
+        // Two languages, each wide and narrow.
+        assert_eq!(project::files(&folder.join("public/recraft"))?.len(), 4);
+
+        let site = Site { under: "/docs/".to_owned(), ..Site::new(folder.join("public")) }.start(0)?;
+        let captions = ["takes all writes.", "have elected a new leader."];
+        page.go_to(&format!("{}own/", site.url()))?;
+        expect_film(page, "recraft-lab", &captions)?;
+        page.go_to(&format!("{}es/own/", site.url()))?;
+        wait_for_caption(page, "recraft-lab", captions[0])?;
+        let back: String = page.script(&format!("return {}.outerHTML;", in_film("recraft-lab", ".back")))?;
+        assert!(back.contains("Atrás"), "{back}");
+        page.go_to(&format!("{}new/", site.url()))?;
+        page.within(&frame(page, "recraft-lab")?, |page| page.wait_for_text("This node with the crown"))
     });
 }
 
@@ -372,7 +486,7 @@ fn a_code_block_is_a_figure_in_mdbook() {
         )?;
         run_aside(command("mdbook").arg("build").arg(&folder))?;
         page.go_to(&Site::new(folder.join("book")).start(0)?.url())?;
-        page.within(&frame(page, "recraft-lab")?, |page| page.wait_for_text("n2 has crashed."))
+        expect_film(page, "recraft-lab", &["n2 has crashed."])
     });
 }
 
