@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { blocksIn, plainText } from "../blocks.js";
-import { drawer, filesIn, placed, writeFilms, writeIfChanged } from "../draw.js";
+import { drawer, filesIn, PAGE, placed, writeFilms, writeIfChanged } from "../draw.js";
 import { attributesOf } from "../fence.js";
 import { drawingName, readOptions } from "../hugo/options.js";
 import { copyForFigures, copyWholeLab, hasOtherFiles, hasWholeLab } from "./copy.js";
@@ -19,6 +19,8 @@ const DRAWING = /^[0-9a-f]{16}\.json$/;
 const HOOK = "layouts/_default/_markup/render-codeblock-recraft.html";
 /** Since version 0.146, Hugo also looks here. */
 const NEWER_HOOK = "layouts/_markup/render-codeblock-recraft.html";
+/** The program and the texts of the lab. They have other names in each version. */
+const NAMED_BY_HASH = /^(recraft-lab|words[/\\][\w-]+)-[0-9a-f]{12,16}(\.js|_bg\.wasm|\.txt)$/;
 const ONLY_FOR_MKDOCS = /^(recraft_mkdocs\.py$|drawing[/\\])/;
 
 /** The hook with a first line that shows whether its author has changed it later. @param {string} template */
@@ -47,6 +49,9 @@ const copyLab = () => {
   // The site can link to its whole lab.
   if (hasWholeLab(LAB)) copyWholeLab(LAB);
   else copyForFigures(LAB, ONLY_FOR_MKDOCS);
+  // Each update would add some megabytes to the site.
+  const ofEarlierLabs = filesIn(LAB).filter((path) => NAMED_BY_HASH.test(path) && !existsSync(join(PAGE, path)));
+  for (const path of ofEarlierLabs) rmSync(join(LAB, path));
 };
 
 /**

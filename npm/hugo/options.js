@@ -24,7 +24,8 @@ export const readOptions = (info) => {
     options[name.toLowerCase()] = value;
     rest = rest.slice(whole.length);
   }
-  if (/[^\s,]/.test(rest)) return { options, mistake: `Hugo cannot read “${rest.trim()}”. Write each option with a value, as in ${EXAMPLE}` };
+  if (/[^\s,]/.test(rest))
+    return { options, mistake: `the options cannot be read from “${rest.trim()}” on. Write each one with a value, as in ${EXAMPLE}` };
   if (outside.trim()) return { options, mistake: `Hugo ignores options without braces. Write them as in ${EXAMPLE}` };
   return { options };
 };

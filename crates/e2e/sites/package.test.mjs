@@ -111,6 +111,17 @@ test("hugo warns with file and line, and removes only its own stale drawings", (
   assert.deepEqual(kept, ["0123456789abcdef.svg"]);
 });
 
+test("hugo removes the program of an earlier lab", () => {
+  write("hugo.toml", "");
+  write("content/a.md", "");
+  const files = ["recraft-lab.js", "notes.txt", "recraft-lab-0123456789abcdef_bg.wasm", "words/es-lessons-0123456789abcdef.txt"];
+  for (const file of files) write(`static/lab/${file}`, "");
+  lab("hugo");
+  const kept = files.filter((file) => existsSync(`static/lab/${file}`));
+  assert.deepEqual(kept, ["recraft-lab.js", "notes.txt"]);
+  assert.ok(readdirSync("static/lab").some((name) => /^recraft-lab-.*wasm$/.test(name)));
+});
+
 test("hugo leaves a hook that the author has changed or written", () => {
   write("hugo.toml", "");
   write("content/a.md", "");
