@@ -24,6 +24,8 @@ recraft-lab copy FOLDER     copy the lab into a folder of your site, such as sta
 recraft-lab film FILE       draw a scenario as a film, and print the element for your page. FILE can be a name from the library
   --size SIZE       small, medium (default) or large
   --step N          begin with this caption
+  --layout LAYOUT   ring or logs (default: as the scenario says)
+  --theme THEME     light, dark or system (default: the colours of your page)
   --lang CODE       en (default), es or zh
   --title TEXT      the name of the figure for screen readers
   --folder FOLDER   write the film into this folder (default: films)
@@ -41,7 +43,7 @@ const FLAG = /** @type {const} */ ({ type: "boolean" });
 const OPTIONS = {
   serve: { port: TEXT, host: TEXT, "no-open": FLAG },
   copy: { figures: FLAG, force: FLAG },
-  film: { size: TEXT, step: TEXT, lang: TEXT, title: TEXT, folder: TEXT, address: TEXT },
+  film: { size: TEXT, step: TEXT, layout: TEXT, theme: TEXT, lang: TEXT, title: TEXT, folder: TEXT, address: TEXT },
 };
 
 /** @returns {{ values: Record<string, any>, positionals: string[] }} */

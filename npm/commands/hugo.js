@@ -55,20 +55,44 @@ const copyLab = () => {
 };
 
 /**
- * Draws a block in each language of the lab, because only Hugo knows the language of a page. Returns the warnings in English.
- * @param {string} name @param {Record<string, string>} attributes
+ * @typedef {object} Drawing What the hook reads for one block.
+ * @property {string} lab The fingerprint of the lab that has drawn it.
+ * @property {import("../drawing/drawer.mjs").Warning[]} warnings
+ * @property {Record<string, { html: string, files: string[] }>} figures By their language.
+ */
+
+/** @param {string} name @returns {Drawing | undefined} */
+const readDrawing = (name) => {
+  try {
+    return JSON.parse(readFileSync(join(DRAWINGS, name), "utf8"));
+  } catch {
+    // The block is new, or a merge of two branches has broken the file. Then the block is drawn again.
+    return undefined;
+  }
+};
+
+/** @param {Drawing | undefined} drawing */
+const filmsOf = (drawing) => Object.values(drawing?.figures ?? {}).flatMap(({ files }) => files.map((file) => basename(file)));
+
+/**
+ * Draws a block in each language of the lab, because only Hugo knows the language of a page. Keeps a drawing that is still right.
+ * @param {string} name @param {Record<string, string>} attributes @returns {Drawing}
  */
 const drawInAllLanguages = (name, attributes) => {
-  const figures = drawer().languages.map((lang) => ({ lang, ...drawer().draw(attributes, { address: "", lang }) }));
-  const { warnings } = figures.find(({ lang }) => lang === "en");
-  const forHook = warnings.map(({ line, text }) => (line > 0 ? `line ${line} of the scenario: ${text}` : text));
-  const drawings = {};
-  for (const { lang, html, files } of figures) {
+  const lab = drawer().fingerprint();
+  const earlier = readDrawing(name);
+  if (earlier?.lab === lab && earlier.warnings.length === 0 && filmsOf(earlier).every((file) => existsSync(join(DRAWINGS, file)))) return earlier;
+  /** @type {Drawing} */
+  const drawing = { lab, warnings: [], figures: {} };
+  for (const lang of drawer().languages) {
+    const { html, files, warnings } = drawer().draw(attributes, { address: "", lang });
     writeFilms(DRAWINGS, files);
-    drawings[lang] = { html, files: Object.keys(files), warnings: forHook };
+    drawing.figures[lang] = { html, files: Object.keys(files) };
+    // The other languages have the same warnings in other words.
+    if (drawing.warnings.length === 0) drawing.warnings = warnings;
   }
-  writeIfChanged(join(DRAWINGS, `${name}.json`), `${JSON.stringify(drawings, null, 2)}\n`);
-  return warnings;
+  writeIfChanged(join(DRAWINGS, name), `${JSON.stringify(drawing, null, 2)}\n`);
+  return drawing;
 };
 
 /** Draws the blocks of a page, and returns the names of their drawings. @param {string} file */
@@ -78,26 +102,17 @@ const drawPage = (file) => {
     const { options, mistake } = readOptions(info);
     if (mistake) warn(`${file}:${line}: ${mistake}`);
     if (options.text && options.text !== "false") continue;
-    const name = drawingName(options, code);
+    const name = `${drawingName(options, code)}.json`;
     const written = Object.entries(options).filter(([option]) => option !== "text");
-    for (const warning of drawInAllLanguages(name, attributesOf(written, code))) warn(placed(warning, file, line));
-    names.push(`${name}.json`);
+    const { warnings } = drawInAllLanguages(name, attributesOf(written, code));
+    for (const warning of warnings) warn(placed(warning, file, line));
+    names.push(name);
   }
   return names;
 };
 
 /** These drawings, and the films that they name. @param {string[]} drawings */
-const withFilms = (drawings) => {
-  const filmsOf = (name) => {
-    try {
-      return Object.values(JSON.parse(readFileSync(join(DRAWINGS, name), "utf8"))).flatMap(({ files }) => files.map((file) => basename(file)));
-    } catch {
-      // A merge of two branches can break a drawing. It is drawn again or removed.
-      return [];
-    }
-  };
-  return new Set([...drawings, ...drawings.flatMap(filmsOf)]);
-};
+const withFilms = (drawings) => new Set([...drawings, ...drawings.map(readDrawing).flatMap(filmsOf)]);
 
 /** @param {string[]} named The folders with the pages. */
 export const hugo = (named) => {

@@ -51,6 +51,7 @@ export const plainElement = (attributes) => {
 export class Drawer {
   #page;
   #patienceS;
+  #fingerprint = "";
   /** @type {Record<string, { file: string, lessons: string }>} */
   #words;
   /** @type {{ worker: Worker, port: import("node:worker_threads").MessagePort, answered: Int32Array } | null} */
@@ -69,10 +70,13 @@ export class Drawer {
 
   /** A text that is different for each build of the lab. With it, the cache of a site does not keep the films of an earlier build. */
   fingerprint() {
-    const hash = createHash("sha256");
-    hash.update(readFileSync(join(this.#page, "many_runs_bg.wasm")));
-    hash.update(JSON.stringify(this.#words));
-    return hash.digest("hex").slice(0, 16);
+    if (!this.#fingerprint) {
+      const hash = createHash("sha256");
+      hash.update(readFileSync(join(this.#page, "many_runs_bg.wasm")));
+      hash.update(JSON.stringify(this.#words));
+      this.#fingerprint = hash.digest("hex").slice(0, 16);
+    }
+    return this.#fingerprint;
   }
 
   /**

@@ -111,6 +111,19 @@ test("hugo warns with file and line, and removes only its own stale drawings", (
   assert.deepEqual(kept, ["0123456789abcdef.svg"]);
 });
 
+test("hugo draws a block again only if a part of its drawing is missing", () => {
+  write("hugo.toml", "");
+  write("content/a.md", block("", SCENARIO));
+  lab("hugo");
+  const [first, second] = readdirSync("assets/recraft").filter((name) => name.endsWith(".svg"));
+  write(`assets/recraft/${first}`, "not drawn again");
+  lab("hugo");
+  assert.equal(read(`assets/recraft/${first}`), "not drawn again");
+  rmSync(`assets/recraft/${second}`);
+  lab("hugo");
+  for (const name of [first, second]) assert.match(read(`assets/recraft/${name}`), /<svg/);
+});
+
 test("hugo removes the program of an earlier lab", () => {
   write("hugo.toml", "");
   write("content/a.md", "");
