@@ -265,6 +265,8 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
         this.#fromStep = step;
         return this.#begin();
       }
+      // From now on, the height in the element's own style no longer counts. But the film may begin only when the whole page is read.
+      if (this.hasAttribute("film")) this.#slot.style.minHeight = `${this.#heightOfFilm()}px`;
       const arrive = () => {
         if (!this.isConnected || this.#asked !== null) return;
         this.#release();
@@ -352,7 +354,9 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       this.#watchTheme();
       if (this.#hasRun()) {
         for (const message of mistakes(this)) this.#warn({ code: "field", message });
-        return allowsFilm(this) && !this.#from ? this.#beginFilm() : this.#open();
+        if (allowsFilm(this) && !this.#from) return this.#beginFilm();
+        this.#endFilm();
+        return this.#open();
       }
       const empty = setTimeout(() => this.#frame || this.#fail(this.#nothing()), EMPTY_MS);
       signal.addEventListener("abort", () => clearTimeout(empty));
@@ -360,10 +364,18 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
 
     /** The height of the element with its border, until the lab says another one. */
     #height() {
-      const stage = STAGES[this.getAttribute("size")] ?? STAGES.medium;
-      // The border is one pixel wide on each side. A film has the same height on every page: see crates/film/src/shape.rs.
-      if (this.#undoFilm) return stage + BESIDE.wide + CAPTIONS + 2;
-      return stage + BESIDE[this.#isNarrow() ? "narrow" : "wide"] + (this.#hasCaptions() ? CAPTIONS : 0) + 2;
+      if (this.#undoFilm) return this.#heightOfFilm();
+      // The border is one pixel wide on each side.
+      return this.#stageHeight() + BESIDE[this.#isNarrow() ? "narrow" : "wide"] + (this.#hasCaptions() ? CAPTIONS : 0) + 2;
+    }
+
+    /** A film has the same height on every page: see crates/film/src/shape.rs. */
+    #heightOfFilm() {
+      return this.#stageHeight() + BESIDE.wide + CAPTIONS + 2;
+    }
+
+    #stageHeight() {
+      return STAGES[this.getAttribute("size")] ?? STAGES.medium;
     }
 
     #isNarrow() {
@@ -520,9 +532,7 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       if (this.#isSandboxed()) {
         frame.setAttribute("sandbox", flag(this, "sandbox") || "allow-scripts allow-popups allow-popups-to-escape-sandbox");
       }
-      const size = this.getAttribute("size") || "medium";
-      const stage = STAGES[size] ?? STAGES.medium;
-      const height = size === "fill" ? "100%" : `${this.#height()}px`;
+      const height = this.getAttribute("size") === "fill" ? "100%" : `${this.#height()}px`;
       for (const [name, value] of Object.entries({
         all: "initial",
         display: "block",
@@ -551,7 +561,7 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       this.querySelectorAll(":scope > iframe[slot=frame]").forEach((old) => old.remove());
       if (packed) {
         this.#slot.style.minHeight = height;
-        this.#draw(packed, stage);
+        this.#draw(packed, this.#stageHeight());
         this.#reach = () => {
           this.#reach = null;
           this.append(frame);

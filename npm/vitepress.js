@@ -38,14 +38,6 @@ const renderBlocks = (md, element) => {
 /** Turns the blocks into figures without films. Works with markdown-it in other tools, too. @param {any} md */
 export const markdownIt = (md) => renderBlocks(md, plainElement);
 
-/** A drawn element in a form that Vue leaves as it is. @param {string} html */
-const forVue = (html) => {
-  // Vue divides a srcset at each comma of the picture, and imports the parts as files.
-  const whole = html.replace(/( srcset="data:[^,"]*,)([^"]*)/g, (_, type, picture) => type + picture.replaceAll(",", "%2C"));
-  // Without v-pre, Vue would run {{ … }} in a caption.
-  return whole.replace("<recraft-lab", "<recraft-lab v-pre");
-};
-
 /** The films of one site. They stay in memory until the site is built, so nothing is written into its sources. */
 class Films {
   /** @type {Map<string, string>} */
@@ -67,7 +59,8 @@ class Films {
       },
     });
     for (const [name, svg] of Object.entries(files)) this.#files.set(name, svg);
-    return forVue(html);
+    // Without v-pre, Vue would run {{ … }} in a caption.
+    return html.replace("<recraft-lab", "<recraft-lab v-pre");
   }
 
   /** A plugin for `vitepress dev`. */

@@ -50,8 +50,10 @@ impl Poster<'_> {
     /// The attributes of an image with the first picture. The one with this name has its address.
     fn still(&self, film: &Film, name: &str) -> Attributes {
         let svg = Animation::still(&film.start).svg(1, "", self.story.options.theme);
-        // In `srcset`, a space would end the address.
-        let address = data_address(&svg).replace(' ', "%20");
+        // In `srcset`, a space would end the address. Vue also ends it at each comma after the first one.
+        let whole = data_address(&svg);
+        let (kind, picture) = whole.split_once(',').unwrap_or_default();
+        let address = format!("{kind},{}", picture.replace(' ', "%20").replace(',', "%2C"));
         let values =
             [(name, address), ("width", film.stage.0.to_string()), ("height", film.stage.1.to_string())];
         values.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()

@@ -94,7 +94,7 @@ fn press(page: &Page, css: &str) -> Outcome {
     page.click_at(x, y)
 }
 
-/// Fails unless the only report of the browser has this text.
+/// Waits until the browser reports this text. Then it forgets all reports, so that the test can pass.
 fn expect_report(page: &Page, text: &str) -> Outcome {
     page.wait_until(text, || Ok(page.trouble()?.iter().any(|report| report.to_string().contains(text))))?;
     page.forget_reports()
@@ -171,6 +171,7 @@ fn the_lab_takes_over_at_the_same_caption_with_the_same_picture() {
                 page.script::<()>("document.querySelector('#a').shadowRoot.querySelector('.next').click();")?;
             }
             wait_for_caption(page, "Another node leads.")?;
+            page.wait_for_rest()?;
             let film = page.picture()?;
             assert_eq!(ask(page, "#a", "state()")?["hash"], json!(hash));
             wait_for_lab(page)?;
@@ -178,6 +179,7 @@ fn the_lab_takes_over_at_the_same_caption_with_the_same_picture() {
                 page.wait_for_text("Another node leads.")?;
                 page.wait_for_rest()
             })?;
+            page.wait_for_rest()?;
             let share = share_of_difference(page, [&film, &page.picture()?])?;
             eprintln!("{} at {width} px: {:.1} % of the pixels differ", page.browser(), 100.0 * share);
             assert!(share < 0.05, "{width} px: {share}");
@@ -256,6 +258,20 @@ fn a_page_that_waits_for_the_lab_gets_it_without_a_press() {
             wait(page, "lab.dataset.heard === '3'")?;
         }
         Ok(())
+    });
+}
+
+#[test]
+fn a_figure_keeps_its_height_while_the_page_is_read() {
+    in_each_browser(|page| {
+        let mut host = Host {
+            script: "document.body.dataset.height = document.querySelector('#a').offsetHeight;",
+            ..Host::of("early", CRASH)?
+        };
+        // MkDocs loads the script of the lab without `defer`.
+        host.figure.html += &format!("<script src='{}recraft-lab.js'></script>", host.lab.url());
+        host.open(page)?;
+        wait(page, "document.body.dataset.height === '535' && part('.film')")
     });
 }
 

@@ -153,7 +153,7 @@ fn terms_stay_inside_their_node_or_on_its_rim_in_any_language_and_size() {
                     .iter()
                     .find(|(text, ..)| text.starts_with(['m', 'M']))
                     .unwrap_or_else(|| panic!("no term in {radius}"));
-                let corner = (width(text, face.size) / 2.0).hypot(at.y - mark.at.y + 0.3 * face.size);
+                let corner = libm::hypotf(width(text, face.size) / 2.0, at.y - mark.at.y + 0.3 * face.size);
                 let is_on_rim = at.y - mark.at.y > 0.8 * radius && width(text, face.size) <= 2.4 * radius;
                 assert!((corner <= 0.87 * radius || is_on_rim) && face.size >= 13.0, "{text} in {radius}");
             }
