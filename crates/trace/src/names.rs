@@ -37,6 +37,9 @@ impl Names {
     }
 }
 
+/// How far into a name [`short`] looks for the part that differs, in characters.
+const MIDDLE_MAX: usize = 64;
+
 /// Names for small places, with at most this many characters if possible. They keep the part that differs.
 #[must_use]
 pub fn short(names: &[Arc<str>], length_max: usize) -> Vec<String> {
@@ -59,7 +62,11 @@ pub fn short(names: &[Arc<str>], length_max: usize) -> Vec<String> {
     // Keep the beginning, or else the end, or else a part of both.
     let cut_all =
         |head: usize| joined.iter().map(|name| cut(name, head, length_max)).collect::<Vec<String>>();
-    let mut forms = std::iter::once(length_max - 1).chain(0..length_max - 1).map(cut_all);
+    let ends = std::iter::once(length_max - 1).chain(0..length_max - 1).map(cut_all);
+    // Some names differ only in their middle.
+    let middles =
+        (1..MIDDLE_MAX).map(|from| joined.iter().map(|name| middle(name, from, length_max)).collect());
+    let mut forms = ends.chain(middles);
     let differ = |names: &Vec<String>| names.iter().collect::<BTreeSet<_>>().len() == names.len();
     forms.find(differ).unwrap_or_else(|| cut_all(0))
 }
@@ -72,6 +79,15 @@ fn cut(name: &str, head: usize, length_max: usize) -> String {
     }
     let tail = length_max - 1 - head;
     name.chars().take(head).chain(['…']).chain(name.chars().skip(count - tail)).collect()
+}
+
+/// The part of a name from this character on, between two ellipses, if the name is too long.
+fn middle(name: &str, from: usize, length_max: usize) -> String {
+    if name.chars().count() < from + length_max {
+        return cut(name, 0, length_max);
+    }
+    let part: String = name.chars().skip(from).take(length_max.saturating_sub(2)).collect();
+    format!("…{part}…")
 }
 
 /// A name without the separator at its end.
@@ -100,6 +116,10 @@ mod tests {
         assert_eq!(
             short(&["east-database1", "east-database2", "west-database1"]),
             ["e…atabase1", "e…atabase2", "w…atabase1"]
+        );
+        assert_eq!(
+            short(&["prod-eu-west-1a-etcd.local", "prod-eu-west-1b-etcd.local", "prod-us-1"]),
+            ["…-west-1a…", "…-west-1b…", "us-1"]
         );
         assert_eq!(short(&["n1", "n2"]), ["n1", "n2"]);
         assert_eq!(short(&["172.19.64.105:8300"]), ["172.19.64…"]);
