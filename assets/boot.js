@@ -149,6 +149,8 @@ const showFirstMoment = () => {
     setTimeout(done, document.hidden ? 0 : 1000);
   });
 };
+// The id of the button that the reader has pressed before the program was there. The program gets this press when it starts.
+let earlyPress = "";
 // Films move while the program loads. A page that the service worker has stored starts too soon for them.
 const hasFilms = () => Boolean(document.body.dataset.films) && (window.origin === "null" || !navigator.serviceWorker?.controller);
 // The cluster of the first screen. The program goes on from the moment that the visitor has reached (src/features/first_screen/mod.rs).
@@ -173,7 +175,8 @@ const playStory = async (language, program) => {
     await new Promise((done) => setTimeout(done, 300));
     const { FilmPlayer, loadFilm } = await import(address("./film-player.js"));
     const film = await loadFilm(`films/${name}.${language}.svg`, stage.clientWidth - 2);
-    return new FilmPlayer(film, { step: 1, onNeed: () => {} });
+    const player = new FilmPlayer(film, { step: 1, onNeed: () => player.say("loading") });
+    return player;
   };
   const player = await Promise.race([load().catch(() => undefined), program.then(() => undefined)]);
   if (!player) return;
@@ -186,18 +189,18 @@ const playStory = async (language, program) => {
   stage.parentElement.classList.add("with-film");
   await program;
   await player.whenStill();
+  if (player.wantsNext) earlyPress = "lesson-next";
   if (player.stop.step <= 1) return;
   options.set("step", String(player.stop.step));
   history.replaceState(null, "", `?${options}`);
 };
-// The button that leads into the course. The program is told of an early press when it is there.
-let isPressed = false;
+// The button that leads into the course.
 const earlyButton = () => {
   const button = document.createElement("button");
   button.className = "first-button";
   button.textContent = /=[^0]/.test(recall("recraft-lessons") ?? "") ? t("Continue") : t("Start");
   button.addEventListener("click", () => {
-    isPressed = true;
+    earlyPress = "start";
     button.textContent = t("Starting…");
   });
   return button;
@@ -226,7 +229,7 @@ try {
     const compiled = compile();
     const loaded = Promise.all([compiled, language.words()]);
     await start(compiled, Promise.all([loaded, playStory(language.code(), loaded)]));
-    if (isPressed) document.getElementById("start")?.click();
+    if (earlyPress) document.getElementById(earlyPress)?.click();
     // What is needed without a network is fetched when the reader no longer waits for anything.
     if (location.protocol !== "blob:") setTimeout(() => keepForLater(language.code()).catch(() => {}), 3000);
   }

@@ -10,6 +10,7 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
   const KEPT_MAX = 64;
   /** A lab starts when it has been in view for so many milliseconds. So it does not start while the reader scrolls past. */
   const LOOK_MS = 1000;
+  const NARROW = 600;
   const one = (name, values) => (values.includes(options.get(name)) ? options.get(name) : values[0]);
 
   const size = one("size", ["fill", "small", "medium", "large"]);
@@ -37,6 +38,8 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
   // As in assets/element/film-player.js, the picture is in the middle of the stage, and becomes smaller if it must.
   const fitPicture = ({ clientWidth, clientHeight }) => {
     const [width, height] = film;
+    // A phone was turned, so the film's picture no longer suits the page.
+    if (clientWidth > 0 && clientWidth < NARROW !== width < NARROW) delete page.dataset.film;
     const scale = Math.min(1, clientWidth / width, clientHeight / height);
     const left = Math.round((clientWidth - scale * width) / 2);
     const top = Math.round((clientHeight - scale * height) / 2);

@@ -221,6 +221,7 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
     #fromStep;
     /** The lab's way into the place of the film, once it has begun. @type {Promise<void> | null} */
     #takingOver = null;
+    #onStart = () => {};
     /** Whether a script of the page waits for the program, so that the program must load without a press. */
     #isWaitedFor = false;
     /** Whether all listeners of the page have heard `recraft-ready` from the film. */
@@ -259,7 +260,7 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       if (this.#asked !== null) {
         // The page has moved the element, so the browser loads the frame again.
         const moment = this.#moment;
-        const step = this.#player?.stop.step;
+        const step = this.#player?.stop.step ?? this.#fromStep;
         this.#end();
         if (step === undefined) this.#from = moment;
         this.#fromStep = step;
@@ -289,9 +290,15 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
 
     attributeChangedCallback(name, before, after) {
       if (this.#asked === null || before === after) return;
-      if (name === "theme") this.#followTheme();
-      else if (name === "title") this.#frame && (this.#frame.title = after || "ReCraft Lab");
-      else this.#renew();
+      if (name === "theme") {
+        this.#followTheme();
+        if (this.#player && !allowsFilm(this)) this.#loadProgram();
+      } else if (name === "title") {
+        if (this.#frame) this.#frame.title = after || "ReCraft Lab";
+        if (this.#player) this.#player.element.ariaLabel = after || this.#player.film.title;
+      } else {
+        this.#renew();
+      }
     }
 
     /** Starts again if the author asks for something else now. Several changes at a time mean one new frame. */
@@ -432,12 +439,15 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       });
       this.#player?.element.remove();
       this.#player = player;
+      this.#fromStep = undefined;
+      if (this.title) player.element.ariaLabel = this.title;
       this.#followTheme();
       this.shadowRoot.adoptedStyleSheets = [sheet, ...player.sheets];
       this.#before.after(player.element);
       this.#before.className = "before gone";
-      if (this.#isWaitedFor || player.stop.needsProgram) {
-        if (player.stop.needsProgram && this.getAttribute("start") !== "press") player.say("loading");
+      const isNeeded = player.stop.needsProgram === "here" && this.getAttribute("start") !== "press";
+      if (isNeeded) player.say("loading");
+      if (this.#isWaitedFor || isNeeded) {
         this.#open();
       } else if (!this.#hasSaidReady) {
         // The element cannot know of listeners that were added before its script ran. They can call its methods now.
@@ -462,21 +472,30 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
     }
 
     /** Brings the lab to the caption of the film, and shows it in its place. The reader can use the film until then. */
-    #takeOver() {
-      this.#takingOver ??= (async () => {
-        const player = this.#player;
-        await this.#tellOwn();
-        let stop, state;
-        do {
-          await player.whenStill();
-          stop = player.stop;
-          state = await this.#ask({ type: "step", to: stop.step });
-        } while (player.isMoving || stop !== player.stop);
-        if (player !== this.#player) return;
-        if (state.hash !== stop.hash) console.warn("recraft-lab: The film is from another version of the lab. Draw it again.", this);
-        this.#fadeToLab(player);
-      })();
-      return this.#takingOver;
+    async #takeOver() {
+      const player = this.#player;
+      // On a slow line, this takes longer than a request would wait.
+      await this.#whenStarted();
+      await this.#tellOwn();
+      let stop, state;
+      do {
+        await player.whenStill();
+        stop = player.stop;
+        state = await this.#ask({ type: "step", to: stop.step });
+      } while (player.isMoving || stop !== player.stop);
+      if (player !== this.#player) return;
+      if (state.hash !== stop.hash) console.warn("recraft-lab: The film is from another version of the lab. Draw it again.", this);
+      this.#fadeToLab(player);
+      if (player.wantsNext) await this.#ask({ type: "step", to: "caption" });
+    }
+
+    /** Waits until the program of this frame has started. @returns {Promise<void>} */
+    #whenStarted() {
+      const { signal } = this.#undoFrame;
+      return new Promise((resolve, reject) => {
+        this.#onStart = resolve;
+        signal.addEventListener("abort", () => reject(signal.reason), { once: true });
+      });
     }
 
     /** @param {FilmPlayer} player */
@@ -521,6 +540,8 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
     #open() {
       const address = this.#address();
       this.#addLooks(address.searchParams);
+      // A lab that was moved goes on at its moment.
+      if (this.#from) address.searchParams.delete("step");
       this.#scheme = this.#chosenTheme();
       if (this.#scheme !== "auto") address.searchParams.set("theme", this.#scheme);
       this.#origin = address.origin;
@@ -574,6 +595,8 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       if (this.#player) {
         frame.inert = true;
         frame.style.setProperty("opacity", "0", "important");
+        this.#takingOver = this.#takeOver();
+        this.#takingOver.catch((error) => frame === this.#frame && this.#fail(error));
         return;
       }
       if (this.#hasPoster()) frame.style.setProperty("visibility", "hidden", "important");
@@ -667,7 +690,8 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       if (this.#isWritten()) {
         const autoplays = flag(this, "autoplay") !== null && !wantsNoMotion();
         const what = this.hasAttribute("trace") ? { trace: await this.#file(this.getAttribute("trace")) } : { code: (await this.#text()).trim() };
-        if (MARKUP.test(what.code) && SCENARIO.test(what.code)) throw this.#changed(what.code);
+        // A film proves that the text is the one that its author has written.
+        if (!this.#player && MARKUP.test(what.code) && SCENARIO.test(what.code)) throw this.#changed(what.code);
         await this.#ask({ type: "load", ...what, ms, play: playsOn ?? (autoplays || flag(this, "play") !== null) });
       } else {
         const link = this.getAttribute("link");
@@ -841,8 +865,7 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
         this.#isReady();
         if (!this.#isWritten() && !this.#slot.hidden) this.#reveal();
         if (!this.#hasSaidReady) this.#tell("ready", {});
-        const frame = this.#frame;
-        if (this.#player) this.#takeOver().catch((error) => frame === this.#frame && this.#fail(error));
+        this.#onStart();
       } else if (data.type === "error") {
         if (data.shown) this.#warn(data.error);
         else this.#fail(data.error);
@@ -940,8 +963,8 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       if (this.#player) {
         // The answer has the state at the caption that the reader sees.
         this.#player.skip();
-        if (!this.#frame) this.#open();
-        await this.#takeOver();
+        this.#loadProgram();
+        await this.#takingOver;
       } else if (this.#undoFilm) {
         this.#endFilm();
         this.#open();

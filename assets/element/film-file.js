@@ -8,16 +8,18 @@
 /** @typedef {{ text: string, icon: string, filled: boolean }} Sign */
 /** @typedef {{ sign: Sign, area: { x: number, y: number, width: number, height: number, round: boolean } | null }} Target */
 /**
- * @typedef {{ step: number, hash: string, reelMs: number, meanwhile: string, title?: string, says: Words[][], next: string, isLast?: boolean,
- *   needsProgram?: boolean, yourMove?: { how: Sign | null, targets: Target[] }, outline: string[] }} Stop
+ * @typedef {{ step: number, hash: string, reelMs: number, meanwhile: string, title?: string, says: Words[], learned?: Words[][], next: string,
+ *   isLast?: boolean, needsProgram?: "here" | "next", yourMove?: { how: Sign | null, targets: Target[] }, outline: string[] }} Stop
  */
 /**
  * @typedef {{ fingerprint: number, language: string, languageTag: string, direction: string, title: string, width: number, height: number,
  *   fonts: string, ground: Colour, colours: Record<string, Colour>, firstStep: number, startStep: number, stops: Stop[],
- *   reels: Shape[], words: Record<"back" | "skip" | "change" | "loading" | "failed" | "ready" | "outline" | "yourMove", string> }} Film
+ *   reels: Shape[], words: Record<"back" | "skip" | "change" | "loading" | "failed" | "ready" | "learned" | "outline" | "yourMove", string> }} Film
  */
 
 const FILM_VERSION = 1;
+/** After this time, the figure stops waiting for its film. */
+const FILM_PATIENCE_MS = 15_000;
 /** Below this width of the stage, a figure has the layout for phones. */
 export const NARROW = 600;
 const SHAPES = ["g", "path", "circle", "text"];
@@ -48,7 +50,8 @@ const fetchSvg = (address) =>
     request.open("GET", address);
     request.responseType = "document";
     request.overrideMimeType("image/svg+xml");
-    request.onerror = () => reject(new Error("it cannot be loaded"));
+    request.timeout = FILM_PATIENCE_MS;
+    request.onerror = request.ontimeout = () => reject(new Error("it cannot be loaded"));
     request.onload = () => {
       if (request.status !== 200) reject(new Error(`the server answers with ${request.status}`));
       else resolve(request.response);

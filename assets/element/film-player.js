@@ -49,10 +49,16 @@ const wordsOf = ({ text, bold, code, named, tint, hue }) => {
   return bold ? make("strong", "", shown) : shown;
 };
 
-/** @param {Stop} stop */
-const captionOf = ({ title, says }) => {
-  const paragraphs = says.map((paragraph) => make("p", "", ...paragraph.map(wordsOf)));
-  return title ? [make("p", "title", title), ...paragraphs] : paragraphs;
+/** @param {Stop} stop @param {Film} film */
+const captionOf = ({ title, says, learned }, { words }) => {
+  /** @type {HTMLElement[]} */
+  const parts = [make("p", "", ...says.map(wordsOf))];
+  if (title) parts.unshift(make("p", "title", title));
+  if (learned) {
+    const items = learned.map((what) => make("li", "", ...what.map(wordsOf)));
+    parts.push(make("strong", "", words.learned), make("ul", "learned", ...items));
+  }
+  return parts;
 };
 
 /** @param {Pick<Sign, "icon" | "filled">} sign */
@@ -78,6 +84,9 @@ export class FilmPlayer {
   #way = null;
   #pressedAt = -Infinity;
   #wantsChange = false;
+  #wantsNext = false;
+  #isLoading = false;
+  #stageHeight;
   #onNeed;
   #stage = make("div", "stage");
   #view = make("div", "view");
@@ -98,6 +107,7 @@ export class FilmPlayer {
   constructor(film, { step, onNeed }) {
     this.film = film;
     this.#onNeed = onNeed;
+    this.#stageHeight = film.height;
     filmSheet ??= sheetOf(FILM_STYLES);
     this.sheets = [filmSheet, sheetOf(colourRules(film))];
     this.#stage.append(this.#view, this.#outline);
@@ -125,18 +135,26 @@ export class FilmPlayer {
 
   /** The height that the card leaves for the picture. */
   get stageHeight() {
-    return this.#stage.clientHeight;
+    this.#fit();
+    return this.#stageHeight;
+  }
+
+  /** Whether the reader has pressed Next at this stop, from which only the program can go on. */
+  get wantsNext() {
+    return this.#wantsNext;
   }
 
   /** Tells the reader how the program is doing. @param {"loading" | "failed"} what */
   say(what) {
     this.#status.textContent = this.film.words[what];
+    this.#isLoading = what === "loading";
+    this.#markNext();
   }
 
   /** Fades into what is behind the film, and leaves the page. A reader who has asked to change the run then learns how. */
   async leave() {
     const duration = wantsNoMotion() ? 0 : FADE_MS;
-    const hasHint = this.#wantsChange && !this.stop.yourMove && !this.stop.needsProgram;
+    const hasHint = this.#wantsChange && !this.stop.yourMove && this.stop.needsProgram !== "here" && !this.#wantsNext;
     this.#status.textContent = hasHint ? this.film.words.ready : "";
     this.element.classList.add("leaving");
     const parts = [...this.element.children].filter((part) => part !== this.#status);
@@ -162,12 +180,19 @@ export class FilmPlayer {
     const { words, stops } = this.film;
     this.#says.ariaLive = "polite";
     this.#says.ariaAtomic = this.#meanwhile.ariaHidden = "true";
-    // Invisible copies of all captions keep the card as high as the longest one. So the picture does not move.
+    // Invisible copies of all captions keep the card as high as the longest one. So the picture does not move. Only the list at the end
+    // takes room from the stage.
     const room = (stop) => {
       const buttons = (stop.yourMove?.targets ?? []).filter(({ area }) => !area).map(({ sign }) => make("button", "", sign.text));
-      return make("div", "room", ...captionOf(stop), ...howOf(stop, buttons));
+      return make("div", "room", make("div", "says", ...captionOf(stop, this.film)), ...howOf(stop, buttons));
     };
-    const rows = make("div", "rows", make("div", "shown", this.#says, this.#how), this.#meanwhile, ...stops.map(room));
+    const rows = make(
+      "div",
+      "rows",
+      make("div", "shown", this.#says, this.#how),
+      this.#meanwhile,
+      ...stops.filter(({ learned }) => !learned).map(room),
+    );
     const change = make("button", "change", words.change);
     change.lang = this.film.languageTag;
     this.#back.textContent = words.back;
@@ -182,6 +207,10 @@ export class FilmPlayer {
   /** Puts the picture into the middle of the stage, and makes it smaller if it must. assets/embed.js does the same. */
   #fit() {
     const { clientWidth, clientHeight } = this.#stage;
+    // A hidden figure has no size.
+    if (clientHeight === 0) return;
+    if (!this.stop.learned) this.#stageHeight = clientHeight;
+    this.element.style.setProperty("--stage", `${clientHeight}px`);
     const { width, height } = this.film;
     const scale = Math.min(1, clientWidth / width, clientHeight / height);
     const left = Math.round((clientWidth - scale * width) / 2);
@@ -195,27 +224,34 @@ export class FilmPlayer {
     clearTimeout(way?.timer);
     this.#way = null;
     this.#place = place;
+    this.#wantsNext = false;
     const { stop } = this;
     const { onStage, inCard } = this.#targets();
     this.#view.replaceChildren(restingPicture(this.film, place), ...onStage);
     this.#outline.replaceChildren(...stop.outline.map((line) => make("li", "", line)));
     this.element.classList.remove("moving");
     this.element.dataset.place = String(place);
-    this.#says.replaceChildren(...captionOf(stop));
+    this.#says.replaceChildren(...captionOf(stop, this.film));
     this.#how.replaceChildren(...howOf(stop, inCard));
     this.#back.ariaDisabled = String(place === 0);
     this.#next.textContent = stop.next;
-    this.#next.ariaDisabled = String(Boolean(stop.needsProgram));
+    this.#markNext();
     // Until the reader has made their move, this is not the best thing to press.
     this.#next.classList.toggle("second", Boolean(stop.yourMove));
     for (const resolve of way?.arrived ?? []) resolve();
+  }
+
+  /** The main button is grey while all that it could do is under way. */
+  #markNext() {
+    const waits = this.stop.needsProgram === "here" || this.#wantsNext;
+    this.#next.ariaDisabled = String(this.#isLoading && waits);
   }
 
   /** The reader comes to a stop. @param {number} place */
   #arrive(place) {
     this.#keepFocus();
     this.#show(place);
-    if (this.stop.needsProgram) this.#onNeed();
+    if (this.stop.needsProgram === "here") this.#onNeed();
   }
 
   /** The buttons of a move. When all of them have been pressed, the film goes on. */
@@ -259,7 +295,10 @@ export class FilmPlayer {
 
   /** Plays the way to the next stop. A second press skips it. */
   #goOn() {
-    if (this.stop.needsProgram) return this.#onNeed();
+    if (this.stop.needsProgram) {
+      this.#wantsNext = this.stop.needsProgram === "next";
+      return this.#onNeed();
+    }
     if (this.stop.isLast) return this.#arrive(this.#start);
     const to = this.#place + 1;
     if (this.#way || wantsNoMotion()) return this.#arrive(to);

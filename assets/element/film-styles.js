@@ -13,15 +13,17 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 .stage { position: relative; flex: 1 1 0; min-height: 160px; overflow: hidden; direction: ltr; cursor: pointer; }
 .view { position: absolute; transform-origin: 0 0; }
 .view svg { display: block; }
-.status { position: absolute; inset: 8px 8px auto; width: fit-content; pointer-events: none; }
+.status { position: absolute; inset: calc(var(--stage, 160px) - 8px) 8px auto; translate: 0 -100%; width: fit-content; pointer-events: none; }
 .status:not(:empty) { padding: 4px 12px; border: 1px solid var(--line); border-radius: 15px; background: var(--surface); font-size: 14px; }
 .unseen { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }
 .card { display: flex; flex-direction: column; gap: 4px; padding: 12px; border-top: 1px solid var(--line); background: var(--surface); max-height: calc(100% - 160px); }
 .rows { display: grid; flex: 1 1 auto; grid-template-columns: minmax(0, 1fr); overflow: auto; }
-.rows > * { grid-area: 1 / 1; font-size: 16px; overflow-wrap: anywhere; }
+.says { display: grid; flex: 1 0 auto; align-content: start; gap: 2px; }
+.learned { display: grid; gap: 8px; margin: 0 0 4px; padding-inline-start: 18px; }
+.rows > * { display: flex; flex-direction: column; grid-area: 1 / 1; font-size: 16px; overflow-wrap: anywhere; }
 .room, .moving .shown, .film:not(.moving) .meanwhile { visibility: hidden; }
 .meanwhile, .title { color: var(--ink-2); }
-.film .title { margin-bottom: 2px; font-size: 13px; font-weight: 600; }
+.film .title { font-size: 13px; font-weight: 600; }
 .film code { padding: 0.05em 0.25em; border-radius: 0.25em; background: var(--sunken); font: 0.9em ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace; font-weight: inherit; }
 .named { --tint: var(--line); --hue: var(--ink); padding: 0.03em 0.2em; border-radius: 0.35em; background: var(--tint); color: var(--hue); font-weight: 700; word-break: keep-all; }
 .as-lacking { --tint: light-dark(#fff0d2, #392c0c); --hue: light-dark(#694500, #f9d280); }
@@ -34,7 +36,7 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 .sign svg { width: 62%; height: 62%; stroke-width: 1.9; }
 .film button { min-height: 48px; padding: 0 10px; border: 0; border-radius: 12px; background: none; color: var(--ink-2); font: inherit; font-weight: 550; line-height: 1.2; cursor: pointer; touch-action: manipulation; }
 .film button[aria-disabled="true"] { opacity: 0.45; cursor: default; }
-.film .how button { min-height: 44px; border: 2px solid var(--yours); color: var(--yours-word); }
+.film .how button { min-height: 44px; border: 2px solid light-dark(#d0690a, #fcb33a); background: light-dark(#ffefdc, #362510); color: var(--yours-word); font-weight: 650; }
 .film .target { position: absolute; width: max(var(--wide), 44px); height: max(var(--high), 44px); min-height: 0; padding: 0; translate: -50% -50%; }
 .target .sign { position: absolute; left: calc(50% + var(--wide) / 2 + 12px); top: 50%; width: 30px; height: 30px; border: 2px solid var(--surface); translate: -50% -50%; }
 .film .round { border-radius: 50%; }
@@ -46,6 +48,7 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 @media (hover: hover) { .film .ways button:hover:not(.next, [aria-disabled="true"]) { background: var(--sunken); color: var(--ink); } }
 @container (width < 600px) {
 .card { gap: 8px; }
+.film .how button { flex: 1 1 auto; }
 .rows > * { font-size: 15px; line-height: 1.35; }
 .target:not(.round) .sign { left: calc(50% + var(--wide) / 2 - 10px); top: calc(50% + var(--high) / 2 + 12px); }
 }`;

@@ -11,7 +11,6 @@ use crate::data_address;
 use crate::file::Film;
 use crate::request::Attributes;
 use crate::shape::Size;
-use crate::stop::plain_paragraphs;
 use crate::story::Story;
 
 /// A part of a page, for tools that build pages from trees.
@@ -63,7 +62,7 @@ impl Poster<'_> {
     fn captions(&self) -> Vec<Node> {
         let places = self.story.start..=*self.story.places().end();
         let said = places.filter(|place| self.story.beat(*place).is_some());
-        let texts = said.flat_map(|place| plain_paragraphs(self.story, place));
+        let texts = said.map(|place| self.story.plain(self.story.caption(place)));
         texts.map(|text| plain("li", vec![Node::Text(text)])).collect()
     }
 }

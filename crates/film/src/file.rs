@@ -81,6 +81,7 @@ struct Buttons {
     failed: &'static str,
     /// What the reader can do when the program is there.
     ready: &'static str,
+    learned: &'static str,
     outline: &'static str,
     your_move: &'static str,
 }
@@ -134,6 +135,7 @@ impl Film {
                 loading: t!("The simulator is loading…"),
                 failed: t!("The simulator did not load. Press “Change the run” to try again."),
                 ready: t!("Press a node to crash it or to cut it off."),
+                learned: t!("What you know now:"),
                 outline: t!("Outline of the stage"),
                 your_move: t!("Your move"),
             },

@@ -43,9 +43,16 @@ const PADDING: f32 = 12.0;
 const LINE_AND_BUTTONS: f32 = 1.0 + 48.0;
 /// The title above the first caption.
 const TITLE: f32 = 21.0;
+/// The list of what the reader has learned.
+const LIST_GAP: f32 = 8.0;
+const LIST_INDENT: f32 = 18.0;
+/// Only the end has this list. There, the picture may become smaller by so much, as in `styles/embed.css`.
+const STAGE_GIVES: f32 = 100.0;
 
 /// The sizes inside the card.
 struct Card {
+    /// The width of a line. On a phone, most pages have margins.
+    width: f32,
     letters: f32,
     line: f32,
     /// The gap above the buttons.
@@ -55,19 +62,19 @@ struct Card {
 }
 
 impl Width {
-    /// The width of the stage. It fits into the text of most documentation sites, and into a phone with margins. In a narrower
-    /// element, the picture is made smaller.
+    /// The width of the stage. In a narrower element, the picture is made smaller. The wide one fits into the text of most
+    /// documentation sites. The narrow one is as wide as a phone, because less has no room for two clients.
     const fn pixels(self) -> f32 {
         match self {
             Self::Wide => 686.0,
-            Self::Narrow => 340.0,
+            Self::Narrow => 388.0,
         }
     }
 
     const fn card(self) -> Card {
         match self {
-            Self::Wide => Card { letters: 16.0, line: 23.2, gap: 4.0, row_of_move: 52.0 },
-            Self::Narrow => Card { letters: 15.0, line: 20.25, gap: 8.0, row_of_move: 52.0 },
+            Self::Wide => Card { width: 662.0, letters: 16.0, line: 23.2, gap: 4.0, row_of_move: 52.0 },
+            Self::Narrow => Card { width: 316.0, letters: 15.0, line: 20.25, gap: 8.0, row_of_move: 52.0 },
         }
     }
 
@@ -81,9 +88,18 @@ impl Width {
     fn height_of_card(self, story: &Story, place: usize) -> f32 {
         const LINES_MAX: usize = 40;
         let card = self.card();
-        let lines = |text: &String| wrap(text, card.letters, self.pixels() - 2.0 * PADDING, LINES_MAX).len();
-        let lines: usize = stop::plain_paragraphs(story, place).iter().map(lines).sum();
-        let mut height = 2.0 * PADDING + LINE_AND_BUTTONS + card.gap + card.line * lines as f32;
+        let height_of =
+            |text: &str, width: f32| card.line * wrap(text, card.letters, width, LINES_MAX).len() as f32;
+        let mut height = 2.0 * PADDING
+            + LINE_AND_BUTTONS
+            + card.gap
+            + height_of(&story.plain(story.caption(place)), card.width);
+        if !story.learned_at(place).is_empty() {
+            height += card.line - STAGE_GIVES;
+        }
+        for what in story.learned_at(place) {
+            height += LIST_GAP + height_of(&story.plain(what), card.width - LIST_INDENT);
+        }
         if stop::title(story, place).is_some() {
             height += TITLE;
         }

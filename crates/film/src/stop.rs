@@ -1,6 +1,6 @@
 //! What stands beside the picture where the film stops: the same words and buttons as in the card of the lab.
 
-use recraft_history::lesson::{Piece, Press, Says, Spot, with_node_names};
+use recraft_history::lesson::{Beat, Piece, Press, Says, Spot};
 use recraft_scene::board::in_words;
 use recraft_scene::icons;
 use recraft_scene::name_look::{self, Look};
@@ -17,7 +17,7 @@ use recraft_words::t;
 use serde::Serialize;
 
 use crate::camera::{Camera, Reel};
-use crate::story::Story;
+use crate::story::{Need, Story};
 
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -32,12 +32,14 @@ pub(crate) struct Stop {
     meanwhile: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     title: Option<String>,
-    /// The paragraphs of the caption.
-    says: Vec<Vec<Words>>,
+    says: Vec<Words>,
+    /// At the end: what the reader knows now.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    learned: Vec<Vec<Words>>,
     /// The name of the main button.
     next: String,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    needs_program: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    needs_program: Option<Need>,
     /// Whether the main button starts the figure again.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     is_last: bool,
@@ -111,7 +113,7 @@ impl Stop {
         let stage = OnStage { is_moving: false, shows_quorum: reel.last.cue.shows_quorum() };
         let mut outline = Outline::of_run(world, &facts, &facts.asked_keys(), stage).lines(world.names());
         let view = camera.view_at(place);
-        if view.board.is_some() && !story.needs_program(place) {
+        if view.board.is_some() && story.need(place) != Some(Need::Here) {
             outline.extend(in_words(world, &view));
         }
         Self {
@@ -120,9 +122,10 @@ impl Stop {
             reel_ms: reel.animation.length_once_ms(),
             meanwhile: meanwhile(reel.left_out_us),
             title: title(story, place).map(str::to_owned),
-            says: says(story, place, world),
+            says: words_of(story.caption(place), story, place, world),
+            learned: story.learned_at(place).iter().map(|what| words_of(what, story, place, world)).collect(),
             next: next(story, place),
-            needs_program: story.needs_program(place),
+            needs_program: story.need(place),
             is_last: story.is_last(place),
             your_move: your_move(story.presses(place), &reel.last, world),
             outline,
@@ -147,31 +150,8 @@ pub(crate) fn title(story: &Story, place: usize) -> Option<&str> {
     }
 }
 
-/// The texts at a place as the author has written them. At the end, the last caption stays.
-fn paragraphs(story: &Story, place: usize) -> Vec<String> {
-    let lesson = &story.lesson;
-    let text = match story.beat(place).or(lesson.script.beats.last()).map(|beat| &beat.says) {
-        Some(Says::Answer { because: Some(text), .. }) => text.clone(),
-        Some(Says::Caption { text, .. } | Says::Question { text, .. } | Says::Answer { text, .. }) => {
-            text.clone()
-        }
-        None => String::new(),
-    };
-    let mut paragraphs = vec![text];
-    if story.beat(place).is_none() && !lesson.learned.is_empty() {
-        paragraphs.push(format!("**{}**", t!("What you know now:")));
-        paragraphs.extend(lesson.learned.iter().map(|what| format!("• {what}")));
-    }
-    paragraphs
-}
-
-/// The same texts as a reader sees them.
-pub(crate) fn plain_paragraphs(story: &Story, place: usize) -> Vec<String> {
-    let names = &story.lesson.script.run.setup.names;
-    paragraphs(story, place).iter().map(|text| with_node_names(text, names)).collect()
-}
-
-fn says(story: &Story, place: usize, world: &World) -> Vec<Vec<Words>> {
+/// The caption at a place, or another text that stands there.
+fn words_of(text: &str, story: &Story, place: usize, world: &World) -> Vec<Words> {
     let beat = story.beat(place);
     let phrases = match beat.map(|beat| &beat.says) {
         Some(Says::Caption { phrases, .. }) => &phrases[..],
@@ -190,8 +170,7 @@ fn says(story: &Story, place: usize, world: &World) -> Vec<Vec<Words>> {
             _ => plain,
         }
     };
-    let paragraph = |text: &String| name_look::pieces(text, phrases, world).iter().map(words).collect();
-    paragraphs(story, place).iter().map(paragraph).collect()
+    name_look::pieces(text, phrases, world).iter().map(words).collect()
 }
 
 impl Words {
@@ -206,11 +185,16 @@ impl Words {
 }
 
 fn next(story: &Story, place: usize) -> String {
+    if story.need(place) == Some(Need::Here) {
+        return t!("Start the lab").into();
+    }
     if story.is_last(place) {
         return t!("Start again").into();
     }
-    if let Some(own) = story.beat(place).and_then(|beat| beat.button()) {
-        return with_node_names(own, &story.lesson.script.run.setup.names);
+    let beat = story.beat(place);
+    let of_side_road = beat.and_then(Beat::side_road).map(|(_, button)| button);
+    if let Some(own) = of_side_road.or(beat.and_then(Beat::button)) {
+        return story.plain(own);
     }
     if story.presses(place).is_empty() { word_for_next(&story.lesson, place) } else { t!("Show me") }.into()
 }

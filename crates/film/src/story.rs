@@ -2,13 +2,14 @@
 
 use std::ops::RangeInclusive;
 
-use recraft_history::lesson::{Beat, Layout, Lesson, Press, Says, YourMove};
+use recraft_history::lesson::{Beat, Layout, Lesson, Press, Says, YourMove, with_node_names};
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::model::Scenario;
 use recraft_script::{Report, most_similar, parse, play_in_its_edition};
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
+use serde::Serialize;
 
 use crate::request::{Options, Request};
 use crate::{NoFilm, Warning};
@@ -19,6 +20,16 @@ pub(crate) struct Story {
     has_task: bool,
     /// The place at which the figure begins. A place is the number of a beat, and the end comes after the last one.
     pub(crate) start: usize,
+}
+
+/// When the reader needs the simulator at a place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Need {
+    /// For a question, a challenge or a task, or because the reader is a node.
+    Here,
+    /// Only to go on, because a side road leads into another scenario.
+    Next,
 }
 
 impl Story {
@@ -86,15 +97,44 @@ impl Story {
             || (self.lesson.ends_with(place) && !self.has_task && self.presses(place).is_empty())
     }
 
-    /// Whether the reader needs the simulator here: for a question, a challenge, a task, or a side road into another scenario.
-    pub(crate) fn needs_program(&self, place: usize) -> bool {
-        let Some(beat) = self.beat(place) else { return self.has_task };
-        match &beat.says {
-            Says::Caption { your_move, .. } => {
-                *your_move == Some(YourMove::Challenge) || beat.side_road().is_some()
-            }
-            Says::Question { .. } | Says::Answer { .. } => true,
+    fn needs_program(&self, place: usize) -> bool {
+        self.need(place).is_some()
+    }
+
+    pub(crate) fn need(&self, place: usize) -> Option<Need> {
+        let Some(beat) = self.beat(place) else {
+            return if self.has_task { Some(Need::Here) } else { None };
+        };
+        let is_node = self.lesson.script.you_at(place).is_some();
+        let is_caption = matches!(beat.says, Says::Caption { .. });
+        if is_node || !is_caption || beat.your_move() == Some(&YourMove::Challenge) {
+            Some(Need::Here)
+        } else if beat.side_road().is_some() {
+            Some(Need::Next)
+        } else {
+            None
         }
+    }
+
+    /// The text at a place, as the author has written it. At the end, the last one stays.
+    pub(crate) fn caption(&self, place: usize) -> &str {
+        match self.beat(place).or(self.lesson.script.beats.last()).map(|beat| &beat.says) {
+            Some(Says::Answer { because: Some(text), .. }) => text,
+            Some(Says::Caption { text, .. } | Says::Question { text, .. } | Says::Answer { text, .. }) => {
+                text
+            }
+            None => "",
+        }
+    }
+
+    /// What the reader has learned. Only the end says it.
+    pub(crate) fn learned_at(&self, place: usize) -> &[String] {
+        if self.beat(place).is_none() { &self.lesson.learned } else { &[] }
+    }
+
+    /// A text of the author as a reader sees it.
+    pub(crate) fn plain(&self, text: &str) -> String {
+        with_node_names(text, &self.lesson.script.run.setup.names)
     }
 
     /// The presses of a guided move. Its outcome is in the script, so a film can show it.

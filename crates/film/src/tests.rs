@@ -6,6 +6,7 @@ use recraft_script::{parse, play};
 use serde_json::{Value, json};
 
 use crate::camera::Camera;
+use crate::file::Film;
 use crate::shape::Width;
 use crate::story::Story;
 use crate::{Figure, Request, answer, draw, english_library};
@@ -42,9 +43,9 @@ fn a_film_has_the_words_the_buttons_and_the_states_of_its_captions() {
     let figure = figure(&[("code", CRASH)]);
     assert_eq!(of_stops(&figure, "next"), ["Stop db", "Start again"]);
     let says = of_stops(&figure, "says");
-    assert_eq!((&says[0][0][0]["text"], &says[0][0][0]["named"]), (&json!("db"), &json!("")));
-    assert_eq!(says[0][0][2], json!({ "text": "primary", "bold": true }));
-    assert_eq!(says[1][0][1], json!({ "text": "node", "code": true }));
+    assert_eq!((&says[0][0]["text"], &says[0][0]["named"]), (&json!("db"), &json!("")));
+    assert_eq!(says[0][2], json!({ "text": "primary", "bold": true }));
+    assert_eq!(says[1][1], json!({ "text": "node", "code": true }));
     let end = play(&parse(CRASH).unwrap()).world;
     assert_eq!(of_stops(&figure, "hash")[1], format!("{:016x}", end.state_hash()));
     let outlines = of_stops(&figure, "outline");
@@ -93,7 +94,7 @@ fn a_guided_move_has_its_targets_and_a_question_ends_the_film() {
         ask \"Who leads?\" answer \"No node.\"\nsay \"The secret.\"";
     let figure = figure(&[("code", code)]);
     assert_eq!(figure.warnings, []);
-    assert_eq!(of_stops(&figure, "needsProgram"), [Value::Null, json!(true)]);
+    assert_eq!(of_stops(&figure, "needsProgram"), [Value::Null, json!("here")]);
     let your_move = of_stops(&figure, "yourMove").remove(0);
     assert_eq!(your_move["how"]["text"], "Press n1 and n2 to crash them");
     let targets = your_move["targets"].as_array().unwrap();
@@ -102,6 +103,25 @@ fn a_guided_move_has_its_targets_and_a_question_ends_the_film() {
     for text in [wide_file(&figure), &figure.html[figure.html.find("<picture").unwrap()..]] {
         assert!(!text.contains("No node.") && !text.contains("The secret."));
     }
+}
+
+#[test]
+fn a_film_ends_where_a_side_road_begins_or_the_reader_becomes_a_node() {
+    let split = figure(&[("scenario", "watch-a-split"), ("step", "1")]);
+    assert_eq!(of_stops(&split, "needsProgram").last().unwrap(), "next");
+    assert_eq!(of_stops(&split, "next").last().unwrap(), "Add clients");
+    let story = Story::of(&request(&[("scenario", "chapter-1")]), &english_library()).unwrap();
+    let first_as_node = (0..).find(|place| story.lesson.script.you_at(*place).is_some());
+    assert_eq!(Some(*story.places().end()), first_as_node);
+}
+
+#[test]
+fn a_narrow_film_has_room_for_two_clients() {
+    let story =
+        Story::of(&request(&[("scenario", "why-a-split-is-hard"), ("step", "3")]), &english_library())
+            .unwrap();
+    let film = Film::of(&story, Width::Narrow).unwrap();
+    assert_eq!(film.start.clients().map(|client| client.id.to_string()).collect::<Vec<_>>(), ["k1", "k2"]);
 }
 
 #[test]
@@ -155,7 +175,7 @@ fn a_wrong_figure_has_a_warning_with_its_line() {
 fn the_words_of_an_author_stay_text() {
     let code = "recraft scenario 1\nnodes 3\nnames n1 \"<b>\"\nsay \"n1 & {{ x }} </metadata> \\\"]]>\\\"\"";
     let figure = figure(&[("code", code), ("title", "\"><script>")]);
-    assert_eq!(of_stops(&figure, "says")[0][0][1]["text"], " & {{ x }} </metadata> \"]]>\"");
+    assert_eq!(of_stops(&figure, "says")[0][1]["text"], " & {{ x }} </metadata> \"]]>\"");
     let html = &figure.html;
     assert!(!html.contains("<b>") && !html.contains("<script") && !html.contains('\n'), "{html}");
     assert!(html.contains("<li>&lt;b&gt; &amp; &#123;&#123; x }}"), "{html}");

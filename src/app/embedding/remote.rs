@@ -206,6 +206,11 @@ impl App {
     /// The picture is in its place at once, so that the lab can take over from a film without a movement.
     fn jump_to_caption(&mut self, number: usize) -> Result<(), Refusal> {
         let Some(card) = self.page.session.lesson() else { return Ok(()) };
+        // One more than the last caption is the end.
+        let end = card.lesson.script.beats.len() + usize::from(!card.lesson.has_opening);
+        if number > end {
+            return Err(Refusal::new("too-far", t!("This run has fewer captions.")));
+        }
         let place = number.checked_sub(1).map_or(0, |written| card.lesson.place_of(written));
         let step = Action::Lesson(LessonStep::To(place));
         if card.left {

@@ -165,7 +165,7 @@ fn the_lab_takes_over_at_the_same_caption_with_the_same_picture() {
         for width in [390, 690, 762] {
             host.open(page)?;
             page.script::<()>(&format!("document.body.style.width = '{width}px';"))?;
-            let picture = if width < 600 { 340 } else { 686 };
+            let picture = if width < 600 { 388 } else { 686 };
             wait(page, &format!("part('.film svg')?.getAttribute('width') === '{picture}'"))?;
             for _ in 0..3 {
                 page.script::<()>("document.querySelector('#a').shadowRoot.querySelector('.next').click();")?;
@@ -205,6 +205,7 @@ fn a_reader_who_wants_to_change_the_run_can_crash_a_node() {
         page.click_at(x, y)?;
         page.within(&frame(page, "#a")?, |page| page.find("#tool-crash")?.click())?;
         page.wait_until("n2 to be down", || Ok(ask(page, "#a", "state()")?["nodes"][1]["up"] == false))?;
+        assert_eq!(ask(page, "#a", "step(9)")?["code"], "too-far");
         // A number leads back to the script.
         let state = ask(page, "#a", "step(3)")?;
         assert_eq!((&state["nodes"][0]["up"], &state["nodes"][1]["up"]), (&json!(false), &json!(true)));
@@ -272,6 +273,36 @@ fn a_figure_keeps_its_height_while_the_page_is_read() {
         host.figure.html += &format!("<script src='{}recraft-lab.js'></script>", host.lab.url());
         host.open(page)?;
         wait(page, "document.body.dataset.height === '535' && part('.film')")
+    });
+}
+
+#[test]
+fn a_lab_that_takes_over_in_a_hidden_figure_has_its_stage() {
+    in_each_browser(|page| {
+        Host::of("hidden", CRASH)?.open(page)?;
+        wait_for_caption(page, "db is the primary.")?;
+        page.script::<()>("document.querySelector('#a').hidden = true;")?;
+        ask(page, "#a", "pause()")?;
+        page.script::<()>("document.querySelector('#a').hidden = false;")?;
+        page.within(&frame(page, "#a")?, |page| {
+            page.wait_until("the stage", || Ok(page.find("#stage")?.place()?[3] > 300.0))
+        })
+    });
+}
+
+#[test]
+fn a_press_that_leads_into_a_side_road_is_not_lost_while_the_program_loads() {
+    let attributes = [("id", "a"), ("scenario", "watch-a-split"), ("step", "1")]
+        .map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let figure = draw(&Request { attributes: attributes.into(), address: String::new() }, &english_library());
+    in_each_browser(|page| {
+        Host { figure: figure.clone(), ..Host::of("side-road", CRASH)? }.open(page)?;
+        wait(page, "part('.next')?.textContent === 'Add clients' && !lab.querySelector('iframe')")?;
+        press(page, ".next")?;
+        wait_for_lab(page)?;
+        page.within(&frame(page, "#a")?, |page| {
+            page.wait_until("the side road", || Ok(!page.all("#lesson[data-beats='3']")?.is_empty()))
+        })
     });
 }
 
@@ -378,7 +409,7 @@ fn the_first_screen_moves_before_the_program_is_there_and_then_goes_on() {
 #[test]
 fn a_linked_story_plays_its_film_and_the_lab_begins_at_the_same_caption() {
     in_each_browser(|page| {
-        if !open_without_program(page, "?scenario=watch-a-split")? {
+        if !open_without_program(page, "?scenario=raft-in-five-minutes")? {
             return Ok(());
         }
         wait(page, "part('.film .next')")?;
