@@ -19,7 +19,7 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 .card { display: flex; flex-direction: column; gap: 4px; padding: 12px; border-top: 1px solid var(--line); background: var(--surface); max-height: calc(100% - 160px); }
 .rows { display: grid; flex: 1 1 auto; grid-template-columns: minmax(0, 1fr); overflow: auto; }
 .says { display: grid; flex: 1 0 auto; align-content: start; gap: 2px; }
-.learned { display: grid; gap: 8px; margin: 0 0 4px; padding-inline-start: 18px; }
+.learned { display: grid; gap: 8px; margin: 0 0 8px; padding-inline-start: 18px; }
 .rows > * { display: flex; flex-direction: column; grid-area: 1 / 1; font-size: 16px; overflow-wrap: anywhere; }
 .room, .moving .shown, .film:not(.moving) .meanwhile { visibility: hidden; }
 .meanwhile, .title { color: var(--ink-2); }

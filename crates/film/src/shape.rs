@@ -95,7 +95,7 @@ impl Width {
             + card.gap
             + height_of(&story.plain(story.caption(place)), card.width);
         if !story.learned_at(place).is_empty() {
-            height += card.line - STAGE_GIVES;
+            height += card.line + LIST_GAP - STAGE_GIVES;
         }
         for what in story.learned_at(place) {
             height += LIST_GAP + height_of(&story.plain(what), card.width - LIST_INDENT);
