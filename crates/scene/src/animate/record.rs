@@ -102,9 +102,13 @@ fn thinned(points: &[f32]) -> (Form, Vec<f32>) {
     let kept: Vec<Point> =
         points[2..].chunks_exact(4).step_by(2).map(|curve| pt(curve[0], curve[1])).collect();
     let moved = |place: usize| {
-        let between =
-            kept[(place + kept.len() - 1) % kept.len()].towards(kept[(place + 1) % kept.len()], 0.5);
-        kept[place].towards(between, -OUTWARD)
+        let own = kept[place];
+        let neighbours = [kept[(place + kept.len() - 1) % kept.len()], kept[(place + 1) % kept.len()]];
+        // Both sides count as far as the shorter one reaches. Otherwise, a long side would push the corner of a box out.
+        let reach = own.distance(neighbours[0]).min(own.distance(neighbours[1]));
+        let [before, after] =
+            neighbours.map(|other| own.towards(other, reach / own.distance(other).max(f32::EPSILON)));
+        own.towards(before.towards(after, 0.5), -OUTWARD)
     };
     let corners: Vec<Point> = (0..kept.len()).map(moved).collect();
     let middle =
@@ -183,5 +187,38 @@ impl Brush for Recorder {
             stroke: None,
         });
         self.is_drawn = false;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::contour::{oval, rounded};
+    use crate::geometry::Rect;
+
+    /// The corners of the thinned outline. Its curves never leave the polygon of these corners.
+    fn thinned_corners(outline: &[Point]) -> Vec<Point> {
+        let curves = outline.iter().flat_map(|corner| [corner.x, corner.y, 0.0, 0.0]);
+        let points: Vec<f32> = [0.0, 0.0].into_iter().chain(curves).collect();
+        thinned(&points).1[2..].chunks_exact(4).map(|curve| pt(curve[0], curve[1])).collect()
+    }
+
+    #[test]
+    fn a_thinned_box_has_no_spikes() {
+        let frame = Rect::new(0.0, 0.0, 600.0, 400.0);
+        for corner in thinned_corners(&rounded(&frame.corners(), 20.0)) {
+            assert!(frame.grown(1.0).holds(corner), "{corner:?}");
+        }
+    }
+
+    #[test]
+    fn a_thinned_circle_keeps_its_size() {
+        let outline = oval(pt(0.0, 0.0), pt(300.0, 300.0), 0.0);
+        // A curve passes its corner at this point.
+        let radius = |corners: &[Point]| {
+            corners[1].towards(corners[0].towards(corners[2], 0.5), 0.25).distance(pt(0.0, 0.0))
+        };
+        let off = radius(&thinned_corners(&outline)) - radius(&outline);
+        assert!(off.abs() < 0.1, "{off}");
     }
 }
