@@ -9,7 +9,7 @@ use recraft_scene::palette::Theme;
 use recraft_scene::view::{Time, View};
 use recraft_script::moves::first_toy;
 use recraft_sim::world::World;
-use recraft_telling::pace::pace;
+use recraft_telling::pace::{is_quiet, pace};
 
 use crate::camera::FRAME_MS;
 
@@ -24,6 +24,11 @@ pub fn animation((width, height): (f32, f32)) -> Animation {
     let end_us = played.outlook.end_us;
     let mut world = World::new(run.setup.clone());
     let mut done = 0;
+    // The first screen shows no timers, so nothing would move before the first vote.
+    while is_quiet(&world) && world.now_us() < end_us {
+        let next_us = next_picture_us(&world);
+        done = run.play_on(&mut world, done, next_us);
+    }
     let mut motion = Motion::new();
     for at_ms in (0..).step_by(FRAME_MS as usize) {
         let has_ended = world.now_us() >= end_us;
@@ -34,10 +39,14 @@ pub fn animation((width, height): (f32, f32)) -> Animation {
         if has_ended && motion.is_settled() {
             break;
         }
-        let next_us = world.now_us() + (pace(&world) * f64::from(1_000 * FRAME_MS)) as u64;
+        let next_us = next_picture_us(&world);
         done = run.play_on(&mut world, done, next_us.min(end_us));
     }
     animation
+}
+
+fn next_picture_us(world: &World) -> u64 {
+    world.now_us() + (pace(world) * f64::from(1_000 * FRAME_MS)) as u64
 }
 
 /// The animation as an SVG document that plays once.

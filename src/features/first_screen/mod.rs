@@ -4,6 +4,8 @@
 pub mod model;
 pub mod view;
 
+use recraft_telling::pace::is_quiet;
+
 use crate::browser;
 use crate::page::Page;
 use crate::page::places::DialogEvent;
@@ -50,6 +52,10 @@ fn run(page: &mut Page) {
 /// Plays what the visitor has already seen in the film, so that the election does not begin again.
 fn catch_up(session: &mut Session, mut real_ms: f64) {
     const FRAME_MS: f64 = 20.0;
+    // The film begins with the first vote.
+    while is_quiet(session.world()) && session.playback().is_moving() {
+        session.advance(FRAME_MS);
+    }
     while real_ms >= FRAME_MS && session.playback().is_moving() {
         session.advance(FRAME_MS);
         real_ms -= FRAME_MS;
