@@ -102,7 +102,7 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
   sheet.replaceSync(`
     :host { display: block; position: relative; min-height: 120px; contain: content; }
     :host(:not([size="fill"])) { margin-block: 1em; }
-    :host([film]) { height: auto !important; overflow: visible !important; }
+    :host([film]:not([size="fill"])) { height: auto !important; overflow: visible !important; }
     :host([hidden]) { display: none; }
     slot[name="frame"] { display: block; }
     .before { position: absolute; inset: 0; overflow: hidden; pointer-events: none; }
@@ -170,6 +170,13 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
     const at = element.getAttribute("at");
     if (at && milliseconds(at) === undefined) found.push(`at cannot be “${at}”. Write a time such as 300ms, 1.5s or 1min.`);
     return found;
+  };
+
+  /** Fails if the lab needs too long for a script of the page. What it waits for goes on, because a reader can wait longer. @param {Promise<void>} work */
+  const withPatience = (work) => {
+    let timer;
+    const late = new Promise((_, reject) => (timer = setTimeout(() => reject(new Error("The lab does not respond.")), PATIENCE_MS)));
+    return Promise.race([work, late]).finally(() => clearTimeout(timer));
   };
 
   const isScenario = (node) => node?.localName === "script" && (node.type === "text/recraft" || (!node.src && SCENARIO.test(node.textContent)));
@@ -964,7 +971,7 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
         // The answer has the state at the caption that the reader sees.
         this.#player.skip();
         this.#loadProgram();
-        await this.#takingOver;
+        await withPatience(this.#takingOver);
       } else if (this.#undoFilm) {
         this.#endFilm();
         this.#open();

@@ -18,6 +18,13 @@ const inside = (line, before) => {
   return rest;
 };
 
+/** Whether a line ends the quotation, the item or the indented code in which a block began. @param {string} line @param {string} before */
+const leaves = (line, before) => {
+  if (before.includes(">")) return !/^\s*>/.test(line);
+  // A fence can have up to three spaces before it anywhere.
+  return !/^ {0,3}$/.test(before) && /^\S/.test(line);
+};
+
 /** @param {string} markdown @returns {Block[]} */
 export const blocksIn = (markdown) => {
   /** @type {Block[]} */
@@ -26,8 +33,7 @@ export const blocksIn = (markdown) => {
   let open = null;
   let isComment = false;
   for (const [place, line] of plainText(markdown).replace(/\n$/, "").split("\n").entries()) {
-    // A block also ends with its quotation.
-    if (open?.before.includes(">") && !/^\s*>/.test(line)) open = null;
+    if (open && leaves(line, open.before)) open = null;
     if (open) {
       const text = inside(line, open.before);
       if (/^ {0,3}(`+|~+)\s*$/.test(text) && text.includes(open.fence)) open = null;

@@ -57,6 +57,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      - run: sudo apt-get update && sudo apt-get install --yes hugo
       - run: cargo xtask test sites
 
   etcd:

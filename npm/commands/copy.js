@@ -30,22 +30,17 @@ export const hasOtherFiles = (folder) => existsSync(folder) && readdirSync(folde
 /** Whether a folder has a copy of the whole lab, and not only one for figures. @param {string} folder */
 export const hasWholeLab = (folder) => existsSync(join(folder, "manifest.webmanifest"));
 
-/** @param {string} folder */
-export const copyWholeLab = (folder) => {
-  for (const path of filesIn(PAGE)) writeIfChanged(join(folder, path), readFileSync(join(PAGE, path)));
-};
-
-/** @param {string} folder @param {RegExp} [unwanted] More files to leave out. */
-export const copyForFigures = (folder, unwanted) => {
-  const paths = filesIn(PAGE).filter((path) => !NOT_FOR_FIGURES.test(path) && !unwanted?.test(path));
-  for (const path of paths) writeIfChanged(join(folder, path), forFigures(path));
+/** The files of the whole lab, or only those that figures need. @param {{ figures?: boolean }} options */
+export const filesOfLab = ({ figures }) => {
+  if (!figures) return filesIn(PAGE).map((path) => ({ path, content: readFileSync(join(PAGE, path)) }));
+  const paths = filesIn(PAGE).filter((path) => !NOT_FOR_FIGURES.test(path));
+  return paths.map((path) => ({ path, content: forFigures(path) }));
 };
 
 /** @param {string | undefined} folder @param {{ figures?: boolean, force?: boolean }} options */
 export const copy = (folder, { figures, force }) => {
   if (!folder) fail("name the folder of your site, such as: recraft-lab copy static/lab");
   if (hasOtherFiles(folder) && !force) fail(`${folder} contains other files. Choose an empty folder, or add --force`);
-  if (figures) copyForFigures(folder);
-  else copyWholeLab(folder);
+  for (const { path, content } of filesOfLab({ figures })) writeIfChanged(join(folder, path), content);
   console.log(`The lab is in ${folder}. Load recraft-lab.js from there, and write <recraft-lab scenario="merge"></recraft-lab> into a page.`);
 };

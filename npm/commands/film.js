@@ -1,6 +1,6 @@
 // `recraft-lab film FILE` draws a scenario, and prints the element for a page. `recraft film` does the same without Node.
 import { readFileSync, statSync } from "node:fs";
-import { sep } from "node:path";
+import { isAbsolute, sep } from "node:path";
 import process from "node:process";
 import { plainText } from "../blocks.js";
 import { drawer, placed, writeFilms } from "../draw.js";
@@ -27,6 +27,11 @@ const source = (name) => {
 /** @param {string | undefined} name @param {Record<string, string>} options All but `folder` and `address` are attributes of the element. */
 export const film = (name, { folder = "films", address, ...attributes }) => {
   if (!name) fail("name a scenario, such as: recraft-lab film crash.scenario");
+  if (isAbsolute(folder) && address === undefined) fail(`a page cannot know the path ${folder}. Add its address, such as --address /films/`);
+  const { languages } = drawer();
+  if (attributes.lang && !languages.includes(attributes.lang.toLowerCase().split(/[-_]/)[0])) {
+    warn(`the lab does not have the language ${attributes.lang}, so the buttons are in English. It has ${languages.join(", ")}`);
+  }
   const usualAddress = folder.split(sep).join("/").split("/").map(encodeURIComponent).join("/");
   const { html, files, warnings, note } = drawer().draw({ ...attributes, ...source(name) }, { address: address ?? usualAddress });
   if (warnings.length > 0) {

@@ -5,23 +5,20 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { blocksIn, plainText } from "../blocks.js";
-import { drawer, filesIn, PAGE, placed, writeFilms, writeIfChanged } from "../draw.js";
+import { drawer, filesIn, placed, writeFilms, writeIfChanged } from "../draw.js";
 import { attributesOf } from "../fence.js";
+import { LAB, updateLab } from "../hugo/lab-folder.js";
 import { drawingName, readOptions } from "../hugo/options.js";
-import { copyForFigures, copyWholeLab, hasOtherFiles, hasWholeLab } from "./copy.js";
+import { hasOtherFiles } from "./copy.js";
 import { fail, warn } from "./messages.js";
 
 const SETTINGS = /^(config|(hugo|config)\.(toml|ya?ml|json))$/;
-const LAB = "static/lab";
 const DRAWINGS = "assets/recraft";
 const DRAWING = /^[0-9a-f]{16}\.json$/;
 /** Old and new versions of Hugo look here. */
 const HOOK = "layouts/_default/_markup/render-codeblock-recraft.html";
 /** Since version 0.146, Hugo also looks here. */
 const NEWER_HOOK = "layouts/_markup/render-codeblock-recraft.html";
-/** The program and the texts of the lab. They have other names in each version. */
-const NAMED_BY_HASH = /^(recraft-lab|words[/\\][\w-]+)-[0-9a-f]{12,16}(\.js|_bg\.wasm|\.txt)$/;
-const ONLY_FOR_MKDOCS = /^(recraft_mkdocs\.py$|drawing[/\\])/;
 
 /** The hook with a first line that shows whether its author has changed it later. @param {string} template */
 const signed = (template) => {
@@ -43,15 +40,6 @@ const writeHook = () => {
   }
   const template = readFileSync(new URL("../hugo/render-codeblock-recraft.html", import.meta.url), "utf8");
   writeIfChanged(existing ?? HOOK, signed(plainText(template)));
-};
-
-const copyLab = () => {
-  // The site can link to its whole lab.
-  if (hasWholeLab(LAB)) copyWholeLab(LAB);
-  else copyForFigures(LAB, ONLY_FOR_MKDOCS);
-  // Each update would add some megabytes to the site.
-  const ofEarlierLabs = filesIn(LAB).filter((path) => NAMED_BY_HASH.test(path) && !existsSync(join(PAGE, path)));
-  for (const path of ofEarlierLabs) rmSync(join(LAB, path));
 };
 
 /**
@@ -102,6 +90,7 @@ const drawPage = (file) => {
     const { options, mistake } = readOptions(info);
     if (mistake) warn(`${file}:${line}: ${mistake}`);
     if (options.text && options.text !== "false") continue;
+    if (/\{\{[<%]/.test(code)) warn(`${file}:${line}: a block with a shortcode gets no film. Write its text instead`);
     const name = `${drawingName(options, code)}.json`;
     const written = Object.entries(options).filter(([option]) => option !== "text");
     const { warnings } = drawInAllLanguages(name, attributesOf(written, code));
@@ -124,15 +113,18 @@ export const hugo = (named) => {
   }
   if (hasOtherFiles(LAB)) fail(`${LAB} contains other files, but the lab needs this folder. Move them to another one`);
 
-  copyLab();
+  updateLab();
   writeHook();
   // The author can have other files in the folder. Only those that a drawing names are ours.
-  const earlier = withFilms(existsSync(DRAWINGS) ? readdirSync(DRAWINGS).filter((name) => DRAWING.test(name)) : []);
+  const earlierDrawings = readdirSync(DRAWINGS).filter((name) => DRAWING.test(name) && readDrawing(name)?.figures);
+  const earlier = withFilms(earlierDrawings);
   const pages = folders.flatMap((folder) => filesIn(folder).map((path) => join(folder, path))).filter((file) => /\.(md|markdown|mdown)$/i.test(file));
   const drawings = pages.flatMap(drawPage);
   const used = withFilms(drawings);
   for (const name of earlier) {
     if (!used.has(name)) rmSync(join(DRAWINGS, name), { force: true });
   }
+  const removed = earlierDrawings.filter((name) => !used.has(name)).length;
+  if (removed > 0) console.log(`Drawings removed, because no page in ${folders.join(", ")} has their block: ${removed}.`);
   console.log(`The lab is in ${LAB}. Blocks drawn into ${DRAWINGS}: ${drawings.length}. Run this command again when you add or change a block.`);
 };

@@ -57,6 +57,12 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
             attributes.insert(name.into(), value.clone());
         }
     }
+    if folder.is_absolute() && options.address.is_none() {
+        return Err(format!(
+            "a page cannot know the path {}. Add its address, such as --address /films/",
+            folder.display()
+        ));
+    }
     let address = options.address.clone().unwrap_or_else(|| path_address(&folder.to_string_lossy()));
     let figure =
         draw(&Request { attributes, address: format!("{}/", address.trim_end_matches('/')) }, &library);

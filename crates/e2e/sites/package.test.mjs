@@ -98,6 +98,7 @@ test("copy takes everything, or only what figures need", () => {
 test("hugo warns with file and line, and removes only its own stale drawings", () => {
   write("hugo.toml", "");
   write("assets/recraft/0123456789abcdef.svg", "The author's picture");
+  write("assets/recraft/0123456789abcdef.json", '{ "mine": 1 }');
   write("content/a.md", `---\ntitle: A\n---\n${block("{step=1}", SCENARIO)}`);
   assert.equal(lab("hugo").stderr, "");
   const first = readdirSync("assets/recraft");
@@ -108,7 +109,7 @@ test("hugo warns with file and line, and removes only its own stale drawings", (
   assert.equal(status, 0);
   assert.match(stderr, /a\.md:4: Hugo ignores options without braces.*\n.*a\.md:7:1: .*crsh/);
   const kept = readdirSync("assets/recraft").filter((name) => first.includes(name));
-  assert.deepEqual(kept, ["0123456789abcdef.svg"]);
+  assert.deepEqual(kept, ["0123456789abcdef.json", "0123456789abcdef.svg", "lab-checksums.json"]);
 });
 
 test("hugo draws a block again only if a part of its drawing is missing", () => {
@@ -133,6 +134,18 @@ test("hugo removes the program of an earlier lab", () => {
   const kept = files.filter((file) => existsSync(`static/lab/${file}`));
   assert.deepEqual(kept, ["recraft-lab.js", "notes.txt"]);
   assert.ok(readdirSync("static/lab").some((name) => /^recraft-lab-.*wasm$/.test(name)));
+});
+
+test("hugo loses no file of the lab that the author has changed", () => {
+  write("hugo.toml", "");
+  write("content/a.md", "");
+  write("static/lab/recraft-lab.js", "");
+  write("static/lab/index.html", "before the first run");
+  assert.match(lab("hugo").stderr, /were replaced.*index\.html/);
+  const kept = readdirSync("assets/recraft/replaced", { recursive: true, encoding: "utf8" }).find((path) => path.endsWith("index.html"));
+  assert.equal(read(`assets/recraft/replaced/${kept}`), "before the first run");
+  write("static/lab/index.html", "after it");
+  assert.deepEqual([lab("hugo").stderr, read("static/lab/index.html")], ["", "after it"]);
 });
 
 test("hugo leaves a hook that the author has changed or written", () => {

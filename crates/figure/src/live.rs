@@ -16,7 +16,7 @@ pub type Films = BTreeMap<String, String>;
 /// The figure as HTML, with a film if it can have one. This adds the files to `films`. `address` is that of their folder.
 ///
 /// # Errors
-/// If the figure has no film, and cannot be written without one.
+/// If an option has a wrong value, or if the figure has no film and cannot be written without one.
 pub fn element_with_film(told: &Passed<'_>, address: &str, films: &mut Films) -> Result<String, String> {
     // Native programs have only the English texts.
     if told.options.attribute("lang").is_some_and(|language| language != "en") {
@@ -29,6 +29,9 @@ pub fn element_with_film(told: &Passed<'_>, address: &str, films: &mut Films) ->
     }
     attributes.insert("title".into(), told.title().into());
     let figure = draw(&Request { attributes, address: address.into() }, &english_library());
+    if let Some(warning) = figure.warnings.first() {
+        return Err(warning.text.clone());
+    }
     if figure.files.is_empty() {
         return element(told);
     }

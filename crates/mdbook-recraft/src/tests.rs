@@ -135,3 +135,10 @@ fn the_sources_of_a_book_have_the_films_that_it_shows_and_keep_all_other_files()
     assert!(third == ["own.svg"] && book.contains("<recraft-lab") && !book.contains("film="), "{third:?}");
     std::fs::remove_dir_all(root).unwrap();
 }
+
+#[test]
+fn a_wrong_value_of_an_option_gives_a_warning() {
+    let mut figures = Figures { has_films: true, ..Figures::default() };
+    let (_, wrong) = figures.chapter(&BOOK.replace("size=small", "size=huge"), 0);
+    assert!(wrong[0].starts_with("5:1: size cannot be “huge”"), "{wrong:?}");
+}

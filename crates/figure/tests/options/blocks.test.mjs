@@ -22,6 +22,8 @@ for (const [where, text] of Object.entries({
   "that ends with its quotation": "> '''recraft\n> a\n>   b\n\nafter",
   "that ends with the file": "'''recraft\na\n  b\n",
   "after a comment": "<!--\n'''\n-->\n<!-- more -->\n'''recraft\na\n  b\n'''",
+  "after indented code with a lone fence": "    '''\n\n'''recraft\na\n  b\n'''",
+  "after an item whose fence is not closed": "- '''\n  x\n\n'''recraft\na\n  b\n'''",
   "after code in a line": "'''x''' is code\n\n'''recraft\na\n  b\n'''",
 })) {
   test(`a block ${where} is found`, () => {

@@ -1,0 +1,58 @@
+// Keeps the copy of the lab in a Hugo site up to date. The command runs after each change of a block, and the author can have changed a file of
+// the copy, such as index.html. So it notes what it has written, and loses nothing else.
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { filesOfLab, hasWholeLab } from "../commands/copy.js";
+import { warn } from "../commands/messages.js";
+import { filesIn, PAGE, writeIfChanged } from "../draw.js";
+
+export const LAB = "static/lab";
+const CHECKSUMS = "assets/recraft/lab-checksums.json";
+/** Hugo does not publish this folder. */
+const REPLACED = "assets/recraft/replaced";
+/** The program and the texts of the lab. They have other names in each version. */
+const NAMED_BY_HASH = /^(recraft-lab|words[/\\][\w-]+)-[0-9a-f]{12,16}(\.js|_bg\.wasm|\.txt)$/;
+const ONLY_FOR_MKDOCS = /^(recraft_mkdocs\.py$|drawing[/\\])/;
+
+/** @param {string | Buffer} content */
+const checksum = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
+
+/** What the command has written the last time, by path. @returns {Record<string, string>} */
+const readChecksums = () => {
+  try {
+    return JSON.parse(readFileSync(CHECKSUMS, "utf8"));
+  } catch {
+    // The command runs for the first time, or a merge has broken the file.
+    return {};
+  }
+};
+
+export const updateLab = () => {
+  const earlier = readChecksums();
+  /** @type {Record<string, string>} */
+  const checksums = {};
+  const replaced = [];
+  // The site can link to its whole lab.
+  for (const { path, content } of filesOfLab({ figures: !hasWholeLab(LAB) })) {
+    if (ONLY_FOR_MKDOCS.test(path)) continue;
+    const name = path.replaceAll("\\", "/");
+    const file = join(LAB, path);
+    checksums[name] = checksum(content);
+    if (existsSync(file)) {
+      // The lab has nothing new here, so a change of the author stays.
+      if (earlier[name] === checksums[name]) continue;
+      const present = readFileSync(file);
+      if (![earlier[name], checksums[name]].includes(checksum(present))) {
+        writeIfChanged(join(REPLACED, checksum(present), path), present);
+        replaced.push(name);
+      }
+    }
+    writeIfChanged(file, content);
+  }
+  writeIfChanged(CHECKSUMS, `${JSON.stringify(checksums, null, 2)}\n`);
+  if (replaced.length > 0) warn(`these files in ${LAB} were replaced, and their old content is in ${REPLACED}: ${replaced.join(", ")}`);
+  // Each update would add some megabytes to the site.
+  const ofEarlierLabs = filesIn(LAB).filter((path) => NAMED_BY_HASH.test(path) && !existsSync(join(PAGE, path)));
+  for (const path of ofEarlierLabs) rmSync(join(LAB, path));
+};
