@@ -188,16 +188,21 @@ fn pictures(page: &Path) -> Outcome<Vec<Entry>> {
     Ok(modules)
 }
 
-/// The manifest of the package, with its version and the address of its repository.
+/// The manifest of the package, with its version and the address of its repository. This changes only one line of the text. A
+/// map would sort the conditions of the exports, and Node takes the first one that fits.
 fn manifest(text: &[u8], version: &str) -> Outcome<Vec<u8>> {
-    let mut manifest: Value = serde_json::from_slice(text).or_fail("npm/package.json cannot be read")?;
-    manifest["version"] = version.into();
+    const NO_VERSION: &str = r#""version": "0.0.0","#;
+    let text = String::from_utf8_lossy(text);
+    if !text.contains(NO_VERSION) {
+        return Err(Failure::new(format!("the line {NO_VERSION} is missing")).at("npm/package.json"));
+    }
+    let mut lines = format!(r#""version": {},"#, json!(version));
     // GitHub sets this in workflows. npm compares it with the place from which a package is published.
     if let Ok(name) = std::env::var("GITHUB_REPOSITORY") {
-        manifest["repository"] =
-            json!({ "type": "git", "url": format!("git+https://github.com/{name}.git") });
+        let repository = json!({ "type": "git", "url": format!("git+https://github.com/{name}.git") });
+        let _ = write!(lines, "\n  \"repository\": {repository},");
     }
-    serde_json::to_vec_pretty(&manifest).or_fail("the manifest cannot be written")
+    Ok(text.replacen(NO_VERSION, &lines, 1).into_bytes())
 }
 
 fn page_archive(page: &Path) -> Outcome<PathBuf> {

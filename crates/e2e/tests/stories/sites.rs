@@ -413,6 +413,8 @@ fn a_code_block_is_a_figure_in_hugo() {
         // Two languages, each wide and narrow.
         assert_eq!(project::files(&folder.join("public/recraft"))?.len(), 4);
 
+        // The server needs a first page, which this site lacks.
+        write(&folder, &[("public/index.html", "")])?;
         let site = Site { under: "/docs/".to_owned(), ..Site::new(folder.join("public")) }.start(0)?;
         let captions = ["takes all writes.", "have elected a new leader."];
         page.go_to(&format!("{}own/", site.url()))?;
