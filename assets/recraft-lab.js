@@ -11,30 +11,19 @@
 //
 // With the attribute `film`, the element first shows a film, which was drawn when the site was built. It adds the frame only when the reader or the
 // page needs the program. The lab then starts behind the film, goes to the film's caption, and takes its place.
-import { loadFilm, NARROW } from "./element/film-file.js";
+import { COMMON, flag, FLAGS, milliseconds, mistakes, OPTIONS, RUNS, suggestion, WATCHED } from "./element/attributes.js";
+import { NARROW } from "./element/film-file.js";
+import { watchFilm } from "./element/film-loader.js";
 import { FilmPlayer, wantsNoMotion } from "./element/film-player.js";
 import { allowsFilm, isFilmOf } from "./element/film-wish.js";
+import { isDark, settled } from "./element/host-page.js";
+import { partsOf } from "./element/link.js";
 
 (() => {
   // Site generators also load this script on a server, where there is no page.
   if (typeof document === "undefined") return;
   const VERSION = 1;
   const own = /** @type {HTMLScriptElement} */ (document.currentScript)?.src || "";
-  const OPTIONS = ["controls", "size", "start", "autoplay", "preset", "seed", "speed", "play", "load", "lesson", "lang", "layout", "step"];
-  // These attributes are on without a value. `false` turns them off, because frameworks such as React write it.
-  const FLAGS = ["autoplay", "play", "sandbox"];
-  const WATCHED = ["src", "scenario", "code", "href", "trace", "at", "link", "film", "theme", "sandbox", "title", ...OPTIONS];
-  /** The values of the attributes that the element reads itself. The frame explains wrong values of the others. */
-  const VALUES = {
-    size: ["small", "medium", "large", "fill"],
-    theme: ["light", "dark", "system", "contrast", "auto"],
-    start: ["view", "press"],
-    keys: ["page"],
-  };
-  /** The attributes that name a run. */
-  const RUNS = ["scenario", "lesson", "preset", "seed", "load", "link", "code", "href", "trace"];
-  /** Attributes that any element can have, and those of frameworks, such as data-v-7 or @click. */
-  const COMMON = /^(id|class|style|hidden|dir|role|slot|part|is|nonce|tabindex|keys|(data|aria)-.*|on.*|.*[^a-z-].*)$/;
   /** How a scenario begins. Some pages copy scripts, and lose their type. */
   const SCENARIO = /^\s*recraft scenario\b/;
   /** What authors do not put inside a figure, but what follows it on a page. */
@@ -50,54 +39,12 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
   const STAGES = { small: 220, medium: 340, large: 500 };
   const BESIDE = { wide: 113, narrow: 161 };
   const CAPTIONS = 80;
-  /** A film loads when its figure is this near to the window, so that it is there before the reader. */
-  const NEAR = "600px";
   /** The lines of a scenario that are shown as captions. */
   const SAYS = /^[^#"\n]*\b((say|ask)\s*["“]|you are\b)/im;
   /** What Markdown tools leave in a text that they have taken for Markdown. */
   const MARKUP = /<\/?(p|br|em|strong|code|a|ul|ol|li|h\d)\b[^>]*>|&(quot|amp|lt|gt|#\d+);/;
   /** The npm package has the page inside. It leaves here how to open it: see npm/own-page.js. */
   const PACKED = Symbol.for("recraft-lab page");
-  /** What a link can begin with after its #: a run, a scenario with captions, or a log. */
-  const KINDS = /^(r|scenario|log)=/;
-  /** The options of a link that name its run, and those that say where in the run it leads. */
-  const NAMES = ["lesson", "practice", "scenario"];
-  const PLACE = ["step", "us", "given", "you", "layout"];
-
-  /**
-   * What the frame gets of a link: some of its options, and its run unless they name one.
-   * @type {(link: string | null) => { options: [string, string][], hash: string }}
-   */
-  const partsOf = (link) => {
-    if (!link) return { options: [], hash: "" };
-    const [address, run] = /[#?]/.test(link) ? link.split(/#(.*)/s) : ["", link];
-    const query = new URLSearchParams(address.split("?")[1]);
-    const isNamed = NAMES.some((name) => query.has(name)) && (!run || query.get("run") === "0");
-    const kept = isNamed ? [...NAMES, "seed", "edition", ...PLACE] : PLACE;
-    const options = [...query].filter(([name]) => kept.includes(name));
-    if (isNamed) return { options, hash: "" };
-    return { options, hash: KINDS.test(run) ? run : "r=" + (run ?? "") };
-  };
-
-  /** Whether React still has to take over this element of a page from a server. It marks its root first, and then the elements. */
-  const isAwaited = (element) => {
-    const mark = (node, name) => Object.keys(node).find((key) => key.startsWith(name));
-    if (mark(element, "__reactFiber$")) return false;
-    for (let node = element.parentNode; node; node = node.parentNode) {
-      if (node[mark(node, "__reactProps$")]?.dangerouslySetInnerHTML) return false;
-      if (mark(node, "__reactContainer$")) return true;
-    }
-    return false;
-  };
-
-  /** Waits until an element may get its frame: React expects to find the page as the server has sent it. */
-  const settled = async (element) => {
-    if (document.readyState !== "complete") await new Promise((done) => addEventListener("load", done, { once: true }));
-    const pause = () => new Promise((done) => setTimeout(done, 50));
-    await pause();
-    for (let tries = 0; tries < 100 && isAwaited(element); tries += 1) await pause();
-  };
-
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host { display: block; position: relative; min-height: 120px; contain: content; }
@@ -115,62 +62,6 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
     .start[hidden] { display: none; }
     .before.alone { position: static; }
     @media print { .start, .film, .hint, slot[name="frame"].replaced, :host([film]) slot[name="frame"] { display: none !important; } .before, .before.gone { display: block; position: static; } }`);
-
-  /** The red, green and blue of a colour that is written in another way, such as oklch(…). This is slow. */
-  const painted = (color) => {
-    const context = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
-    context.fillStyle = color;
-    context.fillRect(0, 0, 1, 1);
-    return context.getImageData(0, 0, 1, 1).data;
-  };
-
-  /** Whether the text of the page is light, so that its background is dark. This works with any theme. */
-  const isDark = (element) => {
-    const { color } = getComputedStyle(element);
-    const [red, green, blue] =
-      color
-        .match(/^rgba?\((\d+), (\d+), (\d+)/)
-        ?.slice(1)
-        .map(Number) ?? painted(color);
-    return 0.2126 * red + 0.7152 * green + 0.0722 * blue > 140;
-  };
-
-  /** The value of a flag. It is `null` if the flag is off, and an empty string if the flag has no value. */
-  const flag = (element, name) => {
-    const value = element.getAttribute(name);
-    if (value === "false" || value === "0") return null;
-    return value === "true" || value === "1" || value === name ? "" : value;
-  };
-
-  /** A time as scenarios write it, such as 640ms or 1.5s, in milliseconds. A plain number is milliseconds. @param {string | null} text */
-  const milliseconds = (text) => {
-    const [, number, unit = "ms"] = /^\s*(\d+(?:\.\d+)?)\s*(us|ms|s|min)?\s*$/.exec(text ?? "") ?? [];
-    return number === undefined ? undefined : Number(number) * { us: 0.001, ms: 1, s: 1000, min: 60_000 }[unit];
-  };
-
-  /** A sentence with the word that differs from a wrong one by one typing mistake, if there is one. @type {(wrong: string, words: string[]) => string} */
-  const suggestion = (wrong, words) => {
-    const shortened = (word) => [word, ...Array.from(word, (_, place) => word.slice(0, place) + word.slice(place + 1))];
-    const forms = shortened(wrong.slice(0, 40).toLowerCase());
-    const meant = words.find((word) => word !== wrong && shortened(word).some((form) => form.length > 2 && forms.includes(form)));
-    return meant ? ` Did you mean “${meant}”?` : "";
-  };
-
-  /** What is wrong in the attributes of an element. @param {HTMLElement} element */
-  const mistakes = (element) => {
-    // A page can have attributes of its own. A code block names its unknown options in data-unknown.
-    const mistyped = element.getAttributeNames().filter((name) => !WATCHED.includes(name) && !COMMON.test(name) && suggestion(name, WATCHED));
-    const unknown = [...mistyped, ...(element.dataset.unknown?.split(" ") ?? [])];
-    const found = unknown.map((name) => `There is no option “${name}”.${suggestion(name, [...WATCHED, "animate", "text"]) || " Remove it."}`);
-    for (const [name, values] of Object.entries(VALUES)) {
-      const value = element.getAttribute(name);
-      if (value && !values.includes(value))
-        found.push(`${name} cannot be “${value}”.${suggestion(value, values) || ` Write one of ${values.join(", ")}.`}`);
-    }
-    const at = element.getAttribute("at");
-    if (at && milliseconds(at) === undefined) found.push(`at cannot be “${at}”. Write a time such as 300ms, 1.5s or 1min.`);
-    return found;
-  };
 
   /** Fails if the lab needs too long for a script of the page. What it waits for goes on, because a reader can wait longer. @param {Promise<void>} work */
   const withPatience = (work) => {
@@ -396,40 +287,25 @@ import { allowsFilm, isFilmOf } from "./element/film-wish.js";
       return this.clientWidth - 2 < NARROW;
     }
 
-    /** Loads the film when the reader comes near, and the other one when the figure becomes narrow or wide. */
     #beginFilm() {
       this.#undoFilm = new AbortController();
-      const { signal } = this.#undoFilm;
       this.#slot.style.minHeight = `${this.#height()}px`;
-      let wasNarrow = null;
-      const resized = new ResizeObserver(() => {
-        // A hidden figure has no width. A lab that is loading already has the size of the film.
-        if (this.clientWidth === 0 || this.#isNarrow() === wasNarrow || this.#frame) return;
-        wasNarrow = this.#isNarrow();
-        this.#loadFilm(signal);
+      watchFilm(this, {
+        signal: this.#undoFilm.signal,
+        // A lab that is loading already has the size of the film.
+        isWanted: () => this.#frame === null,
+        onFilm: (film) => this.#showFilm(film),
+        onFailure: (why) => this.#doWithoutFilm(why),
       });
-      const near = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && resized.observe(this), {
-        rootMargin: NEAR,
-      });
-      near.observe(this);
-      signal.addEventListener("abort", () => [near, resized].forEach((observer) => observer.disconnect()));
     }
 
-    /** @param {AbortSignal} signal */
-    async #loadFilm(signal) {
-      const address = this.getAttribute("film");
-      const isNarrow = this.#isNarrow();
-      const isOutdated = () => signal.aborted || this.#frame !== null || isNarrow !== this.#isNarrow();
-      try {
-        const film = await loadFilm(address, this.clientWidth - 2);
-        if (!isOutdated()) this.#showFilm(film);
-      } catch (error) {
-        // The film of the other width still works.
-        if (isOutdated() || this.#player) return;
-        console.warn(`recraft-lab: The film ${address} is not shown, because ${error.message}. The simulator loads instead.`, this);
-        this.#endFilm();
-        this.#open();
-      }
+    /** @param {string} why */
+    #doWithoutFilm(why) {
+      // The film of the other width still works.
+      if (this.#player) return;
+      console.warn(`recraft-lab: The film ${this.getAttribute("film")} is not shown, because ${why}. The simulator loads instead.`, this);
+      this.#endFilm();
+      this.#open();
     }
 
     /** @param {import("./element/film-file.js").Film} film */

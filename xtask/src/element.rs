@@ -75,6 +75,17 @@ mod tests {
     }
 
     #[test]
+    fn no_two_modules_declare_the_same_name() {
+        let text = joined(&project::root().join("assets/recraft-lab.js")).unwrap();
+        let declared = text
+            .lines()
+            .filter_map(|line| ["const ", "let ", "class "].iter().find_map(|word| line.strip_prefix(word)));
+        let mut names: Vec<&str> = declared.filter_map(|rest| rest.split([' ', ';']).next()).collect();
+        names.sort_unstable();
+        assert!(names.len() > 30 && names.windows(2).all(|pair| pair[0] != pair[1]), "{names:?}");
+    }
+
+    #[test]
     fn an_import_that_renames_is_refused() {
         assert_eq!(imported("import { a, b } from \"./element/c.js\";"), Some("element/c.js"));
         assert_eq!(imported("import { a as b } from \"./c.js\";"), None);
