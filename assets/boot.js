@@ -152,10 +152,12 @@ const showFirstMoment = () => {
 // The id of the button that the reader has pressed before the program was there. The program gets this press when it starts.
 let earlyPress = "";
 // Films move while the program loads. A page that the service worker has stored starts too soon for them.
-const hasFilms = () => Boolean(document.body.dataset.films) && (window.origin === "null" || !navigator.serviceWorker?.controller);
+const hasFilm = (language) =>
+  document.body.dataset.films?.split(" ").includes(`${posterName()}.${language}`) &&
+  (window.origin === "null" || !navigator.serviceWorker?.controller);
 // The cluster of the first screen. The program goes on from the moment that the visitor has reached (src/features/first_screen/mod.rs).
 const playFirstScreen = (language) => {
-  if (!isFirstScreen || !hasFilms() || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+  if (!isFirstScreen || !hasFilm(language) || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   const film = new Image();
   film.alt = "";
   film.src = `films/${posterName()}.${language}.${scheme()}.svg`;
@@ -168,7 +170,7 @@ const playFirstScreen = (language) => {
 // The reader can go through the first captions of a linked story until the program is there. It then begins at their caption.
 const playStory = async (language, program) => {
   const name = posterName();
-  if (!asksOnlyFor("scenario", "story") || !hasFilms() || !document.body.dataset.films.split(" ").includes(name)) return;
+  if (isFirstScreen || !asksOnlyFor("scenario", "story") || !hasFilm(language)) return;
   const stage = document.querySelector(".placeholder-stage");
   const load = async () => {
     // On a fast line, the film would only flash.

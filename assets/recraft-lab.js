@@ -341,6 +341,8 @@ import { partsOf } from "./element/link.js";
 
     /** Loads the program behind the film at once. */
     async #loadProgram() {
+      // The film can still be fading after the lab has taken over.
+      if (!this.#player) return;
       this.#player.say("loading");
       if (!this.#frame) this.#open();
       // The frame is not there if its address is wrong.

@@ -376,8 +376,8 @@ fn webassembly_draws_the_same_films_as_native_code() {
 
 /// The program does not arrive until the test calls `letProgramCome()`.
 const HOLD_PROGRAM: &str = "const waits = new Promise((done) => (window.letProgramCome = done));
-    const { fetch } = window;
-    window.fetch = async (address, ...rest) => (String(address).endsWith('.wasm') && (await waits), fetch(address, ...rest));";
+    const fetchAtOnce = window.fetch;
+    window.fetch = async (address, ...rest) => (String(address).endsWith('.wasm') && (await waits), fetchAtOnce(address, ...rest));";
 
 /// Opens the page while its program is held back. Returns `false` for the quick page, which has no films.
 fn open_without_program(page: &Page, query: &str) -> Outcome<bool> {
@@ -398,6 +398,7 @@ fn the_first_screen_moves_before_the_program_is_there_and_then_goes_on() {
         page.find(".placeholder-stage img[src^='films/first-']")?;
         let first = page.picture()?;
         page.wait_until("a movement", || Ok(page.picture()? != first))?;
+        assert!(page.all("[data-ready]")?.is_empty(), "the program is not held back");
         page.script::<()>("document.documentElement.dataset.filmBegan -= 20000; window.letProgramCome();")?;
         page.find("[data-ready]")?;
         let outline = page.find("#outline")?;
