@@ -27,7 +27,7 @@ const DIAGRAM: &str = "sequenceDiagram\ninfra0-xinfra2: heartbeat\ninfra0->>infr
 /// Notes when the first figure can be used, and how much the page moves.
 const WATCH: &str = "() => {
     if (parent !== window) return;
-    window.isUsable = (figure) => figure.matches('.mermaid') ? figure.querySelector('svg .actor') :
+    window.isUsable = (figure) => figure.matches('.mermaid') ? figure.querySelector('svg text') :
         figure.shadowRoot?.querySelector('.film .next') ?? figure.querySelector('iframe')?.contentDocument?.querySelector('#lesson-next');
     window.shift = 0;
     new PerformanceObserver((list) => list.getEntries().forEach((entry) => (window.shift += entry.value))).observe({ type: 'layout-shift' });
@@ -63,7 +63,8 @@ struct Kind {
 
 impl Kind {
     fn file(&self, count: usize) -> String {
-        format!("{}-{count}.html", self.name.replace(' ', "-"))
+        // Without a figure, all kinds have the same page.
+        if count == 0 { "index.html".into() } else { format!("{}-{count}.html", self.name.replace(' ', "-")) }
     }
 
     fn page(&self, count: usize) -> String {
@@ -115,7 +116,7 @@ fn site(mermaid: &Path) -> Outcome<(PathBuf, [Kind; 3])> {
     let folder = project::root().join("target/e2e/figures");
     let _ = fs::remove_dir_all(&folder);
     project::copy(&tested_page(), &folder.join("lab"))?;
-    project::copy(&mermaid.join("chunks/mermaid.esm.min"), &folder.join("mermaid/chunks/mermaid.esm.min"))?;
+    project::copy(&mermaid.join("chunks"), &folder.join("mermaid/chunks"))?;
     fs::copy(mermaid.join("mermaid.esm.min.mjs"), folder.join("mermaid/mermaid.esm.min.mjs"))
         .or_fail("Mermaid cannot be copied")?;
     let attributes =
