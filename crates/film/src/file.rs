@@ -3,12 +3,13 @@
 //! ```text
 //! <svg …>
 //!   <metadata>JSON: the colours, the words of the buttons, and a stop for each caption</metadata>
-//!   <defs><g>the reel that leads to the first stop</g><g>…</g></defs>
+//!   <defs xmlns=""><g>the reel that leads to the first stop</g><g>…</g></defs>
 //! </svg>
 //! ```
 //!
 //! Each reel has its own time, which begins at 0. The player puts only one into the page, because each animation there costs time in
-//! each frame. The file has no style sheet, because the policy of a page can forbid it.
+//! each frame. The file has no style sheet, because the policy of a page can forbid it. The reels have no namespace, so a browser reads
+//! them as plain XML. As SVG, each animation would take much more memory.
 
 use std::collections::BTreeMap;
 
@@ -146,7 +147,7 @@ impl Film {
         // Quotation marks need no escape between tags, and JSON has many.
         let json = escape(&serde_json::to_string(&metadata).unwrap_or_default()).replace("&quot;", "\"");
         format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\"><metadata>{json}</metadata><defs>{}</defs></svg>\n",
+            "<svg xmlns=\"http://www.w3.org/2000/svg\"><metadata>{json}</metadata><defs xmlns=\"\">{}</defs></svg>\n",
             self.reels
         )
     }
