@@ -50,7 +50,7 @@ import { partsOf } from "./element/link.js";
     :host { display: block; position: relative; min-height: 120px; contain: content; }
     :host(:not([size="fill"])) { margin-block: 1em; }
     :host([film]:not([size="fill"])) { height: auto !important; overflow: visible !important; }
-    :host([hidden]) { display: none; }
+    :host([hidden]) { display: none !important; }
     slot[name="frame"] { display: block; }
     .before { position: absolute; inset: 0; overflow: hidden; pointer-events: none; }
     .before.gone { display: none; }

@@ -282,10 +282,11 @@ fn a_lab_that_takes_over_in_a_hidden_figure_has_its_stage() {
         Host::of("hidden", CRASH)?.open(page)?;
         wait_for_caption(page, "db is the primary.")?;
         page.script::<()>("document.querySelector('#a').hidden = true;")?;
+        wait(page, "lab.offsetHeight === 0")?;
         ask(page, "#a", "pause()")?;
         page.script::<()>("document.querySelector('#a').hidden = false;")?;
         page.within(&frame(page, "#a")?, |page| {
-            page.wait_until("the stage", || Ok(page.find("#stage")?.place()?[3] > 300.0))
+            page.wait_until("the stage", || Ok(page.find(".stage-area")?.place()?[3] > 300.0))
         })
     });
 }
