@@ -8,7 +8,7 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 --ink-2: light-dark(#505560, #adb1ba); --yours: light-dark(#b35a08, #f8ad42); --yours-word: light-dark(#833d00, #ffc56a); }
 .leaving { border-color: transparent; background: none; pointer-events: none; }
 .film * { box-sizing: border-box; }
-.film p { margin: 0; }
+.film p, .hint p { margin: 0; }
 .film :focus-visible { outline: 2px solid light-dark(#7734cb, #cba9ff); outline-offset: 1px; }
 .stage { position: relative; flex: 1 1 0; min-height: 160px; overflow: hidden; direction: ltr; cursor: pointer; }
 .view { position: absolute; transform-origin: 0 0; }
