@@ -4,6 +4,7 @@ import { isAbsolute, sep } from "node:path";
 import process from "node:process";
 import { plainText } from "../blocks.js";
 import { drawer, placed, writeFilms } from "../draw.js";
+import { servedLanguage } from "../drawing/drawer.mjs";
 import { fail, warn } from "./messages.js";
 
 /** The text of a file. Windows PowerShell writes UTF-16. @param {string} file */
@@ -29,7 +30,8 @@ export const film = (name, { folder = "films", address, ...attributes }) => {
   if (!name) fail("name a scenario, such as: recraft-lab film crash.scenario");
   if (isAbsolute(folder) && address === undefined) fail(`a page cannot know the path ${folder}. Add its address, such as --address /films/`);
   const { languages } = drawer();
-  if (attributes.lang && !languages.includes(attributes.lang.toLowerCase().split(/[-_]/)[0])) {
+  const asksForEnglish = /^en($|[-_])/i.test(attributes.lang || "en");
+  if (!asksForEnglish && servedLanguage(attributes.lang, languages) === "en") {
     warn(`the lab does not have the language ${attributes.lang}, so the buttons are in English. It has ${languages.join(", ")}`);
   }
   const usualAddress = folder.split(sep).join("/").split("/").map(encodeURIComponent).join("/");

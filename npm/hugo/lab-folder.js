@@ -12,7 +12,7 @@ const CHECKSUMS = "assets/recraft/lab-checksums.json";
 /** Hugo does not publish this folder. */
 const REPLACED = "assets/recraft/replaced";
 /** The program and the texts of the lab. They have other names in each version. */
-const NAMED_BY_HASH = /^(recraft-lab|words[/\\][\w-]+)-[0-9a-f]{12,16}(\.js|_bg\.wasm|\.txt)$/;
+const NAMED_BY_HASH = /^(recraft-lab|words\/[\w-]+)-[0-9a-f]{12,16}(\.js|_bg\.wasm|\.txt)$/;
 const ONLY_FOR_MKDOCS = /^(recraft_mkdocs\.py$|drawing[/\\])/;
 
 /** @param {string | Buffer} content */
@@ -28,11 +28,29 @@ const readChecksums = () => {
   }
 };
 
+/** The programs and texts that this version of the lab does not have. */
+const filesOfOtherVersions = () => {
+  if (!existsSync(LAB)) return [];
+  const names = filesIn(LAB).map((path) => path.replaceAll("\\", "/"));
+  return names.filter((name) => NAMED_BY_HASH.test(name) && !existsSync(join(PAGE, name)));
+};
+
 export const updateLab = () => {
   const earlier = readChecksums();
   /** @type {Record<string, string>} */
   const checksums = {};
+  /** @type {string[]} */
   const replaced = [];
+  /** @param {string} name */
+  const keepIfChanged = (name) => {
+    const present = readFileSync(join(LAB, name));
+    if ([earlier[name], checksums[name]].includes(checksum(present))) return;
+    writeIfChanged(join(REPLACED, checksum(present), name), present);
+    replaced.push(name);
+  };
+  const outdated = filesOfOtherVersions();
+  // Someone has copied another version over ours. Its pages ask for its own program, so they cannot stay.
+  const isMixed = outdated.some((name) => !earlier[name]);
   // The site can link to its whole lab.
   for (const { path, content } of filesOfLab({ figures: !hasWholeLab(LAB) })) {
     if (ONLY_FOR_MKDOCS.test(path)) continue;
@@ -41,18 +59,17 @@ export const updateLab = () => {
     checksums[name] = checksum(content);
     if (existsSync(file)) {
       // The lab has nothing new here, so a change of the author stays.
-      if (earlier[name] === checksums[name]) continue;
-      const present = readFileSync(file);
-      if (![earlier[name], checksums[name]].includes(checksum(present))) {
-        writeIfChanged(join(REPLACED, checksum(present), path), present);
-        replaced.push(name);
-      }
+      if (earlier[name] === checksums[name] && !isMixed) continue;
+      keepIfChanged(name);
     }
     writeIfChanged(file, content);
   }
+  // Each update would add some megabytes to the site.
+  for (const name of outdated) {
+    // A compiled program is large, and holds no work of the author.
+    if (!name.endsWith(".wasm")) keepIfChanged(name);
+    rmSync(join(LAB, name));
+  }
   writeIfChanged(CHECKSUMS, `${JSON.stringify(checksums, null, 2)}\n`);
   if (replaced.length > 0) warn(`these files in ${LAB} were replaced, and their old content is in ${REPLACED}: ${replaced.join(", ")}`);
-  // Each update would add some megabytes to the site.
-  const ofEarlierLabs = filesIn(LAB).filter((path) => NAMED_BY_HASH.test(path) && !existsSync(join(PAGE, path)));
-  for (const path of ofEarlierLabs) rmSync(join(LAB, path));
 };

@@ -148,6 +148,38 @@ test("hugo loses no file of the lab that the author has changed", () => {
   assert.deepEqual([lab("hugo").stderr, read("static/lab/index.html")], ["", "after it"]);
 });
 
+test("hugo keeps a changed text of an earlier lab, and no unchanged one", () => {
+  write("hugo.toml", "");
+  write("content/a.md", "");
+  lab("hugo");
+  const checksums = JSON.parse(read("assets/recraft/lab-checksums.json"));
+  const [changed, unchanged] = ["words/es-0123456789abcdef.txt", "words/zh-0123456789abcdef.txt"];
+  checksums[changed] = checksums[unchanged] = checksums["embed.html"];
+  write("assets/recraft/lab-checksums.json", JSON.stringify(checksums));
+  write(`static/lab/${changed}`, "my words");
+  write(`static/lab/${unchanged}`, read("static/lab/embed.html"));
+  assert.match(lab("hugo").stderr, /were replaced.*: words\/es-0123456789abcdef\.txt\n/);
+  const [folder] = readdirSync("assets/recraft/replaced");
+  assert.equal(read(`assets/recraft/replaced/${folder}/${changed}`), "my words");
+});
+
+test("hugo repairs a lab over which another version was copied", () => {
+  write("hugo.toml", "");
+  write("content/a.md", "");
+  lab("hugo");
+  const ours = read("static/lab/embed.html");
+  write("static/lab/recraft-lab-0123456789abcdef_bg.wasm", "");
+  write("static/lab/embed.html", "asks for the other program");
+  assert.match(lab("hugo").stderr, /were replaced.*: embed\.html\n/);
+  assert.equal(read("static/lab/embed.html"), ours);
+});
+
+test("film warns exactly if the buttons cannot have the language", () => {
+  /** @param {string} code */
+  const warns = (code) => lab("film", "election", "--lang", code).stderr.includes("does not have the language");
+  assert.deepEqual(["fr", "zh-TW", "zh-CN", "es-MX", "en-GB"].filter(warns), ["fr", "zh-TW"]);
+});
+
 test("hugo leaves a hook that the author has changed or written", () => {
   write("hugo.toml", "");
   write("content/a.md", "");
