@@ -311,7 +311,10 @@ fn a_press_that_leads_into_a_side_road_is_not_lost_while_the_program_loads() {
 fn a_film_that_is_missing_outdated_or_changed_is_not_shown() {
     let changed = |from: &str, to: &str| {
         let mut figure = figure(CRASH);
-        figure.files.values_mut().for_each(|file| *file = file.replacen(from, to, 1));
+        for file in figure.files.values_mut() {
+            assert!(file.contains(from), "the film has no {from}");
+            *file = file.replacen(from, to, 1);
+        }
         figure
     };
     let mut missing = figure(CRASH);
@@ -321,7 +324,7 @@ fn a_film_that_is_missing_outdated_or_changed_is_not_shown() {
     let cases = [
         (missing, "answers with 404"),
         (outdated, "another scenario"),
-        (changed("<defs><g>", "<defs><g><script>alert(1)</script>"), "contains <script>"),
+        (changed("<circle ", "<script>alert(1)</script><circle "), "contains <script>"),
         (changed("<circle ", "<circle onclick=\"alert(1)\" "), "the attribute onclick"),
         (changed("attributeName=\"display\"", "attributeName=\"href\""), "the attribute href"),
     ];
