@@ -219,9 +219,8 @@ impl Setting {
         match self {
             _ if entry.beats() == 0 => None,
             Self::Page => Some(entry.lesson().clone()),
-            Self::Embedded { captions } => {
-                captions.then(|| Rc::new(Lesson::clone(entry.lesson()).with_opening()))
-            }
+            Self::Embedded { captions: true } => Some(Rc::new(Lesson::clone(entry.lesson()).with_opening())),
+            Self::Embedded { captions: false } => None,
         }
     }
 }

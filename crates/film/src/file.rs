@@ -40,7 +40,7 @@ pub(crate) struct Film {
     stops: Vec<Stop>,
 }
 
-/// What a reel shows.
+/// A film that would be too large with its movements has only still pictures.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Reels {
     Ways,

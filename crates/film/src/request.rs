@@ -31,7 +31,7 @@ pub(crate) struct Options {
     /// The caption to begin with, counted from 1.
     pub(crate) step: Option<usize>,
     pub(crate) title: Option<String>,
-    /// See [`Request::fingerprint`].
+    /// With this number, the element notices a film that was drawn for other attributes.
     pub(crate) fingerprint: u32,
 }
 
@@ -89,7 +89,7 @@ impl Request {
     }
 
     /// A number for what the film was drawn of. The element computes it, too. So it never shows the film of another scenario, if
-    /// somebody changes the page later. This is FNV-1a, which takes few lines in both languages. White space does not count,
+    /// the author changes the page later. This is FNV-1a, which takes few lines in both languages. White space does not count,
     /// because tools for sites change it.
     fn fingerprint(&self) -> u32 {
         let values = ["code", "scenario", "size", "layout", "lang"]

@@ -7,7 +7,7 @@ use recraft_scene::text::wrap;
 use crate::stop;
 use crate::story::Story;
 
-/// The attribute `size`.
+/// The values of the attribute `size` that have a fixed height. A film is drawn before its page is known, so it cannot fill one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Size {
     Small,

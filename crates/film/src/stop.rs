@@ -22,7 +22,7 @@ use crate::story::{Need, Story};
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Stop {
-    /// See [`Story::step_at`].
+    /// The number with which the element sends the lab to this caption, when the lab takes over.
     step: usize,
     /// The hash of the state, as in the lab's `state()`.
     hash: String,

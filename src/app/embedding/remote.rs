@@ -211,7 +211,7 @@ impl App {
         if number > end {
             return Err(Refusal::new("too-far", t!("This run has fewer captions.")));
         }
-        let place = number.checked_sub(1).map_or(0, |written| card.lesson.place_of(written));
+        let place = if number == 0 { 0 } else { card.lesson.place_of(number - 1) };
         let step = Action::Lesson(LessonStep::To(place));
         if card.left {
             // The first step only leads back to the script.

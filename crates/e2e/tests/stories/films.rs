@@ -1,4 +1,4 @@
-//! Figures with a film: the reader steps through them without the program, and the lab takes over when somebody needs it.
+//! Figures with a film: the reader steps through them without the program, and the lab takes over when a reader or a script needs it.
 
 use std::fs;
 use std::path::PathBuf;
