@@ -6,6 +6,7 @@
 //! loop. It stops while time is paused and nothing on the stage moves.
 
 mod caption;
+mod clicker;
 mod dialogs;
 mod dock;
 mod doors;
@@ -17,6 +18,7 @@ mod header;
 mod keys;
 mod language;
 mod layout;
+mod lecture;
 mod lessons;
 mod log;
 mod panels;
@@ -41,6 +43,7 @@ use crate::features::editor::Editor;
 use crate::features::explorer::Explorer;
 use crate::features::first_screen::FirstScreen;
 use crate::features::hall::hands::Hands;
+use crate::features::lecture::{self as lectures, Lectures};
 use crate::features::legend::Legend;
 use crate::features::lessons::Course;
 use crate::features::log_reader::LogReader;
@@ -63,6 +66,7 @@ use crate::page::device::Width;
 use crate::page::opening::FORWARD;
 use crate::page::places::Rendering;
 use crate::session::{Action, LessonStep};
+use crate::ui::element::fragment;
 use crate::ui::whole_lab;
 
 use embedding::Embedding;
@@ -92,6 +96,7 @@ pub struct App {
     hand_in: HandIn,
     marks: Marks,
     teachers: Teachers,
+    lectures: Lectures,
     explorer: Explorer,
     rules: RuleBook,
     what_if: WhatIf,
@@ -143,7 +148,7 @@ impl Component for App {
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
         self.is_new.set(true);
-        self.layout()
+        fragment().child(self.layout()).child(lectures::sheet::note(&self.lectures)).into()
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
@@ -259,6 +264,9 @@ impl App {
             Msg::Harm(sent) => self.you.hear_worker(*sent, page),
             Msg::Teachers(msg) => self.teachers.update(msg, page),
             Msg::Lessons(msg) => self.update_lessons(msg),
+            Msg::AddMoment => self.add_to_lecture(),
+            Msg::Lecture(msg) => self.lectures.update(msg, page),
+            Msg::Showing(msg) => self.update_showing(msg),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),
             Msg::Sandbox => self.enter_sandbox(),
@@ -350,7 +358,10 @@ impl App {
     fn present(&mut self, presenting: bool) {
         self.page.places.presenting = presenting;
         self.stage.show_whole();
-        if !presenting {
+        if presenting {
+            self.resume_lecture();
+        } else {
+            self.interrupt_lecture();
             self.page.places.focus(FORWARD);
         }
     }

@@ -14,9 +14,9 @@ use crate::work::Sent;
 
 pub use crate::activity::StartAt;
 pub use features::{
-    DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, LessonsMsg, Linked, LogMsg, MarksMsg,
-    OutageMsg, Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg, StartLogsMsg, TeachersMsg, Waits,
-    WhatIfMsg,
+    DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, LectureMsg, LessonsMsg, Linked, LogMsg,
+    MarksMsg, OutageMsg, Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, ShowingMsg, StageMsg, StartLogsMsg,
+    TeachersMsg, Waits, WhatIfMsg,
 };
 pub use places::{Chapter, Dialog, HallView, Tab};
 
@@ -66,6 +66,10 @@ pub enum Msg {
     Editor(EditorMsg),
     HandIn(HandInMsg),
     Lessons(LessonsMsg),
+    /// Add what the user sees to their lecture.
+    AddMoment,
+    Lecture(LectureMsg),
+    Showing(ShowingMsg),
     Log(LogMsg),
     Marks(MarksMsg),
     /// News of the search for the harm of an answer.

@@ -127,6 +127,10 @@ impl App {
     }
 
     fn addition(&self, card: &LessonCard, names: Names<'_>) -> Addition {
+        // A lecture has no score, and its bar leads on.
+        if self.is_lecturing() {
+            return Addition::default();
+        }
         let activity = self.page.activity();
         let mut addition = you::level::below(&self.you, card, names.on)
             .or_else(|| practice::view::below(&self.practice, card, &self.page))

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::features::editor::view::writing;
 use crate::features::environment::environment;
 use crate::features::help;
+use crate::features::lecture::view::lecture;
 use crate::features::lessons::map::map;
 use crate::features::log_reader::asking;
 use crate::features::marks::view::marks;
@@ -55,6 +56,7 @@ impl App {
             Dialog::HandIn => hand_in(&self.hand_in, on),
             Dialog::Marks => marks(&self.marks, on),
             Dialog::Teachers => teachers(&self.teachers, &self.page.library, on),
+            Dialog::Lecture => lecture(&self.lectures, &self.page),
             Dialog::Share => share(&self.sharing.form, on),
             Dialog::Code => whole_screen(&self.sharing.form, &self.page),
             Dialog::Worksheet => worksheet(&self.sharing.form, &self.page),

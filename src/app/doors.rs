@@ -74,10 +74,12 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
         Msg::Show(_)
         | Msg::Panels(_)
         | Msg::Present(_)
+        | Msg::AddMoment
+        | Msg::Showing(_)
         | Msg::Legend
         | Msg::OtherLayout
         | Msg::Rules(RulesMsg::Open(_))
-        | Msg::StartLogs(StartLogsMsg::Open)
+        | Msg::StartLogs(StartLogsMsg::Open | StartLogsMsg::OpenLink(_))
         | Msg::Stage(StageMsg::Terms | StageMsg::Winners | StageMsg::Safe) => true,
         _ => false,
     }

@@ -3,6 +3,8 @@
 //! Events come from the activity and its session ([`Event`]), from the dialogs ([`DialogEvent`]), and from links that have been
 //! read ([`LinkOutcome`]). Their sources cannot call the listeners, so the events wait until the page takes them.
 
+use recraft_words::t;
+
 use crate::activity::Event;
 use crate::features::sharing::LinkOutcome;
 use crate::msg::{Dialog, LessonsMsg};
@@ -31,7 +33,9 @@ impl App {
             self.page.places.follow_story(tells_story);
         }
         if has_heard {
-            self.course.report(&mut self.page);
+            if !self.is_lecturing() {
+                self.course.report(&mut self.page);
+            }
             self.page.store_work();
         }
         if let Some(event) = self.page.places.take_event() {
@@ -50,12 +54,18 @@ impl App {
             self.reader.begin_again(page);
             self.what_if.hear_opened(page);
             self.first_screen.hear_opened(page);
+            self.hear_opened_in_lecture();
         }
+        let counts = !self.is_lecturing();
+        let page = &mut self.page;
         if matches!(event, Event::BeatReached | Event::Changed) {
             // A name that disappears does not say that the pointer has left it.
             self.stage.pointed = None;
         }
         self.you.hear(event, page);
+        if !counts {
+            return;
+        }
         self.hand_in.hear(event, page);
         if let Some(quiz) = self.practice.hear(event, page, self.hand_in.works()) {
             self.hand_in.keep(quiz.clone());
@@ -94,6 +104,11 @@ impl App {
                 self.page.fetch_library();
                 self.teachers.open(&self.page);
             }
+            Dialog::Lecture => {
+                self.page.fetch_library();
+                self.lectures.open_dialog(&mut self.page);
+            }
+            Dialog::WhatIf => self.hear_experiment_in_lecture(),
             Dialog::Writing => {
                 self.page.fetch_library();
                 self.editor.open(&self.page);
@@ -120,6 +135,14 @@ impl App {
         });
         let Some(outcome) = of_log.or_else(|| self.sharing.outcome.take()) else { return };
         self.page.awaits_run = false;
+        let why = match &outcome {
+            LinkOutcome::Arrived => None,
+            LinkOutcome::Refused(why) | LinkOutcome::Unreadable(why) => Some(why.as_str()),
+            LinkOutcome::GivenUp => Some(t!("You have stopped it.")),
+        };
+        if why.is_some_and(|why| self.refuse_moment(why)) {
+            return;
+        }
         match (outcome, self.embedding.link.take()) {
             (outcome, Some(waits)) => self.answer_link(&waits, outcome),
             // The dialog says why.

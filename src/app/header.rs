@@ -13,7 +13,7 @@ use crate::session::link::Theme;
 use crate::session::preset::{named, title};
 use crate::ui::element::{button, div, el, span};
 use crate::ui::icon::{Icon, mark};
-use crate::ui::press::{icon_button, press, word_button};
+use crate::ui::press::{add_moment_icon, icon_button, press, word_button};
 
 use super::doors::{Room, doors};
 
@@ -37,6 +37,8 @@ pub struct Props {
     pub story: bool,
     /// Whether the card says what has gone wrong, for a reader who does not know the words of the checks.
     pub is_harm_told: bool,
+    /// Whether the user works on a lecture, and needs the button that adds a moment.
+    pub collects: bool,
     /// The title and the progress of the caption below the stage.
     pub heading: Option<Html>,
     pub on: Callback<Msg>,
@@ -52,6 +54,7 @@ pub fn header(props: &Props) -> Html {
         .truth("aria-pressed", props.panels)
         .on_click(press(on, Msg::Panels(!props.panels)))
         .child(t!("Panels"));
+    let add = if props.collects { Some(add_moment_icon("header-add", on)) } else { None };
     if !props.panels || props.log {
         return bar
             .child(props.heading.clone())
@@ -60,6 +63,7 @@ pub fn header(props: &Props) -> Html {
                 ((props.violations > 0 || props.has_lost) && !props.log && !props.is_harm_told)
                     .then(|| verdict(props)),
             )
+            .child(add)
             .child((props.room == Room::Sandbox).then_some(panels))
             .child(doors(props.room, on))
             .into();
@@ -77,6 +81,7 @@ pub fn header(props: &Props) -> Html {
         .child(seed(props))
         .child(span("gap"))
         .child(verdict(props))
+        .child(add)
         .child(share)
         .child(theme_button("theme", props))
         .child(help_button(on))

@@ -6,9 +6,11 @@ use recraft_history::lesson::Layout;
 use recraft_protocol::types::NodeId;
 
 use crate::app::App;
+use crate::app::clicker::{Stepped, Steps};
 use crate::browser::{KeyPress, focus};
 use crate::features::hall::bar::{WRITE, handle_remote_key};
 use crate::features::outline::view::first_stop;
+use crate::features::stage::questions::is_fresh_slide;
 use crate::features::you;
 use crate::msg::{Dialog, StageMsg, StartLogsMsg};
 use crate::page::device::Device;
@@ -26,7 +28,7 @@ pub fn is_ours(press: &KeyPress) -> bool {
         key => {
             let mut letters = key.chars().map(|letter| letter.to_ascii_lowercase());
             let (Some(letter), None) = (letters.next(), letters.next()) else { return false };
-            "0123456789abcefgklnopqrsuvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
+            "0123456789abcefgklmnopqrsuvwx".contains(letter) || acts::keys().any(|(own, _)| own == letter)
         }
     }
 }
@@ -52,7 +54,13 @@ impl App {
                 _ => return,
             }
         }
+        if self.press_in_lecture(&key) || self.press_on_impossible_logs(&key) {
+            return;
+        }
         match (self.page.places.dialog, key.as_str()) {
+            (None | Some(Dialog::WhatIf), "m") if self.page.embedded.is_none() => {
+                return self.add_to_lecture();
+            }
             (Some(Dialog::Code), "q") => return self.page.places.open(None),
             (Some(_), "escape" | "?" | "search") => {}
             (None, "escape") if self.start_logs.draft().is_some() => {
@@ -60,6 +68,7 @@ impl App {
             }
             (None, "g") => return self.stage.toggle_answer(&StageMsg::Winners, &mut self.page),
             (None, "u") => return self.stage.toggle_answer(&StageMsg::Safe, &mut self.page),
+            (None, "?" | "search" | "p") if self.start_logs.question().is_some() => {}
             (None, _) if self.start_logs.draft().is_none() => {}
             _ => return,
         }
@@ -69,7 +78,7 @@ impl App {
         if !self.page.has_run() && !is_for_logs(&key) {
             return;
         }
-        if self.page.places.presenting && handle_remote_key(&key) {
+        if self.page.places.presenting && (self.press_on_slide(&key) || handle_remote_key(&key)) {
             return;
         }
         let speed = self.page.playback().speed;
@@ -119,6 +128,33 @@ impl App {
                 Err(_) => self.do_to_selected(other),
             },
         }
+    }
+
+    /// A clicker shows the answers about a slide in turn. Returns whether there was one to show or to hide.
+    fn press_on_slide(&mut self, key: &str) -> bool {
+        if !is_fresh_slide(&self.page) {
+            return false;
+        }
+        match key {
+            "pagedown" => self.show_next_answer(Steps::ALL) != Stepped::Out,
+            "pageup" => self.step_back(Steps::ALL),
+            _ => false,
+        }
+    }
+
+    /// Returns whether the key does anything.
+    fn press_on_impossible_logs(&mut self, key: &str) -> bool {
+        if self.start_logs.question().is_none() || self.page.places.dialog.is_some() {
+            return false;
+        }
+        let msg = match key {
+            "pagedown" | "g" | "u" => StartLogsMsg::Answer(true),
+            "pageup" => StartLogsMsg::Answer(false),
+            "s" => StartLogsMsg::Open,
+            _ => return false,
+        };
+        self.start_logs.update(msg, &mut self.page);
+        true
     }
 
     fn escape(&mut self) {

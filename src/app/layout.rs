@@ -1,6 +1,7 @@
 //! The layout of the page: which components it has, and where.
 
 mod embedded;
+mod lecture;
 
 use std::rc::Rc;
 
@@ -18,6 +19,7 @@ use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::view as inspector;
 use crate::features::inspector::view::node::node_of_story;
 use crate::features::introductions;
+use crate::features::lecture::sheet::bar as lecture_bar;
 use crate::features::legend;
 use crate::features::lessons::ending::{self, Ending};
 use crate::features::moves::targets::targets;
@@ -59,7 +61,13 @@ impl App {
             return self.first_page();
         }
         if let Some(draft) = self.start_logs.draft() {
-            return self.editor_of_logs(draft);
+            return match self.start_logs.question() {
+                Some(is_answered) => self.impossible_logs(draft, is_answered),
+                None => self.editor_of_logs(draft),
+            };
+        }
+        if let Some(page) = self.lecture_page() {
+            return page;
         }
         // The presenter view and the legend need the stage.
         if let Some(ending) = &self.course.ending
@@ -73,14 +81,18 @@ impl App {
         let floats = self.inspector_floats();
         let side = || self.side(width);
         let heading = if self.has_heading_in_header() { self.heading() } else { None };
+        // In a lecture, the question about a slide stands alone.
+        let only_asks = self.is_lecturing() && self.stage.is_unanswered_slide(&self.page);
+        let has_hall_bar = presenting && self.panels.task.is_none() && !only_asks;
         let work = self
             .work("div")
+            .child(self.question_of_moment())
             .child((!self.is_telling()).then(|| self.now()))
             .child(div("stage-area").child(self.stage()).child(floats.then(side)))
             .child(questions(&self.stage, &self.page))
             .child(self.hall_view())
             .child((!self.page.has_task_beside()).then(|| self.card()))
-            .child((presenting && self.panels.task.is_none()).then(|| hall::bar(&self.page)))
+            .child(has_hall_bar.then(|| hall::bar(&self.page)))
             .child(self.offers())
             .child(self.transport())
             .child((self.shows_views(width) && !presenting).then(|| self.dock(width)));
@@ -105,6 +117,7 @@ impl App {
                             .child(work)
                             .child((!floats).then(side)),
                     )
+                    .child(lecture_bar(&self.lectures, &self.page))
                     .child(self.narration()),
             )
             .child(self.dialog())
@@ -281,6 +294,7 @@ impl App {
             log: !self.page.has_run(),
             story: self.page.is_calm_story(),
             is_harm_told: self.page.is_calm_story() && self.course.follows_path(self.page.activity()),
+            collects: self.lectures.is_in_use() && self.page.has_run() && !self.page.is_first_screen(),
             heading: None,
             on: self.page.on.clone(),
         }
@@ -314,10 +328,11 @@ impl App {
     /// The root element, with the classes that the style sheets need.
     pub fn app(&self) -> Element {
         let lesson = self.panels.lesson.as_ref();
-        // The card of a lesson or task has its own button for the presenter view.
-        let has_card = self.page.has_run() && self.is_telling();
+        // The card of a lesson or task and the bar of a lecture have their own button for the presenter view.
+        let has_way_out = (self.page.has_run() && self.is_telling()) || self.is_lecturing();
         div("app")
             .class_if("presenting", self.page.places.presenting)
+            .class_if("lecturing", self.is_lecturing())
             .class_if("telling", self.is_telling())
             .class_if("planning", self.page.session.editor().is_some() && self.page.session.draft().is_some())
             .class_if(
@@ -325,7 +340,7 @@ impl App {
                 lesson.is_some_and(|card| !card.left) || self.page.session.is_task_by_hand(),
             )
             .class_if("tasked", self.task_with_forms().is_some())
-            .child((self.page.places.presenting && !has_card).then(|| leave_presenter_view(&self.page.on)))
+            .child((self.page.places.presenting && !has_way_out).then(|| leave_presenter_view(&self.page.on)))
     }
 
     pub fn outline(&self) -> Html {

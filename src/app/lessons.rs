@@ -71,6 +71,8 @@ impl App {
             LessonsMsg::PractiseChapter(chapter) => self.practice.begin(course::depth(chapter), page, works),
             LessonsMsg::GoBack(number) => page.go_back(number),
             LessonsMsg::Practise(question) => self.practice.ask(question.as_deref(), page, works),
+            LessonsMsg::Lecture(name) => self.present_ready(&name),
+            LessonsMsg::OpenMoment => self.open_target(),
             LessonsMsg::ShowWork(text) => handed_in::show(&text, page),
         }
     }
@@ -80,6 +82,10 @@ impl App {
         let Some(waiting) = self.waits_for_library.take() else { return };
         if file.is_some() {
             self.carry_out_or_wait(waiting);
+        } else if matches!(waiting, LessonsMsg::OpenMoment) {
+            self.refuse_moment(t!(
+                "The lessons could not be loaded. Check your connection, then open this moment again."
+            ));
         } else if !matches!(waiting, LessonsMsg::Recognise) {
             self.page.refuse(not_loaded(&self.page));
         }

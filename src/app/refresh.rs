@@ -25,9 +25,10 @@ impl App {
     pub fn refresh(&mut self) -> bool {
         self.hear_end_of_link();
         self.hear_events();
+        self.bring_back_logs_of_moment();
         let draft = self.start_logs.draft();
-        self.stage.preview =
-            draft.map(|draft| Preview { world: draft.world.clone(), crowning: draft.crowning() });
+        self.stage.preview = draft
+            .map(|draft| Preview { world: draft.world.clone(), crowning: self.start_logs.crowning(draft) });
         if !self.page.has_run() {
             return self.refresh_log();
         }

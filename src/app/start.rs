@@ -60,6 +60,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     let stored = if page.embedded.is_none() { page.join_tab() } else { None };
     page.awaits_run = stored.is_some()
         || sharing::is_expected()
+        || start.lecture.is_some()
         || (page.embedded.is_some() && query.split('&').any(|pair| pair.starts_with("code")))
         || (page.embedded.is_none() && (start.lesson.is_some() || start.practice.is_some()));
     // An embedded lab ignores the theme that the reader has chosen for the whole page.
@@ -89,6 +90,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         hand_in: HandIn::stored(start.asks),
         marks: Default::default(),
         teachers: Default::default(),
+        lectures: Default::default(),
         explorer: Default::default(),
         rules: RuleBook::stored(),
         what_if: Default::default(),
@@ -174,12 +176,16 @@ impl App {
         self.page.activities.await_arrival(Arrival::default());
         self.what_if.restore(&self.page, visit);
         self.practice.restore(&self.page);
+        self.lectures.restore(&self.page);
         self.go_back(visit);
         self.refresh();
     }
 
     /// Opens what the options of the address ask for.
     fn open_address(&mut self, start: &Start) {
+        if let Some(name) = &start.lecture {
+            return self.carry_out_or_wait(LessonsMsg::Lecture(name.clone()));
+        }
         if let Some(name) = start.lesson.as_ref().or(start.story.as_ref())
             && self.page.embedded.is_none()
         {

@@ -110,6 +110,13 @@ fn for_teachers() -> Vec<Tool> {
             open(Dialog::Teachers),
         ),
         Tool::new(
+            "menu-lecture",
+            Icon::Legend,
+            t!("Lecture…"),
+            t!("Collect moments, and present them with one key"),
+            open(Dialog::Lecture),
+        ),
+        Tool::new(
             "menu-logs",
             Icon::Rows,
             t!("Start from logs…"),

@@ -25,6 +25,11 @@ const CONTROLS: &str = "button, input, a, summary, [role=separator]";
 /// Controls that use the arrow keys themselves.
 const WITH_ARROWS: &str = "input[type=radio], input[type=range], [role=tab], [role=separator], [data-roving]";
 
+/// The fields of the presenter view. A remote control must go on working while one of them has the focus.
+const FIELDS_IN_HALL: &str = ".presenting input";
+/// The buttons along which a remote control moves the focus.
+const ALONG_REMOTE: &str = "[data-remote]";
+
 /// Passes key presses to `on_press`, which returns whether it has used them. Ignores keys in text fields. Also
 /// ignores combinations with Control, Alt or Meta, except those for Undo, Redo and Search.
 ///
@@ -83,16 +88,20 @@ fn handle(event: &KeyboardEvent, by_pointer: bool, on_press: &impl Fn(&KeyPress)
     let within = |selector: &str| {
         focus.as_ref().is_some_and(|element| element.closest(selector).is_ok_and(|found| found.is_some()))
     };
-    if !matches!(key.as_str(), "Escape" | "Search") && within(FIELDS) {
+    let is_remote = matches!(key.as_str(), "PageDown" | "PageUp");
+    let passes = matches!(key.as_str(), "Escape" | "Search") || (is_remote && within(FIELDS_IN_HALL));
+    if within(FIELDS) && !passes {
         return;
     }
     // Enter always presses the focused button.
     let clicked = by_pointer && key != "Enter" && within("button");
     let controls = if key.starts_with("Arrow") { WITH_ARROWS } else { CONTROLS };
+    // The keys of a remote control need to know on which button they are.
+    let loses_focus = clicked && (key == " " || !within(ALONG_REMOTE));
     let press = KeyPress { on_control: within(controls) && !clicked, key };
     if on_press(&press) {
         event.prevent_default();
-        if clicked && let Some(button) = focus {
+        if loses_focus && let Some(button) = focus {
             // Otherwise, the button would be pressed when the user releases the key.
             let _ = button.blur();
         }

@@ -39,10 +39,14 @@ fn leaves_caption(event: &Event) -> bool {
     };
     let is_in = |selector| matches!(target.closest(selector), Ok(Some(_)));
     let Some(press) = event.dyn_ref::<KeyboardEvent>() else {
-        return is_in(".lesson :is(.ways button, [data-choice])");
+        return is_in(".lesson :is(.ways button, [data-choice]), #lecture-next");
     };
     if press.ctrl_key() || press.meta_key() || is_in("input, textarea, select, [role=dialog]") {
         return false;
+    }
+    // Only in a lecture does the arrow lead to the next caption.
+    if press.key() == "ArrowRight" {
+        return is_in(".lecturing");
     }
     FORWARD_KEYS.iter().any(|key| key.eq_ignore_ascii_case(&press.key()))
 }

@@ -27,7 +27,7 @@ const HUE: u16 = 250;
 const SIZE: f32 = 44.0;
 
 /// The keys of the page, with the most important ones first. The table of acts has the others.
-fn keys() -> [(&'static [&'static str], &'static str); 31] {
+fn keys() -> [(&'static [&'static str], &'static str); 33] {
     [
         (&["Space"], t!("Play or pause")),
         (&["→", "."], t!("Step to the next event")),
@@ -63,6 +63,11 @@ fn keys() -> [(&'static [&'static str], &'static str); 31] {
         (&["G"], t!("Show or hide who can win an election")),
         (&["U"], t!("Show or hide which entries are safe")),
         (&["Q"], t!("Show a QR code of this moment")),
+        (&["M"], t!("Add this moment to your lecture")),
+        (
+            &["Page ↓", "Page ↑"],
+            t!("In a lecture, and for logs in the presenter view: one step on, one step back"),
+        ),
         (
             &["Page ↓", "Page ↑", "B"],
             t!("In the presenter view of a run: go along the bar, and press its button"),

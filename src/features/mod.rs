@@ -13,6 +13,7 @@ pub mod hall;
 pub mod help;
 pub mod inspector;
 pub mod introductions;
+pub mod lecture;
 pub mod legend;
 pub mod lessons;
 pub mod lineage;

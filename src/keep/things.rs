@@ -40,6 +40,8 @@ pub(super) const ALL_MERGED: [MergedKey; 5] = [WORK, PROGRESS, GAMES, BOXES, WIN
 pub const LESSON_TEXT: TextKey = TextKey::named("recraft-writing");
 /// The text in **Start from logs**.
 pub const LOGS_TEXT: TextKey = TextKey::named("recraft-logs");
+/// The text of the lecture.
+pub const LECTURE_TEXT: TextKey = TextKey::named("recraft-lecture");
 /// The experiment that the user has changed.
 pub const EXPERIMENT_TEXT: TextKey = TextKey::named("recraft-experiment");
 const RULE_TEXTS: &str = "recraft-rule-";
@@ -68,6 +70,8 @@ pub fn visits(key: &str) -> OfTab {
 
 /// The lessons that the questions of practice are about.
 pub const PRACTISED_LESSONS: BesideVisits = BesideVisits("practised-lessons");
+/// Where the lecturer is. The number must go up with each change of its form.
+pub const LECTURE_PLACE: BesideVisits = BesideVisits("lecture-1");
 /// The sheet of **What if?**. The number must go up with each change of its form.
 pub const WHAT_IF: BesideVisits = BesideVisits("what-if-2");
 pub const WHAT_IF_1: BesideVisits = BesideVisits("what-if-1");

@@ -49,6 +49,52 @@ pub enum LessonsMsg {
     Practise(Option<String>),
     /// Show what a student has handed in. The text contains the code.
     ShowWork(String),
+    /// Present the lecture of the lab with this name.
+    Lecture(String),
+    /// Open the moment of the lecture that has waited for the lessons.
+    OpenMoment,
+}
+
+/// A change of the lecture.
+#[derive(Clone, Debug)]
+pub enum LectureMsg {
+    /// The address of an added moment is ready.
+    Packed {
+        title: String,
+        address: String,
+    },
+    AddHeading,
+    /// Move the moment at one place to another one.
+    Move {
+        from: usize,
+        to: usize,
+    },
+    Remove(usize),
+    /// Put the moment back that was removed last.
+    PutBack,
+    /// Show the text in place of the list, or the list again.
+    ShowText(bool),
+    Type(String),
+    /// Bring back a lecture that the user has written earlier.
+    BringBack,
+    /// Take this text as the lecture, and show its list. `None` if its file is too large.
+    Open(Option<String>),
+    Save,
+    /// The link with this number is ready. `None` if it is too long.
+    Linked(u32, Option<String>),
+    /// The note has stood long enough.
+    EndNote,
+}
+
+/// A step of the lecturer.
+#[derive(Clone, Debug)]
+pub enum ShowingMsg {
+    /// Present the lecture that a link has brought.
+    Linked(String),
+    /// Present the moment at this place.
+    At(usize),
+    Next,
+    Back,
 }
 
 /// What the reader does with the ending of a chapter.
@@ -364,6 +410,7 @@ pub enum Linked {
         start: StartAt,
     },
     Log,
+    Lecture,
 }
 
 /// A pointer event on the diagram.
@@ -392,6 +439,10 @@ pub enum StartLogsMsg {
     Term(recraft_protocol::types::Term),
     /// Put the logs on the stage, and stay paused.
     Show,
+    /// The same for the logs in an address. The text follows `#logs=`.
+    OpenLink(String),
+    /// Show or hide why the logs on the board cannot exist.
+    Answer(bool),
     /// Play the events that lead to the logs: to the typed ones, or else to those on the stage.
     History,
 }

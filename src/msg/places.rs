@@ -131,6 +131,8 @@ pub enum Dialog {
     Marks,
     /// Links for students, quizzes, exams and marks.
     Teachers,
+    /// The list of the moments of a lecture.
+    Lecture,
 }
 
 impl Dialog {
@@ -168,6 +170,7 @@ impl Dialog {
             Self::HandIn => t!("Hand in your work"),
             Self::Marks => t!("Mark hand-ins"),
             Self::Teachers => t!("For teachers"),
+            Self::Lecture => t!("Lecture"),
         }
     }
 }

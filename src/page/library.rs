@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use recraft_script::library::{Entry, course, experiments, library, practice};
+use recraft_script::library::{Entry, course, experiments, lectures, library, practice};
 use recraft_script::most_similar;
 use recraft_sim::run::Run;
 use recraft_words::t;
@@ -59,6 +59,7 @@ pub struct Library {
     lessons: Vec<Rc<Entry>>,
     experiments: Vec<Rc<Entry>>,
     templates: Vec<Entry>,
+    lectures: Vec<Rc<Entry>>,
 }
 
 impl Page {
@@ -86,7 +87,20 @@ impl Library {
             lessons: course(Entry::read(text)).into_iter().map(Rc::new).collect(),
             experiments: experiments(Entry::read(text)).into_iter().map(Rc::new).collect(),
             templates: practice(Entry::read(text)),
+            lectures: lectures(Entry::read(text)).into_iter().map(Rc::new).collect(),
         };
+    }
+
+    /// The English texts, without the lectures.
+    #[cfg(test)]
+    pub fn of_project() -> Self {
+        Self {
+            loading: Loading::Done,
+            lessons: course(Entry::all()).into_iter().map(Rc::new).collect(),
+            experiments: Entry::all_experiments().into_iter().map(Rc::new).collect(),
+            templates: Entry::all_practice(),
+            lectures: Vec::new(),
+        }
     }
 
     pub const fn loading(&self) -> Loading {
@@ -118,6 +132,11 @@ impl Library {
 
     pub fn template(&self, name: &str) -> Option<&Entry> {
         self.templates.iter().find(|entry| entry.name() == name)
+    }
+
+    /// The ready lectures.
+    pub fn lectures(&self) -> &[Rc<Entry>] {
+        &self.lectures
     }
 
     /// The lesson or the scenario with this run, in the edition of the run.

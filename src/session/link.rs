@@ -1,7 +1,7 @@
 //! Reads the page's address, which says what to start with.
 //!
 //! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
-//! &edition=N &step=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
+//! &lecture=NAME &edition=N &step=N &last=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
@@ -38,6 +38,10 @@ pub struct Start {
     pub practice: Option<String>,
     /// The step of the lesson or scenario to start at, counted from 1.
     pub step: Option<usize>,
+    /// The last step, if the address is a moment of a lecture.
+    pub last: Option<usize>,
+    /// The name of the lecture to present.
+    pub lecture: Option<String>,
     /// The simulated time in microseconds, if the run has gone on from this step.
     pub us: Option<u64>,
     /// How many commands have been given at this time.
@@ -143,10 +147,9 @@ impl Start {
             }
             "lesson" => self.lesson = Some(value.chars().take(80).collect()),
             "practice" => self.practice = Some(value.chars().take(80).collect()),
-            "step" => {
-                let step = value.parse().ok().filter(|step| *step > 0);
-                self.step = Some(step.ok_or(t!("the step must be a whole number from 1"))?);
-            }
+            "lecture" => self.lecture = Some(value.chars().take(80).collect()),
+            "step" => self.step = Some(step(value)?),
+            "last" => self.last = Some(step(value)?),
             "us" => self.us = Some(number(|| t!("the value must be a whole number"))?),
             "given" => self.given = Some(value.parse().map_err(|_| t!("the value must be a whole number"))?),
             "you" => {
@@ -178,6 +181,13 @@ impl Start {
             _ => {}
         }
         Ok(())
+    }
+}
+
+fn step(value: &str) -> Result<usize, String> {
+    match value.parse() {
+        Ok(step @ 1..) => Ok(step),
+        _ => Err(t!("the step must be a whole number from 1").into()),
     }
 }
 

@@ -124,6 +124,18 @@ pub fn presenter_button(presenting: bool, on: &Callback<Msg>) -> Element {
         .on_click(press(on, Msg::Present(!presenting)))
 }
 
+/// The button that adds what the user sees to their lecture.
+pub fn add_moment(id: &'static str, on: &Callback<Msg>) -> Element {
+    button("button").id(id).on_click(press(on, Msg::AddMoment)).child(t!("Add to lecture"))
+}
+
+/// The same where there is little room.
+pub fn add_moment_icon(id: &'static str, on: &Callback<Msg>) -> Element {
+    icon_button(Icon::Plus, t!("Add to lecture"), t!("Add this moment to your lecture (M)"))
+        .id(id)
+        .on_click(press(on, Msg::AddMoment))
+}
+
 /// The way out of the presenter view, which hides all other controls.
 pub fn leave_presenter_view(on: &Callback<Msg>) -> Element {
     button("button leave-presenting")

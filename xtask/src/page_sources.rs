@@ -13,7 +13,7 @@ use crate::process::{cargo, output};
 use crate::project;
 
 /// The sources that Cargo does not name as crates.
-const OTHERS: [&str; 21] = [
+const OTHERS: [&str; 22] = [
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -26,6 +26,7 @@ const OTHERS: [&str; 21] = [
     "docs/how-a-cluster-splits.md",
     "experiments",
     "index.html",
+    "lectures",
     "lessons",
     "levels",
     "practice",

@@ -36,12 +36,14 @@ const MAIN: [&str; 17] = [
 /// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
 /// layout. By default, only these run in Firefox, because tests take twice as long there. `--browser firefox`
 /// runs all of them.
-const DEPEND_ON_THE_BROWSER: [&str; 13] = [
+const DEPEND_ON_THE_BROWSER: [&str; 15] = [
     "begin::",
     "embed::",
     "files::",
     "films::",
     "keyboard::",
+    "lecture::a_student_opens_the_link_and_a_reload_keeps_the_place",
+    "lecture::outside_a_lecture_the_clicker_works_after_a_click",
     "loading::",
     "marks::",
     "offline::",

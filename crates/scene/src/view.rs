@@ -123,6 +123,8 @@ pub enum Sees {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Crowning {
     pub leader: Option<NodeId>,
+    /// Whether the choice is made, so that the other nodes need no crown.
+    pub is_final: bool,
     /// Whether the state cannot exist.
     pub is_refused: bool,
     /// For each row: the index of the entry that is a reason for this, or 0. An array keeps a view cheap to copy.

@@ -146,6 +146,13 @@ pub fn experiments(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries
 }
 
+/// The ready lectures. Their texts are Markdown, not scenarios.
+#[must_use]
+pub fn lectures(mut entries: Vec<Entry>) -> Vec<Entry> {
+    entries.retain(|entry| entry.file().0 == "lectures");
+    entries
+}
+
 impl Entry {
     /// The templates of the practice questions in English, for native programs.
     #[must_use]
@@ -272,7 +279,7 @@ impl Entry {
 
     /// The folder and the name of the file.
     fn file(&self) -> (&str, &str) {
-        let path = self.path.trim_end_matches(".scenario");
+        let path = self.path.trim_end_matches(".scenario").trim_end_matches(".md");
         path.rsplit_once('/').unwrap_or(("", path))
     }
 

@@ -14,7 +14,7 @@ use crate::session::acts::client;
 use crate::session::{Action, Selection, Session};
 use crate::ui::element::{Element, button, div, el};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, acting, icon_button, layout_button, press, send, unless};
+use crate::ui::press::{act, acting, add_moment_icon, icon_button, layout_button, press, send, unless};
 
 const BAR: &str = "hall";
 /// The id of the field for a write.
@@ -40,6 +40,7 @@ pub fn bar(page: &Page) -> Element {
     div("hall")
         .id(BAR)
         .role("group")
+        .attr("data-remote", true)
         .label(t!("Controls for the lecture"))
         .child(open("hall-play", play.0, play.1, Msg::Act(Action::TogglePlay)))
         .child(
@@ -59,6 +60,7 @@ pub fn bar(page: &Page) -> Element {
         .child(view("hall-diagram", Icon::Zigzag, t!("Diagram"), HallView::Diagram))
         .child(view("hall-terms", Icon::Clock, t!("Terms along a time line"), HallView::Terms))
         .child(open("hall-start", Icon::Pen, t!("Start from logs…"), Msg::StartLogs(StartLogsMsg::Open)))
+        .child(add_moment_icon("hall-add", on))
         .child(open("hall-code", Icon::Code, t!("QR code of this moment (Q)"), Msg::Open(Some(Dialog::Code))))
         .child(open("hall-print", Icon::Print, t!("Print a worksheet…"), Msg::Open(Some(Dialog::Worksheet))))
 }

@@ -8,9 +8,8 @@ use yew::prelude::*;
 
 use crate::browser::{focus, value_of};
 use crate::msg::Msg;
-use crate::session::{Action, LessonCard, LessonStep};
+use crate::session::LessonCard;
 use crate::ui::element::{Element, el, fragment, span};
-use crate::ui::press::send;
 
 const HANDS_MAX: u32 = 9_999;
 
@@ -45,21 +44,12 @@ impl Hands {
         let typed = on.reform(move |event: InputEvent| {
             Msg::Hands(answer, narrowed(&value_of(&event)).parse().unwrap_or(0))
         });
-        // The remote control must go on working while a field has the focus.
-        let keys = send(on, move |event: KeyboardEvent| {
-            let step = match event.key().as_str() {
-                "PageDown" => LessonStep::Next,
-                "PageUp" => LessonStep::Back,
-                "Enter" => {
-                    _ = focus(&format!("hands-{}", answer + 1)) || focus("lesson-next");
-                    event.prevent_default();
-                    return None;
-                }
-                _ => return None,
-            };
-            event.prevent_default();
-            Some(Msg::Act(Action::Lesson(step)))
-        });
+        let keys = move |event: KeyboardEvent| {
+            if event.key() == "Enter" {
+                _ = focus(&format!("hands-{}", answer + 1)) || focus("lesson-next") || focus("lecture-next");
+                event.prevent_default();
+            }
+        };
         let hands = Some(self.of(card, answer)).filter(|hands| *hands > 0);
         let field = el("input")
             .class("hands")

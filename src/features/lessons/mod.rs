@@ -2,7 +2,7 @@
 
 pub mod card;
 pub mod course;
-mod drawing;
+pub mod drawing;
 pub mod ending;
 mod games;
 pub mod keys;

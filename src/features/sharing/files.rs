@@ -9,7 +9,7 @@ use recraft_worker::{Answer, Flaw, Piece, Request};
 
 use crate::activity::Asker;
 use crate::browser::{self, Given, Timeout};
-use crate::msg::{LogMsg, MarksMsg, Msg, SharingMsg, StartAt};
+use crate::msg::{LectureMsg, LogMsg, MarksMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
 use crate::session::Action;
 use crate::ui::words::file_part;
@@ -44,7 +44,7 @@ impl Sharing {
         self.file(page, &Request::Write { until_us: run.last_command_us().max(now_us), run });
     }
 
-    /// Asks the worker to read a scenario. Other files are opened as logs of a cluster.
+    /// Asks the worker to read a scenario, or passes a lecture on. Other files are opened as logs of a cluster.
     pub(super) fn open_files(&mut self, page: &mut Page, mut given: Given) {
         if matches!(&given[..], [(_, Some(text))] if is_run_file(text)) {
             page.places.open(None);
@@ -60,6 +60,11 @@ impl Sharing {
             };
             page.on.emit(Msg::Marks(MarksMsg::Unpacking));
             return page.on.emit(Msg::Marks(MarksMsg::Unpacked(Ok(given.into_iter().map(piece).collect()))));
+        }
+        if let [(name, text)] = &mut given[..]
+            && is_lecture(name, text.as_deref())
+        {
+            return page.on.emit(Msg::Lecture(LectureMsg::Open(text.take())));
         }
         let is_one = given.len() == 1 && is_scenario(&given[0].0, given[0].1.as_deref());
         if !is_one {
@@ -180,9 +185,28 @@ fn is_scenario(name: &str, text: Option<&str>) -> bool {
     name.ends_with(".scenario") || text.is_some_and(begins)
 }
 
+/// Some editors add `.txt` to a name. A log can have an address in it, but it does not begin as Markdown does.
+fn is_lecture(name: &str, text: Option<&str>) -> bool {
+    let name = name.to_ascii_lowercase();
+    if [".md", ".markdown"].iter().any(|ending| name.ends_with(ending)) {
+        return true;
+    }
+    let text = text.unwrap_or_default().trim_start_matches('\u{feff}').trim_start();
+    let has_link = ["](?", "](#", "?lesson=", "?scenario="].iter().any(|sign| text.contains(sign));
+    text.starts_with(['#', '-', '*']) && has_link && !name.ends_with(".scenario")
+}
+
 #[cfg(test)]
 mod tests {
-    use super::is_scenario;
+    use super::{is_lecture, is_scenario};
+
+    #[test]
+    fn a_file_is_a_lecture_by_its_name_or_its_beginning() {
+        assert!(is_lecture("Week 1.MD", None) && is_lecture("a.md.txt", Some("# A\n- [B](?lesson=b)")));
+        assert!(!is_lecture("etcd.log", Some("12:00 GET /?lesson=b")));
+        assert!(!is_lecture("a.txt", Some("# A comment\nrecraft scenario 1")));
+        assert!(!is_lecture("a.scenario", Some("# See ?lesson=b\nrecraft scenario 1")));
+    }
 
     #[test]
     fn scenario_files_are_recognised_by_name_or_first_line() {

@@ -24,7 +24,8 @@ use crate::activity::Opening;
 use crate::browser::{self, Listener, Timeout, Way, on_drop, on_fragment, pack};
 use crate::features::log_reader::{FILE_MAX as LOG_MAX, LINK as LOG_LINK, LINKED_MAX};
 use crate::features::marks;
-use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, SharingMsg, StartAt};
+use crate::features::start_logs::link::BEGINS as TYPED_LOGS_LINK;
+use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, SharingMsg, ShowingMsg, StartAt, StartLogsMsg};
 use crate::page::Page;
 use crate::page::library::scenario_with;
 use crate::session::Action;
@@ -38,7 +39,9 @@ use span::Span;
 use view::{Form, Link};
 
 /// How the part after `#` begins in a link to a run.
-const RUN_LINK: &str = "r=";
+pub const RUN_LINK: &str = "r=";
+/// How it begins in a link to a lecture.
+pub const LECTURE_LINK: &str = "lecture=";
 /// How it begins in a link to what a student has handed in.
 pub const WORK_LINK: &str = "work=";
 
@@ -49,14 +52,16 @@ const FILE_INSIDE: &str = "./log-inside.txt";
 /// The runs that links of the first releases refer to.
 const LIBRARY_RUNS: &str = "./library-runs.txt";
 
-/// Whether the address asks for a shared run, log or scenario that it contains.
+/// Whether the address asks for a shared run, log, scenario or lecture that it contains.
 pub fn is_expected() -> bool {
     let (start, _) = parse(&browser::query());
     if start.ignores_run {
         return false;
     }
     let fragment = browser::fragment();
-    [RUN_LINK, LOG_LINK, SCENARIO_LINK, WORK_LINK, LOG_INSIDE].iter().any(|begin| fragment.starts_with(begin))
+    [RUN_LINK, LOG_LINK, SCENARIO_LINK, WORK_LINK, LOG_INSIDE, LECTURE_LINK, TYPED_LOGS_LINK]
+        .iter()
+        .any(|begin| fragment.starts_with(begin))
 }
 
 /// The largest scenario that can be opened, in bytes.
@@ -177,6 +182,9 @@ impl Sharing {
                     on.emit(Msg::Log(LogMsg::Open(vec![(name.into(), Some(text.into()))])));
                 });
             }
+            SharingMsg::Address if let Some(logs) = browser::fragment().strip_prefix(TYPED_LOGS_LINK) => {
+                page.on.emit(Msg::StartLogs(StartLogsMsg::OpenLink(logs.into())));
+            }
             SharingMsg::Address if is_expected() => self.open_link(page, &browser::fragment()),
             SharingMsg::Address => {}
             SharingMsg::Unpacked(number, ..) | SharingMsg::LibraryRuns(number, ..)
@@ -234,6 +242,7 @@ impl Sharing {
                 let log = vec![(t!("The log").into(), Some(text(content)?))];
                 page.on.emit(Msg::Log(LogMsg::Open(log)));
             }
+            Linked::Lecture => page.on.emit(Msg::Showing(ShowingMsg::Linked(text(content)?))),
         }
         Ok(())
     }
@@ -280,6 +289,8 @@ impl Sharing {
         self.filing = None;
         let (linked, code, max) = if let Some(code) = link.strip_prefix(LOG_LINK) {
             (Linked::Log, code, LINKED_MAX)
+        } else if let Some(code) = link.strip_prefix(LECTURE_LINK) {
+            (Linked::Lecture, code, BODY_MAX)
         } else if let Some(scenario) = link.strip_prefix(SCENARIO_LINK) {
             let link = match ScenarioLink::read(scenario) {
                 Ok(link) => link,
@@ -358,10 +369,15 @@ impl Sharing {
 
     /// Stops loading shared runs and files.
     pub fn stop(&mut self) {
+        self.forget_coming();
+        self.outcome = Some(LinkOutcome::GivenUp);
+    }
+
+    /// The same if nothing waits for them any more.
+    pub fn forget_coming(&mut self) {
         self.coming = None;
         self.filing = None;
         self.links += 1;
-        self.outcome = Some(LinkOutcome::GivenUp);
     }
 }
 

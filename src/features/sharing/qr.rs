@@ -22,7 +22,7 @@ const EASY_TO_SCAN: usize = 800;
 ///
 /// # Errors
 /// Says why there is none.
-pub(super) fn code(link: &Link) -> Result<Element, &'static str> {
+pub fn code(link: &Link) -> Result<Element, &'static str> {
     let too_long = t!("This link is too long for a QR code.");
     match link {
         Link::Coming => Err(t!("Creating the link…")),

@@ -103,11 +103,11 @@ impl Stage {
             return first_screen::view(&view);
         }
         let selection = page.session.selection();
-        if self.preview.is_some() {
+        if let Some(preview) = &self.preview {
             // The run and its buttons are hidden.
             view.selection = None;
             view.covered = Covered::default();
-            view.asks = false;
+            view.asks = preview.crowning.is_final;
             view.you = None;
         } else if view.board.is_some() && matches!(selection, Some(Target::Entry(..))) {
             // The rings show only the cluster of a selected entry. The board shows the entry itself.
@@ -122,7 +122,10 @@ impl Stage {
 
     /// The answers that the board shows. They wait while the reader must answer a question.
     pub fn answers(&self, page: &Page) -> Answers {
-        let are_shown = self.preview.is_some() || (page.layout() != Layout::Ring && !asks_reader(page));
+        let are_shown = match &self.preview {
+            Some(preview) => !preview.crowning.is_final,
+            None => page.layout() != Layout::Ring && !asks_reader(page),
+        };
         if !are_shown {
             return Answers::default();
         }
@@ -133,7 +136,11 @@ impl Stage {
         self.preview.as_ref().is_some_and(|preview| preview.crowning.is_refused)
     }
 
-    pub(super) fn is_unanswered_slide(&self, page: &Page) -> bool {
+    pub const fn show_answers(&mut self, answers: Answers) {
+        self.answers = answers;
+    }
+
+    pub fn is_unanswered_slide(&self, page: &Page) -> bool {
         is_fresh_slide(page) && !self.answers.any()
     }
 

@@ -1,9 +1,12 @@
 //! Start from logs: the user types or pastes the rows of a slide, and the board follows each key. The run on the stage stays
 //! as it is until they ask for these logs, or for their history.
 
+pub mod link;
 pub mod model;
+pub mod question;
 pub mod view;
 
+use recraft_scene::view::Crowning;
 use recraft_words::t;
 
 use crate::browser::select_in;
@@ -12,7 +15,8 @@ use crate::msg::{Msg, SharingMsg, StartLogsMsg};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
 
-use model::Draft;
+use link::LogsLink;
+use model::{Draft, Problem};
 
 /// The id of the text field.
 const FIELD: &str = "logs-text";
@@ -23,15 +27,126 @@ pub struct StartLogs {
     draft: Option<Draft>,
     /// The text of the draft, with the texts that the user has typed before.
     typed: TypedText,
-    is_open: bool,
+    mode: Mode,
     /// Whether the text must be selected when the field is there, so that one paste replaces it.
     must_select_text: bool,
 }
 
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Mode {
+    #[default]
+    Closed,
+    Editing,
+    /// The board shows logs that cannot exist, without the editor.
+    Asking {
+        is_answered: bool,
+    },
+}
+
+/// How logs have come onto the board.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ShownLogs {
+    /// A worker plays their scenario.
+    AsRun,
+    AsQuestion,
+}
+
 impl StartLogs {
-    /// `None` while the editor is closed.
+    /// The logs that the board shows in place of the run.
     pub fn draft(&self) -> Option<&Draft> {
-        if self.is_open { self.draft.as_ref() } else { None }
+        if self.mode == Mode::Closed { None } else { self.draft.as_ref() }
+    }
+
+    pub fn is_editing(&self) -> bool {
+        self.mode == Mode::Editing
+    }
+
+    /// Whether the answer is shown, if the board has logs that cannot exist as a question.
+    pub const fn question(&self) -> Option<bool> {
+        if let Mode::Asking { is_answered } = self.mode { Some(is_answered) } else { None }
+    }
+
+    /// The crowns and the frames on the board of a draft.
+    pub fn crowning(&self, draft: &Draft) -> Crowning {
+        let crowning = draft.crowning();
+        match self.question() {
+            None => crowning,
+            Some(true) => Crowning { is_final: true, ..crowning },
+            Some(false) => Crowning { leader: crowning.leader, is_final: true, ..Crowning::default() },
+        }
+    }
+
+    /// The address of the typed logs, if the board shows them.
+    ///
+    /// # Errors
+    /// If their text must be corrected first.
+    pub fn link(&self, page: &Page) -> Result<Option<LogsLink>, &'static str> {
+        let Some(draft) = &self.draft else { return Ok(None) };
+        if self.mode == Mode::Closed && !draft.is_shown_in(&page.session) {
+            return Ok(None);
+        }
+        match draft.why_not_shown() {
+            Some(why) => Err(why),
+            None => Ok(Some(draft.link())),
+        }
+    }
+
+    /// The scenario that leads to the logs on the board.
+    ///
+    /// # Errors
+    /// Says why there is none.
+    pub fn history(&self, page: &Page) -> Result<String, String> {
+        if let Some(draft) = &self.draft
+            && (self.mode != Mode::Closed || draft.is_shown_in(&page.session))
+        {
+            return draft.history.clone();
+        }
+        let draft = Draft::of(&page.session);
+        if draft.is_example {
+            return Err(t!(
+                "The lab finds a history only for short logs without snapshots or changes of members."
+            )
+            .into());
+        }
+        draft.history
+    }
+
+    /// Shows the logs of an address. What the user has typed before can be brought back.
+    ///
+    /// # Errors
+    /// Says why they cannot be read.
+    pub fn show_link(&mut self, logs: &LogsLink, page: &mut Page) -> Result<ShownLogs, String> {
+        let mut draft = Draft::of(&page.session);
+        draft.is_example = false;
+        draft.set_text(logs.text.clone());
+        draft.set_term(logs.term);
+        match &draft.problem {
+            Some(Problem::Unreadable(unreadable)) => return Err(link::refusal(unreadable)),
+            // A figure has only runs.
+            Some(Problem::Impossible(objection)) if draft.slide.nodes() == 0 || page.embedded.is_some() => {
+                return Err(objection.why.clone());
+            }
+            Some(Problem::Impossible(_)) | None => {}
+        }
+        if self.draft.is_none() && page.embedded.is_none() {
+            self.restore(page);
+        }
+        self.typed.show(draft.text.clone());
+        self.draft = Some(draft);
+        Ok(self.show(page))
+    }
+
+    fn show(&mut self, page: &mut Page) -> ShownLogs {
+        // The editor stays until the run is there, so that the old run does not appear between them.
+        if let Some(text) = self.draft.as_ref().and_then(Draft::scenario) {
+            page.on.emit(Msg::Sharing(SharingMsg::OpenText { text, plays: false }));
+            return ShownLogs::AsRun;
+        }
+        self.mode = Mode::Asking { is_answered: false };
+        page.session.pause();
+        page.awaits_run = false;
+        page.places.focus(question::FIRST);
+        ShownLogs::AsQuestion
     }
 
     pub fn has_earlier_text(&self) -> bool {
@@ -42,7 +157,7 @@ impl StartLogs {
         match (msg, &mut self.draft) {
             (StartLogsMsg::Open, _) => self.open(page),
             (StartLogsMsg::Close, _) => {
-                self.is_open = false;
+                self.mode = Mode::Closed;
                 page.places.focus(if page.places.presenting { "hall-start" } else { "layout" });
             }
             (StartLogsMsg::Type(text), Some(draft)) => {
@@ -55,6 +170,7 @@ impl StartLogs {
                 self.store();
                 page.places.focus(FIELD);
             }
+            (StartLogsMsg::Crown(_), _) if self.mode != Mode::Editing => {}
             (StartLogsMsg::Crown(node), Some(draft)) => {
                 draft.crown(node);
                 self.store();
@@ -64,28 +180,25 @@ impl StartLogs {
                 self.store();
             }
             (StartLogsMsg::Show, Some(draft)) => {
-                // The editor stays until the run is there, so that the old run does not appear between them.
-                if let Some(text) = draft.scenario() {
-                    page.on.emit(Msg::Sharing(SharingMsg::OpenText { text, plays: false }));
+                if draft.why_not_shown().is_none() {
+                    self.show(page);
                 }
             }
-            (StartLogsMsg::History, Some(draft)) if self.is_open => {
-                if let Ok(text) = draft.history.clone() {
-                    play(text, page);
+            (StartLogsMsg::OpenLink(logs), _) => {
+                if let Err(why) = self.show_link(&LogsLink::read(&logs), page) {
+                    page.refuse(why);
                 }
             }
-            (StartLogsMsg::History, Some(draft)) if draft.is_shown_in(&page.session) => {
-                match draft.history.clone() {
-                    Ok(text) => play(text, page),
-                    Err(why) => page.complain(why),
+            (StartLogsMsg::Answer(is_answered), _) => {
+                if self.question().is_some() {
+                    self.mode = Mode::Asking { is_answered };
                 }
             }
-            (StartLogsMsg::History, _) => match Draft::of(&page.session) {
-                Draft { is_example: true, .. } => page.complain(t!(
-                    "The lab finds a history only for short logs without snapshots or changes of members."
-                )),
-                Draft { history: Ok(text), .. } => play(text, page),
-                Draft { history: Err(why), .. } => page.complain(why),
+            (StartLogsMsg::History, _) => match self.history(page) {
+                Ok(text) => page.on.emit(Msg::Sharing(SharingMsg::OpenText { text, plays: true })),
+                // The editor says why.
+                Err(_) if self.is_editing() => {}
+                Err(why) => page.complain(why),
             },
             (_, None) => {}
         }
@@ -95,6 +208,9 @@ impl StartLogs {
         if !page.has_run() {
             page.complain(t!("Close the log first. Then you can start from logs of your own."));
             return;
+        }
+        if self.question().is_some() {
+            return self.edit(page);
         }
         if page.activity().hides_the_answer(&page.session) {
             page.complain(t!("Answer the question first."));
@@ -119,7 +235,11 @@ impl StartLogs {
         };
         self.typed.show(draft.text.clone());
         self.draft = Some(draft);
-        self.is_open = true;
+        self.edit(page);
+    }
+
+    fn edit(&mut self, page: &mut Page) {
+        self.mode = Mode::Editing;
         self.must_select_text = true;
         page.places.focus(FIELD);
     }
@@ -141,7 +261,7 @@ impl StartLogs {
 
     /// Another activity is on the stage.
     pub fn close(&mut self, page: &mut Page) {
-        if std::mem::take(&mut self.is_open) {
+        if std::mem::take(&mut self.mode) != Mode::Closed {
             let play = if page.places.presenting { "hall-play" } else { "play" };
             page.places.focus(if page.session.has_lesson() { FORWARD } else { play });
         }
@@ -153,8 +273,4 @@ impl StartLogs {
             select_in(FIELD, 0, u32::MAX);
         }
     }
-}
-
-fn play(text: String, page: &Page) {
-    page.on.emit(Msg::Sharing(SharingMsg::OpenText { text, plays: true }));
 }

@@ -13,6 +13,8 @@ use recraft_words::t;
 
 use crate::session::{Selection, Session};
 
+use super::link::LogsLink;
+
 /// The logs to begin with, if those of the run cannot be written as rows.
 const EXAMPLE: &str = "n1: 1 1 2 2\nn2: 1 1 2\nn3: 1 1 1 1 1";
 
@@ -186,6 +188,19 @@ impl Draft {
             }
         }
         crowning
+    }
+
+    /// Why the board cannot show these logs to a room. Logs that cannot exist are a good question.
+    pub fn why_not_shown(&self) -> Option<&'static str> {
+        if self.is_unreadable() || self.slide.nodes() == 0 {
+            Some(t!("Correct the logs first."))
+        } else {
+            None
+        }
+    }
+
+    pub fn link(&self) -> LogsLink {
+        LogsLink { text: self.text.clone(), term: self.chosen_term }
     }
 
     /// `None` while there is a problem.

@@ -12,7 +12,7 @@ use crate::msg::{Msg, StartLogsMsg};
 use crate::ui::earlier::earlier_text;
 use crate::ui::element::{Element, button, div, el, p, section};
 use crate::ui::icon::Icon;
-use crate::ui::press::{grey, press, send};
+use crate::ui::press::{add_moment, grey, press, send};
 
 use super::FIELD;
 use super::model::{Draft, Problem};
@@ -66,10 +66,10 @@ pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Eleme
             div("pair")
                 .child(button("button").id("logs-cancel").on_click(tell(StartLogsMsg::Close)).child(t!("Cancel")))
                 .child(
-                    grey(show, draft.problem.as_ref().map(|_| t!("Correct the logs first.")))
-                        .on_click(tell(StartLogsMsg::Show)),
+                    grey(show, draft.why_not_shown()).on_click(tell(StartLogsMsg::Show)),
                 ),
         )
+        .child(grey(add_moment("logs-add", on), draft.why_not_shown()))
         .child(has_earlier_text.then(|| earlier_text("logs-back", Msg::StartLogs(StartLogsMsg::BringBack), on)))
 }
 
@@ -88,7 +88,7 @@ fn reading(reading: Reading, text: &str, on: &Callback<Msg>) -> Element {
     note.child(button("button").id("logs-reading").on_click(switch).child(name))
 }
 
-fn problem(problem: &Problem, draft: &Draft) -> Element {
+pub(super) fn problem(problem: &Problem, draft: &Draft) -> Element {
     let line =
         |name: &'static str, text: &String| div("").child(el("dt").child(name)).child(el("dd").child(text));
     match problem {

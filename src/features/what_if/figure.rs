@@ -1,4 +1,4 @@
-//! An experiment as a figure in another page: the chart comes first, and the reader cannot change or close it.
+//! An experiment as a figure in another page, or as a moment of a lecture: the chart comes first, and the reader cannot change or close it.
 
 use recraft_experiment::export::heading;
 use recraft_words::t;
@@ -25,6 +25,21 @@ pub fn figure(state: &WhatIf, lab: &AttrValue, on: &Callback<Msg>) -> Html {
         .child(view::problems(state))
         .child(content)
         .into()
+}
+
+/// The chart for a lecture hall.
+pub fn for_the_room(state: &WhatIf, on: &Callback<Msg>) -> Element {
+    let sheet = div("chart-figure").child(view::problems(state));
+    let Some(played) = &state.played else { return sheet.child(view::waiting(state)) };
+    let design = &played.form.design;
+    sheet
+        .child(el("h2").child(&design.title))
+        .child(p("dim").id("what-if-progress").child(heading(design, &played.chart)))
+        .child(view::dots(played, on))
+        .child(view::selection(played, on))
+        .child(view::verdict(state, played))
+        .child(p("dim").child(played.chart.legend()))
+        .children(design.about.iter().map(|paragraph| p("").child(paragraph)))
 }
 
 fn findings(state: &WhatIf, played: &Played, lab: &AttrValue, on: &Callback<Msg>) -> Element {

@@ -198,6 +198,10 @@ impl WhatIf {
         NewLink::scenario(self.texts.present(), Edition::LATEST)
     }
 
+    pub fn title(&self) -> String {
+        self.played.as_ref().map_or_else(|| t!("What if?").into(), |played| played.form.design.title.clone())
+    }
+
     /// Whether the last text had errors, so that the form is that of an earlier one.
     fn is_refused(&self) -> bool {
         self.played.as_ref().is_some_and(|played| played.refused_texts != self.refused_texts)

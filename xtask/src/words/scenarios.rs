@@ -1,6 +1,6 @@
 //! The scenarios of the lab in the languages of its readers.
 //!
-//! For each language, there is one text with the library, and one with the lessons and tasks. The texts inside the
+//! For each language, there is one text with the library, and one with the lessons, tasks and lectures. The texts inside the
 //! scenarios are translated, and the solutions of tasks are left out. `crates/script/src/library.rs` reads them.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,8 +12,16 @@ use crate::project;
 /// The folders of each text.
 pub const LIBRARY: [&str; 5] =
     ["scenarios", "scenarios/earlier", "scenarios/edition-3", "scenarios/edition-4", "scenarios/mistakes"];
-pub const COURSE: [&str; 7] =
-    ["lessons", "lessons/edition-3", "tasks", "levels", "levels/earlier", "practice", "experiments"];
+pub const COURSE: [&str; 8] = [
+    "lessons",
+    "lessons/edition-3",
+    "tasks",
+    "levels",
+    "levels/earlier",
+    "practice",
+    "experiments",
+    "lectures",
+];
 
 /// Ends each scenario. `crates/script/src/library.rs` looks for the same character.
 const ENDS: char = '\u{c}';
@@ -32,8 +40,8 @@ pub fn texts() -> Outcome<BTreeSet<String>> {
     let mut texts = BTreeSet::new();
     let mut folders = [&LIBRARY[..], &COURSE].concat();
     folders.retain(|folder| *folder != "scenarios/mistakes");
-    for (_, source) in sources(&folders)? {
-        let _ = with_texts(&source, |text| {
+    for (path, source) in sources(&folders)? {
+        let _ = with_texts_of(&path, &source, |text| {
             texts.insert(text.to_owned());
             None
         });
@@ -44,7 +52,7 @@ pub fn texts() -> Outcome<BTreeSet<String>> {
 /// The scenarios in these folders as one text. Texts without a translation stay in English.
 pub fn file(folders: &[&str], translations: &Translations) -> Outcome<String> {
     let translated = |(path, source): (String, String)| {
-        format!("{path}\n{}{ENDS}", with_texts(&source, |text| translations.get(text)))
+        format!("{path}\n{}{ENDS}", with_texts_of(&path, &source, |text| translations.get(text)))
     };
     Ok(sources(folders)?.into_iter().map(translated).collect())
 }
@@ -68,6 +76,26 @@ fn sources(folders: &[&str]) -> Outcome<Vec<(String, String)>> {
         }
     }
     Ok(found)
+}
+
+fn with_texts_of<'a>(path: &str, source: &str, other: impl FnMut(&str) -> Option<&'a String>) -> String {
+    if path.starts_with("lectures/") { with_lines(source, other) } else { with_texts(source, other) }
+}
+
+/// Replaces the headings, the lines and the titles of the moments in a lecture. `None` keeps a text.
+fn with_lines<'a>(source: &str, mut other: impl FnMut(&str) -> Option<&'a String>) -> String {
+    let mut out = String::with_capacity(source.len());
+    for line in source.lines() {
+        let words = line.trim_start_matches(['#', '-', ' ', '[']);
+        let text = words.split("](").next().unwrap_or_default();
+        out += &line[..line.len() - words.len()];
+        if !text.is_empty() {
+            out += other(text).map_or(text, String::as_str);
+        }
+        out += &words[text.len()..];
+        out.push('\n');
+    }
+    out
 }
 
 /// Replaces the texts for readers in a scenario. `None` keeps a text.
@@ -122,6 +150,15 @@ mod tests {
             "title \"Uno\"\nrules \"One\"\nk1 puts \"One\" = \"Two\"\n  ask \"Di \\\"uno\\\"\" choices \"Uno\" when n1 leads | \"Two\"\n"
         );
         assert_eq!(with_texts(source, |_| None), source);
+    }
+
+    #[test]
+    fn a_lecture_keeps_its_addresses() {
+        let translations: Translations = [("One".to_owned(), "Uno".to_owned())].into();
+        assert_eq!(
+            with_lines("# One\n\nOne\n- Two\n- [One](?lesson=One)\n", |text| translations.get(text)),
+            "# Uno\n\nUno\n- Two\n- [Uno](?lesson=One)\n"
+        );
     }
 
     #[test]

@@ -72,6 +72,7 @@ table! {
     a_written_lesson: write_lesson, expect_lesson;
     a_written_lesson_on_the_stage: play_lesson, expect_played_lesson;
     a_rule: write_rule, expect_rule;
+    a_lecture: write_lecture, expect_lecture;
     typed_logs: type_logs, expect_logs;
     an_experiment_that_was_not_played_yet: type_experiment, expect_experiment;
     the_experiment_of_an_outage: change_outage, expect_outage;
@@ -200,6 +201,17 @@ fn write_rule(page: &Page, tab: u32) -> Outcome {
 fn expect_rule(page: &Page, tab: u32) -> Outcome {
     page.find("#tab-rules")?.click()?;
     wait_for_value(page, "#rule-code", &format!("Tab {tab}."))
+}
+
+fn write_lecture(page: &Page, tab: u32) -> Outcome {
+    page.open_as_is("preset=five&seed=1&panels=0")?;
+    crate::lecture::write(page, &format!("# The lecture of tab {tab}"))
+}
+
+fn expect_lecture(page: &Page, tab: u32) -> Outcome {
+    close_all(page)?;
+    page.open_tool("#menu-lecture")?;
+    page.wait_for_text(&format!("The lecture of tab {tab}"))
 }
 
 fn type_logs(page: &Page, tab: u32) -> Outcome {

@@ -28,6 +28,7 @@ mod introductions;
 mod keeping;
 mod keeping_each;
 mod keyboard;
+mod lecture;
 mod lessons;
 mod loading;
 mod manual;

@@ -72,6 +72,10 @@ fn the_lab_works_offline_after_one_visit() {
         start_playing(page)?;
         // This is the first worker that the page starts.
         run_a_search(page)?;
+        go(page, &format!("{}?lecture=raft&lang=es", lab.url()))?;
+        page.wait_for_text("Raft en 45 minutos")?;
+        page.press(&key::PAGE_DOWN.repeat(2))?;
+        page.find("#lecture-bar[data-shows=stage]")?;
         // Some files are not stored, and the browser reports these requests as failed.
         page.forget_reports()
     });

@@ -29,7 +29,9 @@ impl PlacedBoard<'_> {
             self.blame(&crowning.blamed, scene);
             let half = (0.4 * self.grid.pitch).min(0.45 * (self.grid.nodes - self.grid.left)).min(24.0);
             // The word “down” has the place of the crown.
-            scene.marks.extend(self.placed().filter(|(row, _)| !row.is_down).map(|(row, y)| {
+            let has_crown =
+                |row: &Row| !row.is_down && (!crowning.is_final || crowning.leader == Some(row.node));
+            scene.marks.extend(self.placed().filter(|(row, _)| has_crown(row)).map(|(row, y)| {
                 let is_chosen = crowning.leader == Some(row.node);
                 Mark::Board(BoardMark::Crown(Crown {
                     node: row.node,

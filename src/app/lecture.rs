@@ -1,0 +1,386 @@
+//! Presents a lecture: opens each moment through the feature that it belongs to, and leads from one moment to the next.
+//!
+//! While a lecture is presented, nothing counts: no answer, no solved task and no progress.
+
+use recraft_protocol::edition::Edition;
+use recraft_words::t;
+
+use crate::activity::{Arrival, Opening};
+use crate::browser;
+use crate::features::lecture::adding::InFront;
+use crate::features::lecture::sheet::{BACK, BAR, NEXT, SHEET};
+use crate::features::lecture::showing::{Entrance, Showing, Shows, Trail};
+use crate::features::lecture::target::{Opens, Target};
+use crate::features::lessons::drawing::seed_of_game;
+use crate::features::start_logs::ShownLogs;
+use crate::msg::{Dialog, LessonsMsg, ShowingMsg, StartLogsMsg};
+use crate::page::library::{Loading, unknown};
+use crate::session::link::Start;
+use crate::session::{Action, YouCard};
+
+use super::App;
+use super::clicker::{Stepped, Steps};
+
+impl App {
+    pub fn is_lecturing(&self) -> bool {
+        self.lectures.is_presented(&self.page)
+    }
+
+    pub fn add_to_lecture(&mut self) {
+        let in_front = if self.page.places.dialog == Some(Dialog::WhatIf) {
+            Some(InFront::Experiment { title: self.what_if.title(), link: self.what_if.link() })
+        } else {
+            match self.start_logs.link(&self.page) {
+                Ok(logs) => logs.map(InFront::Logs),
+                Err(why) => return self.lectures.say(why.into(), &self.page),
+            }
+        };
+        self.lectures.add(in_front, &mut self.page);
+    }
+
+    pub fn update_showing(&mut self, msg: ShowingMsg) {
+        match msg {
+            ShowingMsg::Linked(text) => self.present_linked(text),
+            ShowingMsg::At(place) => self.open_moment(place, Entrance::Beginning),
+            ShowingMsg::Next => self.go_on_in_lecture(),
+            ShowingMsg::Back => self.go_back_in_lecture(),
+        }
+    }
+
+    /// Presents the lecture of the lab that an address names.
+    pub fn present_ready(&mut self, name: &str) {
+        let ready = self.page.library.lectures();
+        match ready.iter().find(|entry| entry.name() == name) {
+            Some(entry) => self.present_linked(entry.source().into()),
+            None => self.page.refuse(unknown(name, ready)),
+        }
+    }
+
+    fn present_linked(&mut self, text: String) {
+        if self.page.embedded.is_some() {
+            return self
+                .page
+                .refuse(t!("A figure cannot show a lecture. Open this address in the whole lab."));
+        }
+        if let Err(why) = self.lectures.take(text, &mut self.page) {
+            return self.page.refuse(why);
+        }
+        self.page.awaits_run = false;
+        self.page.activities.set_address(browser::place());
+        if self.lectures.moments().is_empty() {
+            self.page.places.open(Some(Dialog::Lecture));
+        }
+        self.open_moment(0, Entrance::Beginning);
+    }
+
+    /// Does nothing if the lecture has no moment at this place.
+    fn open_moment(&mut self, place: usize, entrance: Entrance) {
+        if place >= self.lectures.moments().len() {
+            return;
+        }
+        self.clear_stage();
+        // The log of another cluster has a page of its own, without a presenter view.
+        if !self.page.has_run() {
+            self.page.start(Default::default(), None);
+            self.hear_events();
+        }
+        let trail =
+            self.lectures.showing.take().map_or_else(|| Trail::new(&self.page), |showing| showing.trail);
+        self.lectures.showing = Some(Showing { place, shows: Shows::Opening(entrance), trail });
+        self.page.places.presenting = true;
+        self.page.places.hall_view = None;
+        // Later moments must not need the network.
+        self.page.fetch_library();
+        match self.lectures.target() {
+            None => self.show_in_lecture(Shows::Text),
+            Some(Err(why)) => self.show_in_lecture(Shows::Refused(why)),
+            Some(Ok(target)) => {
+                self.lectures.store_place(&mut self.page);
+                if target.needs_library() && self.page.library.loading() != Loading::Done {
+                    self.carry_out_or_wait(LessonsMsg::OpenMoment);
+                } else {
+                    self.open_target();
+                }
+            }
+        }
+    }
+
+    /// Stops and closes everything that belongs to the moment before.
+    fn clear_stage(&mut self) {
+        self.waits_for_library = None;
+        self.sharing.forget_coming();
+        self.page.activities.stop_returning();
+        self.page.activities.await_arrival(Arrival::default());
+        self.page.session.pause();
+        self.page.notice = None;
+        self.page.places.open(None);
+        self.start_logs.close(&mut self.page);
+    }
+
+    /// Opens the address of the moment. [`Self::hear_opened_in_lecture`] goes on when it has arrived.
+    pub fn open_target(&mut self) {
+        let (Some(entrance), Some(Ok(target))) = (self.entrance(), self.lectures.target()) else { return };
+        if let Some(why) = target.problem(&self.page.library) {
+            return self.show_in_lecture(Shows::Refused(why));
+        }
+        let Target { opens, start } = target;
+        let page = &mut self.page;
+        let visit = page.activities.now().number;
+        page.places.logs = None;
+        page.activities.await_arrival(Arrival::of(&start));
+        match opens {
+            Opens::Link(fragment) => return self.sharing.open_link(page, &fragment),
+            Opens::Logs(logs) => {
+                match self.start_logs.show_link(&logs, page) {
+                    Ok(ShownLogs::AsRun) => {}
+                    Ok(ShownLogs::AsQuestion) => {
+                        self.start_logs.update(StartLogsMsg::Answer(entrance == Entrance::End), page);
+                        self.show_in_lecture(Shows::ImpossibleLogs);
+                    }
+                    Err(why) => self.show_in_lecture(Shows::Refused(why)),
+                }
+                return;
+            }
+            Opens::Named(name) if let Some(entry) = page.library.experiment(&name) => {
+                return page.open_experiment(&entry);
+            }
+            Opens::Named(name) if page.open_library(&name) => {}
+            Opens::Named(name) | Opens::Lesson(name) => self.open_lesson_afresh(&name, &start),
+            Opens::Question(link) => self.practice.ask(Some(&link), page, self.hand_in.works()),
+            Opens::Preset => page.start(start.preset, start.seed),
+        }
+        if self.page.activities.now().number == visit {
+            let why = self.page.notice.take().unwrap_or_default();
+            self.show_in_lecture(Shows::Refused(why.to_string()));
+        }
+    }
+
+    /// A lecture is the same for everyone, wherever this reader has stopped in the lesson before.
+    fn open_lesson_afresh(&mut self, name: &str, start: &Start) {
+        let Some(entry) = self.page.library.lesson(name) else { return };
+        let seed =
+            start.seed.unwrap_or_else(|| seed_of_game(&entry, std::iter::repeat_with(browser::fresh_seed)));
+        self.page.open(Opening::of_course(&entry, start.edition.unwrap_or(Edition::LATEST), seed, 0));
+    }
+
+    /// `None` unless a moment is on its way.
+    fn entrance(&self) -> Option<Entrance> {
+        if let Shows::Opening(entrance) = self.lectures.showing.as_ref()?.shows {
+            Some(entrance)
+        } else {
+            None
+        }
+    }
+
+    /// Returns whether a moment was on its way. Then the lecture says why it cannot open.
+    pub fn refuse_moment(&mut self, why: &str) -> bool {
+        if self.entrance().is_none() {
+            return false;
+        }
+        self.page.notice = None;
+        self.show_in_lecture(Shows::Refused(why.into()));
+        true
+    }
+
+    fn show_in_lecture(&mut self, shows: Shows) {
+        let has_sheet = matches!(shows, Shows::Text | Shows::Refused(_));
+        if shows != Shows::Stage {
+            // It was meant for the address, which has not opened an activity.
+            self.page.activities.await_arrival(Arrival::default());
+        }
+        self.lectures.show(shows, &mut self.page);
+        // Who walks with the buttons keeps the focus on them. Screen readers read a text when it gets the focus.
+        match browser::focused_id() {
+            Some(id) if id == NEXT || id == BACK => self.page.places.focus(id),
+            _ => self.page.places.focus(if has_sheet { SHEET } else { BAR }),
+        }
+    }
+
+    /// Another activity is on the stage.
+    pub fn hear_opened_in_lecture(&mut self) {
+        let entrance = self.entrance();
+        let is_presented = self.is_lecturing();
+        let visit = self.page.activities.now().number;
+        let Some(showing) = &mut self.lectures.showing else { return };
+        if entrance.is_none() && visit == showing.trail.visit {
+            // It has come back after a reload.
+            return self.resume_lecture();
+        }
+        let has_left = !is_presented || visit <= showing.trail.before || !self.page.has_run();
+        if entrance.is_none() && has_left {
+            self.page.places.presenting &= !is_presented;
+            return self.lectures.end(&mut self.page);
+        }
+        showing.trail.visit = visit;
+        showing.trail.began_us = self.page.session.world().now_us();
+        match entrance {
+            Some(Entrance::Beginning | Entrance::End) => {
+                showing.trail.note_moment(showing.place);
+                self.apply_options();
+            }
+            // The browser's Back button can lead to the visit of any moment.
+            None => showing.place = showing.trail.place_of(visit).unwrap_or(showing.place),
+            Some(Entrance::History) => {}
+        }
+        self.show_in_lecture(Shows::Stage);
+        if entrance == Some(Entrance::End) {
+            self.go_to_last_step(self.steps_of_moment());
+        }
+    }
+
+    fn apply_options(&mut self) {
+        let Some(Ok(Target { start, .. })) = self.lectures.target() else { return };
+        if start.logs.is_some() {
+            self.page.places.logs = start.logs;
+        }
+        if let Some(speed) = start.speed {
+            self.page.act(Action::SetSpeed(speed));
+        }
+        if start.play {
+            self.page.act(Action::TogglePlay);
+        }
+    }
+
+    /// An experiment has opened. If a moment waits for it, the room sees only its chart.
+    pub fn hear_experiment_in_lecture(&mut self) {
+        if self.entrance().is_some() {
+            self.page.places.open(None);
+            self.show_in_lecture(Shows::Chart);
+        }
+    }
+
+    /// The presenter view has ended. The lecture waits for it, until the user opens something else.
+    pub fn interrupt_lecture(&mut self) {
+        let Some(showing) = &self.lectures.showing else { return };
+        if showing.shows == Shows::Stage {
+            // From now on, it is an ordinary lesson.
+            self.course.report(&mut self.page);
+            return;
+        }
+        self.clear_stage();
+        self.lectures.show(Shows::Interrupted, &mut self.page);
+    }
+
+    /// The presenter view is back.
+    pub fn resume_lecture(&mut self) {
+        let Some(showing) = &self.lectures.showing else { return };
+        if !self.page.places.presenting {
+            return;
+        }
+        if showing.shows == Shows::Interrupted {
+            self.open_moment(showing.place, Entrance::Beginning);
+        } else {
+            self.page.fetch_library();
+            self.page.places.focus(BAR);
+        }
+    }
+
+    fn steps_of_moment(&self) -> Steps {
+        let is_on_detour = self.lectures.showing.as_ref().is_some_and(Showing::is_on_detour);
+        match self.lectures.target() {
+            Some(Ok(Target { start, .. })) if !is_on_detour => Steps {
+                first: start.step.unwrap_or(Steps::ALL.first),
+                last: start.last.unwrap_or(Steps::ALL.last),
+            },
+            _ => Steps::ALL,
+        }
+    }
+
+    fn go_on_in_lecture(&mut self) {
+        let Some(showing) = &self.lectures.showing else { return };
+        let place = showing.place;
+        let is_on_detour = showing.is_on_detour();
+        match showing.shows {
+            // One more press would skip a moment that nobody has seen.
+            Shows::Opening(_) | Shows::Interrupted => return,
+            Shows::ImpossibleLogs if self.start_logs.question() == Some(false) => {
+                return self.start_logs.update(StartLogsMsg::Answer(true), &mut self.page);
+            }
+            Shows::Stage => match self.step_on(self.steps_of_moment(), showing.trail.began_us) {
+                Stepped::Inside => return,
+                Stepped::ToHistory => return self.show_in_lecture(Shows::Opening(Entrance::History)),
+                Stepped::Out => {}
+            },
+            Shows::Text | Shows::Chart | Shows::ImpossibleLogs | Shows::Refused(_) => {}
+        }
+        // A link in a caption has led away from the middle of a moment.
+        if is_on_detour && let Some(kept) = self.page.activities.came_from() {
+            return self.go_back(kept.visit.number);
+        }
+        if place + 1 == self.lectures.moments().len() {
+            return self.lectures.say(t!("This is the end of the lecture.").into(), &self.page);
+        }
+        self.open_moment(place + 1, Entrance::Beginning);
+    }
+
+    fn go_back_in_lecture(&mut self) {
+        let Some(showing) = &self.lectures.showing else { return };
+        let place = showing.place;
+        let began_us = showing.trail.began_us;
+        let is_on_detour = showing.is_on_detour();
+        match showing.shows {
+            Shows::ImpossibleLogs if self.start_logs.question() == Some(true) => {
+                return self.start_logs.update(StartLogsMsg::Answer(false), &mut self.page);
+            }
+            Shows::Stage => {
+                if self.step_back(self.steps_of_moment()) {
+                    return;
+                }
+                if is_on_detour {
+                    return self.open_moment(place, Entrance::End);
+                }
+                let plays_by_itself =
+                    self.lectures.target().is_some_and(|read| read.is_ok_and(|target| target.start.play));
+                if self.page.is_sandbox() && self.has_played_since(began_us) && !plays_by_itself {
+                    return self.open_moment(place, Entrance::Beginning);
+                }
+            }
+            _ => {}
+        }
+        if let Some(before) = place.checked_sub(1) {
+            self.open_moment(before, Entrance::End);
+        }
+    }
+
+    /// Handles a key while a lecture is presented. Returns whether the key does nothing else.
+    pub fn press_in_lecture(&mut self, key: &str) -> bool {
+        let Some(shows) = self.lectures.shows(&self.page) else { return false };
+        let is_covered = *shows != Shows::Stage;
+        let has_logs = *shows == Shows::ImpossibleLogs;
+        // Whatever the lecturer has opened with the mouse, the clicker must not be stuck behind it.
+        if self.page.places.dialog.is_some() || self.start_logs.is_editing() {
+            if !matches!(key, "pagedown" | "pageup") {
+                return false;
+            }
+            self.page.places.open(None);
+            if self.start_logs.is_editing() {
+                self.start_logs.update(StartLogsMsg::Close, &mut self.page);
+            }
+            return true;
+        }
+        // In a level, one press too many on the keyboard must not give the answer away.
+        let is_turn = !is_covered && matches!(self.page.session.you_card(), Some(YouCard::Turn(_)));
+        match key {
+            "pagedown" | "arrowright" => self.go_on_in_lecture(),
+            "n" | "enter" if !is_turn => self.go_on_in_lecture(),
+            " " if is_covered => self.go_on_in_lecture(),
+            "pageup" | "arrowleft" => self.go_back_in_lecture(),
+            "escape" | "p" if is_covered => self.present(false),
+            "?" | "search" => return false,
+            "g" | "u" | "s" if has_logs => return false,
+            // The other keys would change a run that nobody sees.
+            _ => return is_covered,
+        }
+        true
+    }
+
+    /// The lecturer can edit logs that cannot exist, and then cancel. The run behind them is not what the room should see.
+    pub fn bring_back_logs_of_moment(&mut self) {
+        if self.lectures.shows(&self.page) == Some(&Shows::ImpossibleLogs)
+            && self.start_logs.draft().is_none()
+        {
+            self.lectures.show(Shows::Interrupted, &mut self.page);
+            self.resume_lecture();
+        }
+    }
+}

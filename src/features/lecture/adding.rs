@@ -1,0 +1,137 @@
+//! One press adds what is on the stage to the lecture. A second press, at a later step of the same lesson, ends the moment there.
+
+use recraft_words::t;
+
+use crate::features::sharing::address::{Address, OnStage, Purpose};
+use crate::features::sharing::model::NewLink;
+use crate::features::start_logs::link::LogsLink;
+use crate::msg::LectureMsg;
+use crate::page::Page;
+use crate::page::browser_tab::without;
+
+use super::list::Moment;
+use super::{Lectures, message};
+
+/// What is in front of the run.
+pub enum InFront {
+    Logs(LogsLink),
+    Experiment { title: String, link: NewLink },
+}
+
+/// The step of a lesson at which the last moment begins.
+pub(super) struct Added {
+    visit: u32,
+    step: usize,
+}
+
+impl Lectures {
+    pub fn add(&mut self, in_front: Option<InFront>, page: &mut Page) {
+        match in_front {
+            Some(InFront::Logs(logs)) => {
+                self.added = None;
+                let title = t!("What do these logs tell us?");
+                self.append(Moment::of_address(title, &format!("#{}", logs.write())), page);
+            }
+            Some(InFront::Experiment { title, link }) => {
+                self.added = None;
+                pack(title, Address { needs_fragment: true, ..Address::default() }, link, page);
+            }
+            None if page.has_run() => self.add_run(page),
+            None => self.say(t!("The log of another cluster cannot be in a lecture.").into(), page),
+        }
+    }
+
+    fn add_run(&mut self, page: &mut Page) {
+        let visit = page.activities.now().number;
+        let step = step_on_stage(page);
+        if let (Some(added), Some(step)) = (&self.added, step)
+            && added.visit == visit
+            && added.step < step
+        {
+            return self.end_last_moment(step, page);
+        }
+        let mut address = OnStage::of(page).address(Purpose::Short);
+        // A moment begins at a caption, and a question with its question.
+        if step.is_some() {
+            address.options.retain(|(name, _)| !["us", "given"].contains(name));
+        } else if page.activity().question().is_some() && !address.needs_fragment {
+            address.options.retain(|(name, _)| !["step", "us", "given"].contains(name));
+        }
+        self.added = step.map(|step| Added { visit, step });
+        let title = page.session.title().to_string();
+        if !address.needs_fragment {
+            return self.append(Moment::of_address(&title, &address.place("")), page);
+        }
+        if let Ok(link) = NewLink::of(&page.session, false, page.places.tab) {
+            pack(title, address, link, page);
+        } else {
+            self.added = None;
+            self.say(t!("This run is too long for a lecture. Add an earlier moment of it.").into(), page);
+        }
+    }
+
+    pub(super) fn append(&mut self, moment: Moment, page: &mut Page) {
+        let title = moment.title.clone();
+        if !self.push(moment, page) {
+            self.added = None;
+            return;
+        }
+        let number = self.moments().len();
+        let said = if self.added.is_some() {
+            t!(
+                "“{title}” is moment {number} of your lecture. To show only a part, add a later step: the moment ends there.",
+                title,
+                number
+            )
+        } else {
+            t!("“{title}” is moment {number} of your lecture.", title, number)
+        };
+        self.say(said, page);
+    }
+
+    fn end_last_moment(&mut self, step: usize, page: &mut Page) {
+        let number = self.moments().len();
+        let Some(last) = self.lecture.moments.last_mut() else { return };
+        let Some(address) = last.address() else { return };
+        *last = Moment::of_address(&last.title, &with_last_step(address, step));
+        let text = self.lecture.text();
+        self.typed().set(text);
+        self.store_place(page);
+        self.make_link(page);
+        self.say(t!("Moment {number} of your lecture now ends with this step.", number), page);
+    }
+}
+
+/// The number of the shown step, if the reader follows a lesson or scenario on its main road.
+fn step_on_stage(page: &Page) -> Option<usize> {
+    let card = page.session.lesson()?;
+    if card.left || card.fork.is_some() || page.activity().question().is_some() {
+        return None;
+    }
+    Some(card.place + 1)
+}
+
+fn with_last_step(place: &str, step: usize) -> String {
+    let place = without(place, "last=");
+    let (query, fragment) = place.split_at(place.find('#').unwrap_or(place.len()));
+    let sign = if query.is_empty() { '?' } else { '&' };
+    format!("{query}{sign}last={step}{fragment}")
+}
+
+fn pack(title: String, address: Address, link: NewLink, page: &Page) {
+    let on = page.on.clone();
+    link.pack(move |fragment| {
+        on.emit(message(LectureMsg::Packed { title, address: address.place(&fragment) }));
+    });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::with_last_step;
+
+    #[test]
+    fn the_last_step_is_an_option_of_any_address() {
+        assert_eq!(with_last_step("?lesson=a&last=3&step=2", 7), "?lesson=a&step=2&last=7");
+        assert_eq!(with_last_step("#scenario=AQ&us=5", 7), "?last=7#scenario=AQ&us=5");
+    }
+}

@@ -1,0 +1,118 @@
+//! What the room sees of a lecture besides the stage: a moment with text, and the bar that leads through the moments.
+//!
+//! # What tests can rely on
+//!
+//! The bar is `#lecture-bar`. `data-place` has the place of the moment, from 0, and `data-moments` their number. `data-shows` is
+//! `text`, `opening`, `stage`, `chart`, `logs` or `refused`.
+
+use recraft_words::{NUMBERS, t};
+
+use crate::msg::{Dialog, Msg, ShowingMsg};
+use crate::page::Page;
+use crate::ui::element::{Element, button, div, el, p, section, span};
+use crate::ui::icon::Icon;
+use crate::ui::names::styled;
+use crate::ui::press::{icon_button, press};
+
+use super::Lectures;
+use super::list::{Block, Content, Moment};
+use super::showing::Shows;
+
+pub const BAR: &str = "lecture-bar";
+pub const SHEET: &str = "lecture-sheet";
+pub const NEXT: &str = "lecture-next";
+pub const BACK: &str = "lecture-back";
+
+/// A heading with its lines.
+pub fn text(moment: &Moment) -> Element {
+    let Content::Text(blocks) = &moment.content else { return sheet(moment) };
+    let block = |block: &Block| match block {
+        Block::Line(line) => p("").child(styled(line, NUMBERS)),
+        Block::Bullets(bullets) => {
+            el("ul").children(bullets.iter().map(|bullet| el("li").child(styled(bullet, NUMBERS))))
+        }
+    };
+    sheet(moment).children(blocks.iter().map(block))
+}
+
+pub fn opening(moment: &Moment) -> Element {
+    sheet(moment).class("opening").child(p("dim").child(t!("Opening…")))
+}
+
+pub fn refused(moment: &Moment, why: &str) -> Element {
+    sheet(moment).child(
+        div("refusal")
+            .role("alert")
+            .child(p("").child(el("strong").child(t!("This moment cannot open."))))
+            .child(p("").child(why.to_owned())),
+    )
+}
+
+fn sheet(moment: &Moment) -> Element {
+    let sheet = section("lecture-sheet").id(SHEET).attr("tabindex", "0");
+    if moment.title.is_empty() {
+        return sheet.label(t!("Text"));
+    }
+    sheet.label(moment.title.clone()).child(el("h2").child(styled(&moment.title, NUMBERS)))
+}
+
+/// The title of a moment above its logs. It is the lecturer's question.
+pub fn question(moment: &Moment) -> Option<Element> {
+    if moment.title.is_empty() {
+        return None;
+    }
+    Some(el("h2").class("lecture-question").child(styled(&moment.title, NUMBERS)))
+}
+
+pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
+    let shows = lectures.shows(page)?;
+    let place = lectures.showing.as_ref()?.place;
+    let title = &lectures.moment()?.title;
+    let count = lectures.moments().len();
+    let on = &page.on;
+    let shows = match shows {
+        Shows::Text => "text",
+        Shows::Opening(_) | Shows::Interrupted => "opening",
+        Shows::Stage => "stage",
+        Shows::Chart => "chart",
+        Shows::ImpossibleLogs => "logs",
+        Shows::Refused(_) => "refused",
+    };
+    let list = button("button quiet moments")
+        .id("lecture-list")
+        .title(t!("Show all moments of the lecture"))
+        .on_click(press(on, Msg::Open(Some(Dialog::Lecture))))
+        .child(span("count").child(t!("{number} of {count}", number = place + 1, count)))
+        .child(span("word").child(styled(title, NUMBERS)));
+    let way = |id: &'static str, tip: &'static str, msg| {
+        button("button").id(id).title(tip).on_click(press(on, Msg::Showing(msg)))
+    };
+    let back =
+        way(BACK, t!("Go back (Page Up)"), ShowingMsg::Back).child(Icon::Backward.draw()).child(t!("Back"));
+    let next =
+        way(NEXT, t!("Continue (Page Down)"), ShowingMsg::Next).child(t!("Next")).child(Icon::Forward.draw());
+    let leave = icon_button(Icon::Shrink, t!("End presenter view"), t!("End presenter view"))
+        .id("lecture-leave")
+        .on_click(press(on, Msg::Present(false)));
+    let heard = t!("Moment {number} of {count}: {title}", number = place + 1, count, title);
+    Some(
+        el("nav")
+            .class("lecture-bar")
+            .id(BAR)
+            .label(t!("Lecture"))
+            .attr("tabindex", "-1")
+            .attr("data-place", place.to_string())
+            .attr("data-moments", count.to_string())
+            .attr("data-shows", shows)
+            .child(leave)
+            .child(list)
+            .child(span("hidden-visually").role("status").child(heard))
+            .child(back)
+            .child(next),
+    )
+}
+
+/// Says what the last button has done. It lies above everything, because a moment can be added in dialogs and editors, too.
+pub fn note(lectures: &Lectures) -> Option<Element> {
+    lectures.note.as_ref().map(|note| p("lecture-note").id("lecture-note").role("alert").child(&note.text))
+}

@@ -1,0 +1,153 @@
+//! Where the lecturer is while presenting. The tab keeps it, so a reload in the hall loses nothing.
+
+use recraft_sim::code_of_record;
+
+use crate::keep;
+use crate::page::Page;
+
+use super::Lectures;
+use super::list::Moment;
+use super::target::Target;
+
+pub struct Showing {
+    /// The place of the moment in the list.
+    pub place: usize,
+    pub shows: Shows,
+    pub trail: Trail,
+}
+
+/// The visits of a lecture. They tell a moment from a detour, and lead the browser's Back button.
+#[derive(Clone)]
+pub struct Trail {
+    /// The visit that was on the stage when the lecture began.
+    pub before: u32,
+    /// The visit on the stage, which can be behind a text.
+    pub visit: u32,
+    /// The simulated time at which it has opened, in microseconds.
+    pub began_us: u64,
+    moments: Vec<Visited>,
+}
+
+#[derive(Clone, Copy)]
+struct Visited {
+    visit: u32,
+    place: usize,
+}
+
+/// What the room sees.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Shows {
+    Text,
+    /// The address of the moment is on its way.
+    Opening(Entrance),
+    /// The activity of the moment, or a detour from it.
+    Stage,
+    Chart,
+    /// Logs that cannot exist.
+    ImpossibleLogs,
+    /// The moment cannot open. The text says why.
+    Refused(String),
+    /// What the moment showed is gone, after a reload or outside the presenter view. It must open again.
+    Interrupted,
+}
+
+/// Where the lecturer comes into a moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Entrance {
+    Beginning,
+    /// From the next moment, so that one press back undoes one press too many.
+    End,
+    /// Not the moment itself opens, but the history of its logs.
+    History,
+}
+
+struct Stored {
+    /// Another address in the same tab can have brought another lecture.
+    text: String,
+    place: usize,
+    is_on_stage: bool,
+    trail: Trail,
+}
+
+code_of_record!(Stored { text, place, is_on_stage, trail });
+code_of_record!(Trail { before, visit, began_us, moments });
+code_of_record!(Visited { visit, place });
+
+impl Trail {
+    pub fn new(page: &Page) -> Self {
+        let visit = page.activities.now().number;
+        Self { before: visit, visit, began_us: 0, moments: Vec::new() }
+    }
+
+    /// The visit on the stage is that of the moment at this place.
+    pub fn note_moment(&mut self, place: usize) {
+        self.moments.push(Visited { visit: self.visit, place });
+    }
+
+    /// The place of the moment that has opened this visit. `None` for a detour.
+    pub fn place_of(&self, visit: u32) -> Option<usize> {
+        self.moments.iter().find(|visited| visited.visit == visit).map(|visited| visited.place)
+    }
+}
+
+impl Showing {
+    pub fn is_on_detour(&self) -> bool {
+        self.shows == Shows::Stage && self.trail.place_of(self.trail.visit) != Some(self.place)
+    }
+}
+
+impl Lectures {
+    /// The moment at which the lecturer is.
+    pub fn moment(&self) -> Option<&Moment> {
+        self.moments().get(self.showing.as_ref()?.place)
+    }
+
+    /// What its address says. `None` for a text.
+    pub fn target(&self) -> Option<Result<Target, String>> {
+        self.moment()?.address().map(Target::read)
+    }
+
+    /// What the room sees. `None` unless the lecture is being presented.
+    pub fn shows(&self, page: &Page) -> Option<&Shows> {
+        if !page.places.presenting {
+            return None;
+        }
+        self.showing.as_ref().map(|showing| &showing.shows)
+    }
+
+    pub fn show(&mut self, shows: Shows, page: &mut Page) {
+        if let Some(showing) = &mut self.showing {
+            showing.shows = shows;
+        }
+        self.store_place(page);
+    }
+
+    pub fn end(&mut self, page: &mut Page) {
+        if self.showing.take().is_some()
+            && let Some(stored) = page.beside_visits(keep::LECTURE_PLACE)
+        {
+            stored.forget();
+        }
+    }
+
+    pub fn store_place(&self, page: &mut Page) {
+        let Some(Showing { place, shows, trail }) = &self.showing else { return };
+        let is_on_stage = *shows == Shows::Stage;
+        let stored = Stored { text: self.text().into(), place: *place, is_on_stage, trail: trail.clone() };
+        if let Some(storage) = page.beside_visits_mut(keep::LECTURE_PLACE) {
+            storage.set_value(&stored);
+        }
+    }
+
+    /// Call this after a reload.
+    pub fn restore(&mut self, page: &Page) {
+        let stored = page.beside_visits(keep::LECTURE_PLACE).and_then(|stored| stored.value::<Stored>());
+        let Some(Stored { text, place, is_on_stage, trail }) = stored else { return };
+        self.typed().show(text);
+        self.read();
+        if place < self.moments().len() {
+            let shows = if is_on_stage { Shows::Stage } else { Shows::Interrupted };
+            self.showing = Some(Showing { place, shows, trail });
+        }
+    }
+}
