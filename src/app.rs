@@ -192,6 +192,7 @@ impl App {
         self.reader.scroll(&self.page);
         self.page.places.move_focus(rendering);
         self.start_logs.select_text();
+        self.lectures.select_heading();
         if let Some(focus) = &self.focus {
             focus.keep();
         }

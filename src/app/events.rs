@@ -33,7 +33,7 @@ impl App {
             self.page.places.follow_story(tells_story);
         }
         if has_heard {
-            if !self.is_lecturing() {
+            if self.counts() {
                 self.course.report(&mut self.page);
             }
             self.page.store_work();
@@ -56,7 +56,7 @@ impl App {
             self.first_screen.hear_opened(page);
             self.hear_opened_in_lecture();
         }
-        let counts = !self.is_lecturing();
+        let counts = self.counts();
         let page = &mut self.page;
         if matches!(event, Event::BeatReached | Event::Changed) {
             // A name that disappears does not say that the pointer has left it.

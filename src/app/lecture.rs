@@ -1,6 +1,4 @@
 //! Presents a lecture: opens each moment through the feature that it belongs to, and leads from one moment to the next.
-//!
-//! While a lecture is presented, nothing counts: no answer, no solved task and no progress.
 
 use recraft_protocol::edition::Edition;
 use recraft_words::t;
@@ -26,7 +24,15 @@ impl App {
         self.lectures.is_presented(&self.page)
     }
 
+    /// Whether answers, solved tasks and progress are noted. A lecture shows answers, and must not spoil a student's homework.
+    pub const fn counts(&self) -> bool {
+        self.lectures.showing.is_none()
+    }
+
     pub fn add_to_lecture(&mut self) {
+        if self.lectures.shows(&self.page).is_some_and(Shows::hides_the_stage) {
+            return self.lectures.say(t!("This moment is in your lecture already.").into(), &self.page);
+        }
         let in_front = if self.page.places.dialog == Some(Dialog::WhatIf) {
             Some(InFront::Experiment { title: self.what_if.title(), link: self.what_if.link() })
         } else {
@@ -89,6 +95,7 @@ impl App {
         self.lectures.showing = Some(Showing { place, shows: Shows::Opening(entrance), trail });
         self.page.places.presenting = true;
         self.page.places.hall_view = None;
+        self.course.ending = None;
         // Later moments must not need the network.
         self.page.fetch_library();
         match self.lectures.target() {
@@ -253,8 +260,6 @@ impl App {
     pub fn interrupt_lecture(&mut self) {
         let Some(showing) = &self.lectures.showing else { return };
         if showing.shows == Shows::Stage {
-            // From now on, it is an ordinary lesson.
-            self.course.report(&mut self.page);
             return;
         }
         self.clear_stage();
@@ -286,16 +291,31 @@ impl App {
         }
     }
 
+    /// Takes a step at logs that cannot exist: their answer appears or disappears. Returns whether there was one to take.
+    fn step_at_impossible_logs(&mut self, onward: bool) -> bool {
+        let Some(is_answered) = self.start_logs.question() else { return false };
+        if is_answered != onward {
+            self.start_logs.update(StartLogsMsg::Answer(onward), &mut self.page);
+            return true;
+        }
+        if self.lectures.shows(&self.page) == Some(&Shows::ImpossibleLogs) {
+            return false;
+        }
+        // The lecturer has typed them in between, so the moment is still behind them.
+        self.start_logs.close(&mut self.page);
+        true
+    }
+
     fn go_on_in_lecture(&mut self) {
+        if self.step_at_impossible_logs(true) {
+            return;
+        }
         let Some(showing) = &self.lectures.showing else { return };
         let place = showing.place;
         let is_on_detour = showing.is_on_detour();
         match showing.shows {
             // One more press would skip a moment that nobody has seen.
             Shows::Opening(_) | Shows::Interrupted => return,
-            Shows::ImpossibleLogs if self.start_logs.question() == Some(false) => {
-                return self.start_logs.update(StartLogsMsg::Answer(true), &mut self.page);
-            }
             Shows::Stage => match self.step_on(self.steps_of_moment(), showing.trail.began_us) {
                 Stepped::Inside => return,
                 Stepped::ToHistory => return self.show_in_lecture(Shows::Opening(Entrance::History)),
@@ -314,28 +334,25 @@ impl App {
     }
 
     fn go_back_in_lecture(&mut self) {
+        if self.step_at_impossible_logs(false) {
+            return;
+        }
         let Some(showing) = &self.lectures.showing else { return };
         let place = showing.place;
         let began_us = showing.trail.began_us;
         let is_on_detour = showing.is_on_detour();
-        match showing.shows {
-            Shows::ImpossibleLogs if self.start_logs.question() == Some(true) => {
-                return self.start_logs.update(StartLogsMsg::Answer(false), &mut self.page);
+        if showing.shows == Shows::Stage {
+            if self.step_back(self.steps_of_moment()) {
+                return;
             }
-            Shows::Stage => {
-                if self.step_back(self.steps_of_moment()) {
-                    return;
-                }
-                if is_on_detour {
-                    return self.open_moment(place, Entrance::End);
-                }
-                let plays_by_itself =
-                    self.lectures.target().is_some_and(|read| read.is_ok_and(|target| target.start.play));
-                if self.page.is_sandbox() && self.has_played_since(began_us) && !plays_by_itself {
-                    return self.open_moment(place, Entrance::Beginning);
-                }
+            if is_on_detour {
+                return self.open_moment(place, Entrance::End);
             }
-            _ => {}
+            // A run that plays by itself would never let the lecturer pass.
+            let plays_by_itself = matches!(self.lectures.target(), Some(Ok(target)) if target.start.play);
+            if self.page.is_sandbox() && self.has_played_since(began_us) && !plays_by_itself {
+                return self.open_moment(place, Entrance::Beginning);
+            }
         }
         if let Some(before) = place.checked_sub(1) {
             self.open_moment(before, Entrance::End);

@@ -31,8 +31,11 @@ impl App {
     }
 
     pub(super) fn impossible_logs(&self, draft: &Draft, is_answered: bool) -> Html {
-        let work = div("work")
-            .child(self.lectures.shows(&self.page).and(self.lectures.moment()).and_then(sheet::question))
+        let mut work = div("work");
+        if self.lectures.shows(&self.page) == Some(&Shows::ImpossibleLogs) {
+            work = work.child(self.lectures.moment().and_then(sheet::question));
+        }
+        let work = work
             .child(div("stage-area").child(stage(&self.stage, &self.page, Html::default())))
             .child(question(draft, is_answered, !self.is_lecturing(), &self.page.on));
         self.page_of(work)

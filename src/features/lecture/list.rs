@@ -28,7 +28,7 @@ pub struct Moment {
     /// The heading, or the words of the link. It can be empty.
     pub title: String,
     pub content: Content,
-    /// Its lines as the user has written them, so that a new order changes nothing else.
+    /// Its lines as the user has written them, so that a new order keeps their form.
     source: String,
 }
 

@@ -51,6 +51,8 @@ pub struct Lectures {
     pub showing: Option<Showing>,
     /// Whether the dialog shows the text in place of the list.
     shows_text: bool,
+    /// Whether the new heading must be selected when the field is there, so that typing replaces it.
+    must_select_heading: bool,
     removed: Option<Removed>,
     /// The last moment, if this page has added it from the stage.
     added: Option<Added>,
@@ -113,6 +115,9 @@ impl Lectures {
         self.read();
         self.removed = None;
         self.shows_text = self.problem.is_some();
+        if let Some(showing) = &self.showing {
+            page.places.focus(view::moment_id(showing.place));
+        }
         self.make_link(page);
     }
 
@@ -134,6 +139,7 @@ impl Lectures {
             LectureMsg::AddHeading => {
                 if self.push(Moment::of_heading(t!("A heading")), page) {
                     self.shows_text = true;
+                    self.must_select_heading = true;
                     page.places.focus(view::TEXT);
                 }
             }
@@ -161,6 +167,16 @@ impl Lectures {
                 }
             }
             LectureMsg::EndNote => self.note = None,
+        }
+    }
+
+    /// Call this after a rendering.
+    pub fn select_heading(&mut self) {
+        if std::mem::take(&mut self.must_select_heading) {
+            // A field counts in units of UTF-16.
+            let length = |text: &str| text.encode_utf16().count() as u32;
+            let end = length(self.text().trim_end());
+            browser::select_in(view::TEXT, end.saturating_sub(length(t!("A heading"))), end);
         }
     }
 

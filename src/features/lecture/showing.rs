@@ -90,6 +90,12 @@ impl Trail {
     }
 }
 
+impl Shows {
+    pub const fn hides_the_stage(&self) -> bool {
+        !matches!(self, Self::Stage | Self::ImpossibleLogs)
+    }
+}
+
 impl Showing {
     pub fn is_on_detour(&self) -> bool {
         self.shows == Shows::Stage && self.trail.place_of(self.trail.visit) != Some(self.place)

@@ -126,7 +126,7 @@ fn row(place: usize, moment: &Moment, lectures: &Lectures, page: &Page) -> Eleme
         .child(span("count").child((place + 1).to_string()))
         .child(
             span("word")
-                .class_if("heading", moment.address().is_none())
+                .class_if("has-text", moment.address().is_none())
                 .child(styled(&moment.title, NUMBERS))
                 .child(about),
         );

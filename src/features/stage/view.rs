@@ -95,7 +95,7 @@ fn board_in_words(stage: &Stage, page: &Page) -> Option<Element> {
     view.board?;
     let has_question =
         page.session.lesson().is_some_and(|card| card.is_open()) || stage.is_unanswered_slide(page);
-    let is_asked = stage.preview.is_none() && has_question;
+    let is_asked = if stage.preview.is_some() { view.asks } else { has_question };
     let lines =
         if view.runs { Vec::new() } else { in_words(stage.world(page), &View { asks: is_asked, ..view }) };
     let list = el("ul").class("hidden-visually").id("board").label(t!("The logs as rows"));

@@ -189,7 +189,7 @@ fn controls(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
                 .truth("aria-pressed", state.as_table),
         )
         .child(action("what-if-link", t!("Copy link"), WhatIfMsg::Link, on).class("quiet"))
-        .child(add_moment_icon("what-if-add", on))
+        .child(add_moment_icon("what-if-moment", on))
         .child(
             el("select")
                 .class("select")

@@ -127,7 +127,7 @@ fn one_press_adds_anything_on_the_stage() {
         page.find("#logs-add")?.click()?;
         page.wait_for_text("is moment 4 of")?;
         page.open_as_is("scenario=7-slow-disk")?;
-        page.find("#what-if-add")?.click()?;
+        page.find("#what-if-moment")?.click()?;
         page.wait_for_text("is moment 5 of")?;
         page.press(key::ESCAPE)?;
         let text = text_of_lecture(page)?;
@@ -167,7 +167,9 @@ fn the_list_is_reordered_and_nothing_is_lost() {
         page.find("#moment-remove-0")?.click()?;
         page.find("#lecture-put-back:focus")?.click()?;
         page.find("#lecture-heading")?.click()?;
-        let text = "## Two\n\n- [Three](?lesson=02-leader-electon)\n\n# One\n\n## A heading\n";
+        page.find("#lecture-text:focus")?;
+        page.press("Four")?;
+        let text = "## Two\n\n- [Three](?lesson=02-leader-electon)\n\n# One\n\n## Four\n";
         assert_eq!(page.find("#lecture-text:focus")?.value()?, text);
         page.find("#lecture-of-raft")?.click()?;
         page.wait_until("the short link", || {

@@ -10,7 +10,7 @@ use recraft_scene::hit::hit;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Band, BoardCell, BoardMark, CellKind, Mark, RowMark, Scene, Words};
 use recraft_scene::svg::svg;
-use recraft_scene::view::{BoardView, Sees, Target, View, You};
+use recraft_scene::view::{BoardView, Crowning, Sees, Target, View, You};
 use recraft_script::library::Entry;
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
@@ -602,4 +602,18 @@ fn a_question_that_names_the_band_keeps_its_hatching() {
     });
     let outline = &phone.hulls().next().unwrap().outline;
     assert!(outline.iter().any(|at| at.x + 2.0 < down.unwrap().x), "the word stays inside the outline");
+}
+
+#[test]
+fn logs_that_cannot_exist_do_not_show_it_while_they_are_a_question() {
+    let slide = recraft_script::slide::Slide::read("1 1 3\n1 2 3\n1").unwrap();
+    let world = World::new(slide.before_election(3));
+    let crowning = Crowning { leader: Some(NodeId(1)), is_final: true, ..Crowning::default() };
+    let board = Some(BoardView { crowning: Some(crowning), ..BoardView::default() });
+    let drawn =
+        |asks| frame(&world, &View { board, asks, ..view(HALL) }, &Cue::default(), &mut Motion::new(), 0.0);
+    let alarms = |scene: &Scene| scene.nodes().filter(|node| node.alarmed).count();
+    assert_eq!((alarms(&drawn(true)), alarms(&drawn(false))), (0, 2));
+    let is_crown = |mark: &&Mark| matches!(mark, Mark::Board(BoardMark::Crown(_)));
+    assert_eq!(drawn(true).marks.iter().filter(is_crown).count(), 1);
 }

@@ -100,6 +100,14 @@ impl<'a> RunSource<'a> {
             reader: None,
             cue: Cue::clone(cue),
         };
+        // The question about typed logs is whether they can exist. An alarm would answer it.
+        if view.asks && view.board.is_some_and(|board| board.crowning.is_some()) {
+            subject.harm.clear();
+            subject.conflict = None;
+            for node in &mut subject.nodes {
+                node.is_alarmed = false;
+            }
+        }
         // To find out what a cluster does takes long, and only the rings show it.
         if subject.board.is_none() && subject.has_titles() && !view.asks {
             for cluster in &mut subject.clusters {
