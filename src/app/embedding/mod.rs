@@ -3,6 +3,7 @@
 
 pub mod api;
 pub mod bar;
+mod position;
 mod remote;
 
 use recraft_words::t;

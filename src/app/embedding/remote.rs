@@ -18,6 +18,7 @@ use crate::session::{Action, LessonStep, Travel};
 use crate::work::{News, Sent, WorkFailure};
 
 use super::api::{Asked, Level, Read, Refusal, What, last_seq, reachable, read, state};
+use super::position::{Position, go_to_position};
 
 /// So many requests can wait for the course.
 const HELD_MAX: usize = 200;
@@ -195,6 +196,10 @@ impl App {
                 return Err(Refusal::impossible(t!("This run has no captions.")));
             }
             Asked::Caption(number) => self.jump_to_caption(number)?,
+            Asked::Position(wanted) if wanted > Position::of(&self.page).unwrap_or_default().last => {
+                return Err(Refusal::new("too-far", t!("This run has fewer captions.")));
+            }
+            Asked::Position(wanted) => go_to_position(&mut self.page, wanted),
             Asked::Act(action) => self.attempt(action)?,
             Asked::Events(level) => self.subscribe(&waits.peer, level),
             Asked::SetTheme(theme) => self.page.device.show_theme(theme),

@@ -199,7 +199,7 @@ pub fn hand_in(on: &Callback<Msg>) -> Element {
 }
 
 /// How many pages come before the shown one, and how many there are. Those of side roads count, too.
-fn pages(card: &LessonCard) -> (usize, usize) {
+pub fn pages(card: &LessonCard) -> (usize, usize) {
     let (script, place, aside) = match &card.fork {
         Some(fork) => (&fork.lesson.script, fork.place, (card.place + 1).saturating_sub(fork.shared)),
         None => (&card.lesson.script, card.place, 0),

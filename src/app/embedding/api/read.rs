@@ -46,6 +46,8 @@ pub enum Asked {
     Act(Action),
     /// Go to the caption or question with this number, counted from 1. 0 is the beginning.
     Caption(usize),
+    /// Go to this position on the way through the captions, counted from 0.
+    Position(usize),
     Command(String),
     State,
     /// Which events the lab reports without a request, if any.
@@ -113,13 +115,15 @@ fn asked(kind: &str, fields: &Fields) -> Result<Asked, Refusal> {
         "speed" => Asked::Act(Action::SetSpeed(required(fields, "speed", speed)?)),
         "seek" => Asked::Seek(required(fields, "ms", time)?),
         "step" => optional(fields, "to", step)?.unwrap_or(Asked::Act(Action::NextEvent)),
+        "position" => Asked::Position(usize::try_from(required(fields, "to", whole)?).unwrap_or(usize::MAX)),
         "command" => Asked::Command(required(fields, "line", line)?),
         "until" => Asked::Command(format!("until {}", required(fields, "line", line)?)),
         "state" => Asked::State,
         "events" => Asked::Events(required(fields, "level", level)?),
         "theme" => Asked::SetTheme(required(fields, "theme", theme)?),
         _ => {
-            let types = "load, play, pause, speed, seek, step, command, until, state, events, theme";
+            let types =
+                "load, play, pause, speed, seek, step, position, command, until, state, events, theme";
             return Err(Refusal::new("type", t!("Unknown message type. The types are {types}.", types)));
         }
     })

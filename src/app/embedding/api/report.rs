@@ -8,6 +8,7 @@ use recraft_sim::view::ClusterView;
 use recraft_telling::learners::learners;
 use recraft_words::NUMBERS;
 
+use crate::app::embedding::position::Position;
 use crate::browser::Value;
 use crate::page::Page;
 use crate::session::feed::Line;
@@ -42,10 +43,11 @@ fn of_run(session: &Session) -> Vec<(&'static str, Value)> {
     ]
 }
 
-/// The clock: the present time, the end of the played part, and the speed.
+/// The clock: the present time, the end of the played part, the speed, and the position in the captions.
 pub fn clock(page: &Page) -> Value {
     let watched = page.watched();
     let [playing, stepping] = movement(watched.playback);
+    let position = Position::of(page);
     Value::Record(vec![
         ("ms", Value::ms(watched.now_us)),
         ("headMs", Value::ms(watched.head_us)),
@@ -53,6 +55,8 @@ pub fn clock(page: &Page) -> Value {
         stepping,
         ("held", Value::Flag(watched.is_held)),
         ("speed", Value::Number(watched.playback.speed.factor())),
+        ("position", position.map_or(Value::Nothing, |position| Value::count(position.now as u64))),
+        ("lastPosition", position.map_or(Value::Nothing, |position| Value::count(position.last as u64))),
     ])
 }
 
