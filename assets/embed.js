@@ -109,6 +109,10 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
     else delete page.dataset.theme;
   };
 
+  // After a click, a deck of slides takes the keyboard back. A field needs it until the reader clicks elsewhere.
+  const FIELDS = "input:not([type=checkbox], [type=radio], [type=range]), textarea, select, [contenteditable=true]";
+  addEventListener("pointerup", () => setTimeout(() => document.activeElement?.matches(FIELDS) || tell("pressed")), { capture: true });
+
   // Hosts can give the frame the height of its content.
   let told = 0;
   const tellHeight = () => {
@@ -160,6 +164,7 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
       sign.textContent = t("The lab could not start: {error}. Reload the page. If that does not help, try a newer browser.", {
         error: error?.message ?? error,
       });
+      tell("failed");
       // The film covers this text.
       if (film) tell("error", { error: { code: "frame", message: sign.textContent }, shown: false });
       return false;

@@ -8,6 +8,7 @@ export type Request =
   | { type: "speed"; speed: number }
   | { type: "seek"; ms: number }
   | { type: "step"; to?: Step }
+  | { type: "position"; to: number }
   | { type: "command"; line: string }
   | { type: "until"; line: string }
   | { type: "state" }
@@ -31,6 +32,8 @@ export type ToLab = { recraft: 1; id?: number | string } & Request;
 /** A message from the frame. */
 export type FromLab = { recraft: 1 } & (
   | { type: "ready" }
+  | { type: "pressed" }
+  | { type: "failed" }
   | { type: "height"; height: number }
   | { type: "words"; start: string; loading: string; problem: string }
   | { type: "moment"; moment: Clock }
@@ -56,6 +59,10 @@ export interface Clock {
   held: boolean;
   /** Simulated seconds in a real second. */
   speed: number;
+  /** How far the reader is on the way through the captions, counted from 0. It is `null` while the run loads. */
+  position: number | null;
+  /** Where this way ends. It is 0 if no captions wait for the reader. */
+  lastPosition: number | null;
 }
 
 export interface State extends Clock {
@@ -182,6 +189,7 @@ export interface LabAttributes {
   play?: Flag;
   /** Simulated seconds in a real second, such as `1/20`. */
   speed?: number | string;
+  /** The keys stay with the page, and a deck of reveal.js does not step through the figure. */
   keys?: "page";
   sandbox?: Flag | (string & {});
   src?: string;

@@ -4,7 +4,8 @@
 //   <recraft-lab scenario="merge"></recraft-lab>
 //
 // docs/embedding.md describes the attributes, docs/embedding-api.md the methods and events, and recraft-lab.d.ts has their types. The build joins
-// this script and its imports into one file (xtask/src/element.rs). It defines only the element, and changes nothing outside it.
+// this script and its imports into one file (xtask/src/element.rs). It defines only the element. Outside it, it changes only the
+// numbers of the fragments on its slide, in a deck of reveal.js.
 //
 // The frame is a child of the element, in a slot of its shadow root. Inside the shadow root, the labs of a page could not find each other to share
 // one compiled program. The frame has styles of its own, so that the style sheets of the page do not change it.
@@ -12,6 +13,7 @@
 // With the attribute `film`, the element first shows a film, which was drawn when the site was built. It adds the frame only when the reader or the
 // page needs the program. The lab then starts behind the film, goes to the film's caption, and takes its place.
 import { COMMON, flag, FLAGS, milliseconds, mistakes, OPTIONS, RUNS, suggestion, WATCHED } from "./element/attributes.js";
+import { DeckSteps } from "./element/deck.js";
 import { NARROW } from "./element/film-file.js";
 import { watchFilm } from "./element/film-loader.js";
 import { FilmPlayer, wantsNoMotion } from "./element/film-player.js";
@@ -59,7 +61,8 @@ import { partsOf } from "./element/link.js";
     .problem { margin: 0; padding: 0.75em 1em; border: 1px solid currentcolor; border-radius: 8px; white-space: pre-wrap; overflow-wrap: anywhere; }
     slot[name="frame"][hidden] { display: none; }
     .start { position: absolute; inset-block-end: 12px; inset-inline-start: 12px; min-height: 40px; padding: 0 16px; border: 0; border-radius: 8px; background: #1d2433; color: #fff; font: 600 15px system-ui, sans-serif; cursor: pointer; }
-    .start[hidden] { display: none; }
+    .start[hidden], .waits:empty, .before.gone ~ .waits { display: none; }
+    .waits { margin: 0; line-height: 40px; cursor: auto; }
     .before.alone { position: static; }
     @media print { .start, .film, .hint, slot[name="frame"].replaced, :host([film]) slot[name="frame"] { display: none !important; } .before, .before.gone { display: block; position: static; } }`);
 
@@ -124,6 +127,19 @@ import { partsOf } from "./element/link.js";
     #isWaitedFor = false;
     /** Whether all listeners of the page have heard `recraft-ready` from the film. */
     #hasSaidReady = false;
+    /** Whether the author's own run is loaded, at the moment that the author has asked for. */
+    #hasTold = false;
+    /** Whether the program of this frame has failed to load. The frame itself says why. */
+    #cannotStart = false;
+    /** Says that a press in a deck waits for the lab, as long as the frame cannot say so. */
+    #waits = Object.assign(document.createElement("p"), { className: "start waits", role: "status" });
+    /** The frame that a press in a deck has started. */
+    #woken = null;
+    #deck = new DeckSteps(this, {
+      progress: () => this.#progress(),
+      goTo: async (to) => (this.#player ? this.#player.goTo(to) : this.#ask({ type: "position", to })),
+      wait: (isWaiting) => this.#waitInDeck(isWaiting),
+    });
 
     constructor() {
       super();
@@ -148,13 +164,14 @@ import { partsOf } from "./element/link.js";
       this.#start.hidden = true;
       this.#start.addEventListener("click", () => {
         this.#start.textContent = this.#words.loading;
-        this.play().catch(() => {});
+        this.#request({ type: "play" }).catch(() => {});
       });
-      root.append(frame, this.#before, this.#start, this.#problem, this.#warnings);
+      root.append(frame, this.#before, this.#start, this.#waits, this.#problem, this.#warnings);
       this.#ready = new Promise((resolve) => (this.#isReady = resolve));
     }
 
     connectedCallback() {
+      this.#deck.connect();
       if (this.#asked !== null) {
         // The page has moved the element, so the browser loads the frame again.
         const moment = this.#moment;
@@ -182,6 +199,7 @@ import { partsOf } from "./element/link.js";
     connectedMoveCallback() {}
 
     disconnectedCallback() {
+      this.#deck.disconnect();
       // A page that moves the element connects it again at once.
       queueMicrotask(() => this.isConnected || this.#end());
     }
@@ -257,6 +275,7 @@ import { partsOf } from "./element/link.js";
       watcher.observe((this.closest("p") ?? this).parentNode, { childList: true });
       signal.addEventListener("abort", () => watcher.disconnect());
       this.#watchTheme();
+      this.#deck.update();
       if (this.#hasRun()) {
         for (const message of mistakes(this)) this.#warn({ code: "field", message });
         if (allowsFilm(this) && !this.#from) return this.#beginFilm();
@@ -306,6 +325,7 @@ import { partsOf } from "./element/link.js";
       console.warn(`recraft-lab: The film ${this.getAttribute("film")} is not shown, because ${why}. The simulator loads instead.`, this);
       this.#endFilm();
       this.#open();
+      this.#deck.update();
     }
 
     /** @param {import("./element/film-file.js").Film} film */
@@ -314,7 +334,7 @@ import { partsOf } from "./element/link.js";
       if (!isFilmOf(film, this, code)) throw new Error("it was drawn of another scenario, or with other options");
       const step = this.#player?.stop.step ?? this.#fromStep ?? Number(this.getAttribute("step") ?? film.firstStep);
       if (!film.stops.some((stop) => stop.step === step)) throw new Error(`it has no step ${step}`);
-      const player = new FilmPlayer(film, { step, onNeed: () => this.#loadProgram() });
+      const player = new FilmPlayer(film, { step, onNeed: () => this.#loadProgram(), onChange: () => this.#deck.update() });
       player.element.style.height = `${this.#height()}px`;
       // With the focus, a button would take the keys of the page. A click that a key has made has no `detail`.
       player.element.addEventListener("click", ({ detail }) => {
@@ -393,6 +413,29 @@ import { partsOf } from "./element/link.js";
       this.#reveal();
       if (hasFocus) this.#frame.focus();
       player.leave();
+      this.#deck.update();
+    }
+
+    /** @returns {import("./element/deck.js").Progress} */
+    #progress() {
+      if (this.#player) return this.#player.progress;
+      const none = { source: null, position: 0, lastPosition: 0 };
+      if (this.#wrong || this.#cannotStart) return none;
+      const isLoading = !this.#moment || this.#moment.position === null || (this.hasAttribute("at") && !this.#hasTold);
+      const playsByItself = !this.#isWritten() && flag(this, "play") !== null;
+      if (isLoading) return { ...none, needsMore: this.#hasCaptions() && !playsByItself && flag(this, "autoplay") === null };
+      // A lab of an earlier version has no positions.
+      return { ...none, ...this.#moment, source: this.#frame };
+    }
+
+    /** @param {boolean} isWaiting */
+    #waitInDeck(isWaiting) {
+      this.#waits.textContent = isWaiting ? this.#words.loading : "";
+      // Each response updates the deck, so the program is asked only once.
+      if (!isWaiting || (this.#frame && this.#frame === this.#woken)) return;
+      if (this.#player) this.#loadProgram();
+      else if (this.#frame) this.#ask({ type: "state" }).catch(() => {});
+      this.#woken = this.#frame;
     }
 
     #endFilm() {
@@ -558,10 +601,16 @@ import { partsOf } from "./element/link.js";
     /** Loads the author's own run, once. What the page asks must wait for it. */
     #tellOwn() {
       const frame = this.#frame;
-      this.#told ??= this.#loadOwn().catch((error) => {
-        if (frame === this.#frame) this.#fail(error);
-        throw error;
-      });
+      this.#told ??= this.#loadOwn().then(
+        () => {
+          this.#hasTold = true;
+          this.#deck.update();
+        },
+        (error) => {
+          if (frame === this.#frame) this.#fail(error);
+          throw error;
+        },
+      );
       return this.#told;
     }
 
@@ -610,6 +659,7 @@ import { partsOf } from "./element/link.js";
     /** Shows what is wrong instead of another run. What the author has put inside stays. */
     #fail(error) {
       if (this.#asked === null) return;
+      this.#deck.update();
       if (this.#player) {
         // The film still works, and the reader can try again.
         this.#player.say("failed");
@@ -668,7 +718,7 @@ import { partsOf } from "./element/link.js";
       this.#frame?.remove();
       clearTimeout(this.#silence);
       this.#frame = this.#reach = this.#told = this.#moment = this.#takingOver = null;
-      this.#isThere = this.#isHeard = false;
+      this.#isThere = this.#isHeard = this.#hasTold = this.#cannotStart = false;
       for (const { reject } of this.#waiting.values()) reject(error);
       this.#waiting.clear();
     }
@@ -695,7 +745,9 @@ import { partsOf } from "./element/link.js";
       addEventListener(
         "blur",
         ({ timeStamp }) => {
-          if (this.getAttribute("keys") !== "page" || timeStamp - tabbed < 100) return;
+          // In a deck, the frame says when it does not need the keys. But it cannot say anything before it has loaded.
+          const keepsKeys = this.getAttribute("keys") === "page" || (this.#deck.isActive && !this.#isHeard);
+          if (!keepsKeys || timeStamp - tabbed < 100) return;
           setTimeout(() => document.activeElement === this.#frame && this.#frame.blur());
         },
         { signal },
@@ -732,6 +784,7 @@ import { partsOf } from "./element/link.js";
       // The origin of a sandboxed frame is `null`.
       if (origin !== this.#origin && !(origin === "null" && this.#frame.hasAttribute("sandbox"))) return;
       if (!this.#isHeard) this.#greet();
+      this.#deck.update();
       if (data.type === "answer") {
         const waits = this.#waiting.get(data.id);
         this.#waiting.delete(data.id);
@@ -756,6 +809,10 @@ import { partsOf } from "./element/link.js";
         else this.#fail(data.error);
       } else if (data.type === "moment") {
         this.#moment = data.moment;
+      } else if (data.type === "failed") {
+        this.#cannotStart = true;
+      } else if (data.type === "pressed") {
+        this.#deck.takeKeysBack(this.#frame);
       } else if (data.type === "clock") {
         this.#tell("clock", data.clock);
       } else if (data.type === "events") {
@@ -812,7 +869,7 @@ import { partsOf } from "./element/link.js";
     }
 
     #hasPicture() {
-      return [...this.children].some((child) => child !== this.#frame && child.localName !== "script");
+      return [...this.children].some((child) => child !== this.#frame && child.slot !== "steps" && child.localName !== "script");
     }
 
     #isSandboxed() {
@@ -842,6 +899,11 @@ import { partsOf } from "./element/link.js";
      * shown, the page can only load another one.
      */
     async ask(message) {
+      if (message.type !== "state") this.#deck.leaveToScript();
+      return this.#request(message);
+    }
+
+    async #request(message) {
       if (document.readyState === "loading") {
         await new Promise((done) => document.addEventListener("DOMContentLoaded", done, { once: true }));
       }

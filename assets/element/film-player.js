@@ -86,8 +86,10 @@ export class FilmPlayer {
   #wantsChange = false;
   #wantsNext = false;
   #isLoading = false;
+  #hasFailed = false;
   #stageHeight;
   #onNeed;
+  #onChange;
   #stage = make("div", "stage");
   #view = make("div", "view");
   #status = make("p", "status");
@@ -103,10 +105,12 @@ export class FilmPlayer {
    * @param {object} settings
    * @param {number} settings.step The caption to begin with. The film must have it.
    * @param {() => void} settings.onNeed The reader wants to change the run, or has come to a stop that needs the program.
+   * @param {() => void} [settings.onChange] The progress may have changed.
    */
-  constructor(film, { step, onNeed }) {
+  constructor(film, { step, onNeed, onChange }) {
     this.film = film;
     this.#onNeed = onNeed;
+    this.#onChange = onChange;
     this.#stageHeight = film.height;
     filmSheet ??= sheetOf(FILM_STYLES);
     this.sheets = [filmSheet, sheetOf(colourRules(film))];
@@ -144,10 +148,26 @@ export class FilmPlayer {
     return this.#wantsNext;
   }
 
+  /** The stop at which the film is or arrives, and the last one that it reaches without the program. @returns {import("./deck.js").Progress} */
+  get progress() {
+    const { stops } = this.film;
+    const position = this.#place + Number(this.isMoving);
+    const needing = stops.findIndex((stop, place) => place >= position && stop.needsProgram);
+    return { source: this, position, lastPosition: needing < 0 ? stops.length - 1 : needing, needsMore: needing >= 0 && !this.#hasFailed };
+  }
+
+  /** Goes to a stop. The last step forward plays. @param {number} place */
+  goTo(place) {
+    if (place <= this.#place) return this.#arrive(place);
+    this.#show(place - 1);
+    this.#goOn();
+  }
+
   /** Tells the reader how the program is doing. @param {"loading" | "failed"} what */
   say(what) {
     this.#status.textContent = this.film.words[what];
     this.#isLoading = what === "loading";
+    this.#hasFailed = what === "failed";
     this.#markNext();
   }
 
@@ -239,6 +259,7 @@ export class FilmPlayer {
     // Until the reader has made their move, this is not the best thing to press.
     this.#next.classList.toggle("second", Boolean(stop.yourMove));
     for (const resolve of way?.arrived ?? []) resolve();
+    this.#onChange?.();
   }
 
   /** The main button is grey while all that it could do is under way. */
@@ -312,6 +333,7 @@ export class FilmPlayer {
     this.#back.ariaDisabled = "false";
     this.#next.textContent = this.film.words.skip;
     this.#next.classList.remove("second");
+    this.#onChange?.();
   }
 
   #askForChange() {

@@ -10,6 +10,7 @@ mod caption;
 mod chapters;
 mod contrast;
 mod controls;
+mod decks;
 mod earlier_storage;
 mod embed;
 mod embed_mistakes;
