@@ -141,6 +141,7 @@ export type EventName =
   | "client-answered"
   | "message-lost"
   | "crashed"
+  | "entries-lost"
   | "restarted"
   | "commanded"
   | "command-failed"

@@ -210,7 +210,9 @@ pub fn event(world: &World, seq: u64) -> Option<&Event> {
 
 pub fn place_of(event: &Event) -> Option<Endpoint> {
     match &event.what {
-        What::Observed { node, .. } | What::Crashed { node } => Some(Endpoint::Node(*node)),
+        What::Observed { node, .. } | What::Crashed { node } | What::EntriesLost { node, .. } => {
+            Some(Endpoint::Node(*node))
+        }
         What::MessageLost { from, .. } => Some(*from),
         What::ClientAsked { client, .. } | What::ClientAnswered { client, .. } => {
             Some(Endpoint::Client(*client))

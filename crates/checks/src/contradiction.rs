@@ -39,6 +39,8 @@ pub enum Contradiction {
         cluster: ClusterId,
         entry: LogId,
         holders: NodeSet,
+        /// The members that had the entry, until their disks lost their last entries.
+        lost_by: NodeSet,
         members: NodeSet,
     },
     TwoVotes {

@@ -66,6 +66,7 @@ use ledger::Ledgers;
 use lineage::Lineage;
 use merges::Merges;
 use ownership::Ownership;
+use replicas::{Logs, LostEnds};
 use store::Store;
 use votes::Votes;
 
@@ -133,6 +134,7 @@ pub struct Checker {
     leaders: Leaders,
     ledgers: Ledgers,
     deletions: Deletions,
+    lost_ends: LostEnds,
     boundaries: Boundaries,
     ownership: Ownership,
     merges: Merges,
@@ -226,6 +228,15 @@ impl Checker {
         if let Some(before) = self.seen.remove(&node) {
             self.deletions.note(node, &before, |_| false, &self.ledgers);
         }
+    }
+
+    /// The disk of a node has lost the entries after `last`. Its other entries still count for a quorum, also while it is
+    /// down.
+    pub fn lose_entries(&mut self, node: NodeId, last: LogId) {
+        let Some(seen) = self.seen.get_mut(&node) else { return };
+        self.deletions.note(node, seen, |entry| entry.index <= last.index, &self.ledgers);
+        self.lost_ends.note(node, seen);
+        seen.last = last;
     }
 
     /// Whether the last check of a node has seen its present state.
@@ -379,8 +390,8 @@ impl Checker {
         }
         // A log with this entry also has all entries before it.
         if let Some(entry) = newest {
-            let known = (&self.seen, &self.ledgers);
-            replicas::check_quorum(view, before, (cluster, entry), by, known, &mut self.findings);
+            let logs = Logs { seen: &self.seen, lost_ends: &self.lost_ends, ledgers: &self.ledgers };
+            replicas::check_quorum(view, before, (cluster, entry), by, logs, &mut self.findings);
         }
     }
 }

@@ -11,6 +11,27 @@ use super::findings::{Findings, Witness};
 use super::ledger::Ledgers;
 use super::{Contradiction, NodeView, Property, Seen};
 
+/// For each node and cluster, the latest entry that the node's disk has lost. It explains why a leader has counted wrongly.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LostEnds(Table<(NodeId, ClusterId), LogId>);
+
+impl LostEnds {
+    /// The node loses the end of the log that it had `before`.
+    pub(super) fn note(&mut self, node: NodeId, before: &Seen) {
+        let Some(cluster) = before.log_of else { return };
+        let end = self.0.or_insert_with((node, cluster), LogId::default);
+        *end = before.last.max(*end);
+    }
+}
+
+/// What the checks know about the logs of all nodes.
+#[derive(Clone, Copy)]
+pub(super) struct Logs<'a> {
+    pub(super) seen: &'a Table<NodeId, Seen>,
+    pub(super) lost_ends: &'a LostEnds,
+    pub(super) ledgers: &'a Ledgers,
+}
+
 /// Checks `entry` of `cluster`, which this node has committed before any other node. If the node is the
 /// leader, a quorum must have the entry.
 ///
@@ -21,7 +42,7 @@ pub(super) fn check_quorum(
     before: &Seen,
     (cluster, entry): (ClusterId, LogId),
     by: Witness,
-    (seen, ledgers): (&Table<NodeId, Seen>, &Ledgers),
+    Logs { seen, lost_ends, ledgers }: Logs<'_>,
     findings: &mut Findings,
 ) {
     if !(view.leads || before.leads) {
@@ -45,7 +66,11 @@ pub(super) fn check_quorum(
     findings.expect(Property::CommittedOnQuorum, enough(config) || configs.any(enough), &[by], || {
         let holders = holders(config);
         let members = config.members.clone();
-        Contradiction::NoQuorum { leader: view.node, cluster, entry, holders, members }
+        let once_had = |&node: &NodeId| {
+            lost_ends.0.get(&(node, cluster)).is_some_and(|&end| ledgers.precedes(cluster, entry, end))
+        };
+        let lost_by = members.without(&holders).iter().filter(once_had).collect();
+        Contradiction::NoQuorum { leader: view.node, cluster, entry, holders, lost_by, members }
     });
 }
 

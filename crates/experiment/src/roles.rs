@@ -53,6 +53,7 @@ const fn is_by_hand(command: &Command) -> bool {
         | Command::Resume { .. }
         | Command::SkipNoOp { .. }
         | Command::LoseDisk { .. }
+        | Command::LoseEntries { .. }
         | Command::Compact { .. }
         | Command::Timeout { .. }
         | Command::Partition { .. }

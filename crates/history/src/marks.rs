@@ -243,6 +243,7 @@ pub fn kind_of(what: &What) -> Option<MarkKind> {
         What::Violated { .. } => Some(MarkKind::Violation),
         What::Managed { step } => kind_of_step(step),
         What::Crashed { .. }
+        | What::EntriesLost { .. }
         | What::MessageLost { .. }
         | What::ClientAsked { .. }
         | What::ClientAnswered { .. } => None,
@@ -333,6 +334,7 @@ pub fn is_step(what: &What) -> bool {
         What::Commanded { command } => command.kind() != CommandKind::ClientRequest,
         What::CommandFailed { .. }
         | What::Crashed { .. }
+        | What::EntriesLost { .. }
         | What::VoteSplit { .. }
         | What::Violated { .. }
         | What::Managed { .. } => true,

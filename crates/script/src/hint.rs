@@ -64,6 +64,7 @@ const FORMS: &[(&str, &str)] = &[
     ("starts an election", "times out"),
     ("starts election", "times out"),
     ("wipe $a", "$a loses its disk"),
+    ("loses $a entries", "loses its last $a entries"),
     ("snapshot $a", "compact $a"),
     // Network.
     ("isolate", "partition"),

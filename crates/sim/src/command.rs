@@ -43,6 +43,12 @@ pub enum Command {
     LoseDisk {
         node: NodeId,
     },
+    /// Delete the last entries of a node's log, as if it had not called `fsync` for them. If the node is up, it crashes.
+    /// It keeps its term, its vote and its snapshot.
+    LoseEntries {
+        node: NodeId,
+        count: Index,
+    },
     /// Let a node replace applied entries by a snapshot.
     Compact {
         node: NodeId,
@@ -266,6 +272,7 @@ impl Command {
             Self::Crash { .. }
             | Self::Pause { .. }
             | Self::LoseDisk { .. }
+            | Self::LoseEntries { .. }
             | Self::Timeout { .. }
             | Self::Partition { .. }
             | Self::CutLink { .. }
@@ -332,6 +339,7 @@ impl Command {
             | Self::Pause { node }
             | Self::Resume { node }
             | Self::LoseDisk { node }
+            | Self::LoseEntries { node, .. }
             | Self::Compact { node, .. }
             | Self::Timeout { node }
             | Self::FireTimer { node, .. }
@@ -488,5 +496,13 @@ pub enum CommandError {
         from: u32,
         /// What is wrong, for the reader.
         what: String,
+    },
+    /// The node does not belong to any cluster.
+    NodeSpare(NodeId),
+    /// The number of entries is 0, or more than the node has after its snapshot and the start of its epoch.
+    CannotLoseEntries {
+        node: NodeId,
+        /// How many it has there.
+        most: Index,
     },
 }

@@ -5,7 +5,7 @@ use recraft_protocol::io::ClientResult;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::{ClientId, EpochTerm, NodeId};
+use recraft_protocol::types::{ClientId, EpochTerm, Index, NodeId};
 
 use crate::ballot::SplitVote;
 use crate::baseline::Step;
@@ -54,6 +54,12 @@ pub enum What {
     },
     Crashed {
         node: NodeId,
+    },
+    /// The disk of a node has lost the entries from `first` to `last`, which were the end of its log.
+    EntriesLost {
+        node: NodeId,
+        first: Index,
+        last: Index,
     },
     MessageLost {
         flight: FlightId,
@@ -105,6 +111,7 @@ impl Event {
             What::Commanded { .. } => "commanded",
             What::CommandFailed { .. } => "command-failed",
             What::Crashed { .. } => "crashed",
+            What::EntriesLost { .. } => "entries-lost",
             What::MessageLost { .. } => "message-lost",
             What::ClientAsked { .. } => "client-asked",
             What::ClientAnswered { .. } => "client-answered",
@@ -118,9 +125,10 @@ impl Event {
     #[must_use]
     pub const fn node(&self) -> Option<NodeId> {
         match &self.what {
-            What::Observed { node, .. } | What::Crashed { node } | What::ClientAsked { node, .. } => {
-                Some(*node)
-            }
+            What::Observed { node, .. }
+            | What::Crashed { node }
+            | What::EntriesLost { node, .. }
+            | What::ClientAsked { node, .. } => Some(*node),
             What::Commanded { command } | What::CommandFailed { command, .. } => command.node(),
             _ => None,
         }

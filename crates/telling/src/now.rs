@@ -8,7 +8,7 @@ mod writes;
 use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::quorum::Count;
-use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
 use recraft_sim::world::World;
 use recraft_words::punctuation::two_sentences;
 use recraft_words::{Argument, NodeNames, t, tn};
@@ -412,6 +412,9 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
                 written,
                 count = members.len()
             ),
+            None if has_lost_quorum(world, leader, members, id) => {
+                t!("{written} is committed, but a disk has lost it. Too few nodes have it now.", written)
+            }
             None => t!("{written} is committed: a majority has it in its log.", written),
         },
         (None, true) => voters(leader, members, names),
@@ -431,6 +434,16 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
         }
     };
     Now::new(what, why)
+}
+
+/// Whether disks have lost so many copies of this committed entry that no quorum has it.
+fn has_lost_quorum(world: &World, leader: &Node, members: &[&NodeFacts], entry: LogId) -> bool {
+    if !members.iter().any(|node| world.has_lost_entries(node.id)) {
+        return false;
+    }
+    let has = |node: &&&NodeFacts| node.log.holds(entry) || entry.index < node.log.base().index;
+    let holders: NodeSet = members.iter().filter(has).map(|node| node.id).collect();
+    !leader.commit_quorum().is_met_by(&holders)
 }
 
 fn has_applied(node: &NodeFacts, index: Index) -> bool {

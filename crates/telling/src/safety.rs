@@ -59,7 +59,10 @@ impl SafeEntries {
         let [cluster] = &facts.clusters[..] else { return Err(Unknown::NotRows) };
         let rows = Rows::of(facts, cluster.id).ok_or(Unknown::NotRows)?;
         let safety = safe_entries(&rows.logs).ok_or(Unknown::NotRaft)?;
-        if safety.length as Index > facts.checks.ever_committed(cluster.id) && earlier_term_acts(facts) {
+        // A commit proves that no earlier term can overwrite an entry, but only if the disks have kept their copies.
+        let is_committed = safety.length as Index <= facts.checks.ever_committed(cluster.id);
+        let is_proved = is_committed && !rows.nodes.iter().any(|&node| world.has_lost_entries(node));
+        if !is_proved && earlier_term_acts(facts) {
             return Err(Unknown::EarlierTerm);
         }
         Ok(Self { rows, safety })

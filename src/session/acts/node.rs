@@ -17,7 +17,7 @@ use crate::session::{Action, Session, YouStep};
 const SECOND_US: u64 = 1_000_000;
 const SLOW_WRITE_US: u64 = 100_000;
 
-pub(super) const ACTS: [Entry<NodeId>; 13] = [
+pub(super) const ACTS: [Entry<NodeId>; 14] = [
     entry("crash", Some(('c', || t!("Crash or restart the selected node"))), |session, node| {
         Some(crash(session, node))
     }),
@@ -57,6 +57,17 @@ pub(super) const ACTS: [Entry<NodeId>; 13] = [
         Some(
             Act::new(t!("Delete the disk of {node}", node = session.names().of(node)), about, lose)
                 .named(t!("Delete disk"))
+                .rare(),
+        )
+    }),
+    entry("lose-entry", None, |session, node| {
+        let about = t!(
+            "It crashes, and its last entry is gone, as after a missing fsync. Its term and its vote stay. Repeat this to lose more entries."
+        );
+        let lose = Action::Do(Command::LoseEntries { node, count: 1 });
+        Some(
+            Act::new(t!("Let {node} lose its last entry", node = session.names().of(node)), about, lose)
+                .named(t!("Lose last entry"))
                 .rare(),
         )
     }),

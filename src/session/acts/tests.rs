@@ -32,6 +32,7 @@ places! {
     Resume => ById("pause"),
     SkipNoOp => Form("the history of typed logs"),
     LoseDisk => ById("lose-disk"),
+    LoseEntries => ById("lose-entry"),
     Compact => ById("compact"),
     Timeout => ById("timeout"),
     FireTimer => ById("timeout"),
@@ -118,6 +119,21 @@ fn an_act_says_why_it_is_impossible_and_becomes_possible_again() {
     session.act(Action::Select(None));
     assert!(session.act_of_key('c').unwrap().unwrap_err().starts_with("Select a node first"));
     assert_eq!(session.act_of_key('q'), None);
+}
+
+#[test]
+fn a_node_loses_one_entry_with_each_press_until_it_has_none() {
+    let mut session = Session::new(Preset::Five, 7);
+    session.history_mut().play_to(2_000_000);
+    let node = Some(Selection::Node(NodeId(2)));
+    let last = |session: &Session| session.world().server(NodeId(2)).unwrap().durable().log.last().index;
+    assert!(last(&session) > 0);
+    for left in (0..last(&session)).rev() {
+        session.act(act(&session, node, "lose-entry").does.unwrap());
+        assert_eq!(last(&session), left);
+    }
+    assert_eq!(act(&session, node, "crash").title, "Restart n2");
+    assert!(act(&session, node, "lose-entry").does.unwrap_err().starts_with("n2 has no entries"));
 }
 
 #[test]

@@ -13,7 +13,7 @@ use crate::session::Session;
 pub struct TaskCard {
     /// What to do.
     pub text: String,
-    /// What the user may do. If it is empty, everything except changes of the settings.
+    /// What the user may do. If it is empty, most actions: see [`ActionKind::is_in`].
     pub allowed: Vec<ActionKind>,
     /// What the user has done, with its moment: just after it.
     pub actions: Vec<(String, Moment)>,

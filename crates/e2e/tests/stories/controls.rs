@@ -87,7 +87,7 @@ fn the_message_panel_offers_every_message_action() {
 }
 
 #[test]
-fn the_node_panel_can_pause_a_node_and_delete_its_disk() {
+fn the_node_panel_can_pause_a_node_and_damage_its_disk() {
     in_each_browser(|page| {
         let leader = open_with_leader(page, "preset=five&seed=3&speed=1")?;
         let other = if leader == "n1" { "n2" } else { "n1" };
@@ -104,6 +104,10 @@ fn the_node_panel_can_pause_a_node_and_delete_its_disk() {
         page.find("#compact")?.click()?;
         page.wait_for_text(&format!("{other} is paused; resume it first."))?;
         page.find("#pause")?.click()?;
+        line("follower")?;
+        page.find("#lose-entry")?.click()?;
+        line("down")?;
+        page.find("#crash")?.click()?;
         line("follower")?;
         page.find("#lose-disk")?.click()?;
         line("down")

@@ -76,7 +76,7 @@ fn amount<T: std::str::FromStr>(line: &mut Line<'_>, what: Kind) -> Read<Amount<
 }
 
 /// A noun after a number.
-fn one_or_more(line: &mut Line<'_>, one: &str, more: &str) -> Read<()> {
+pub(super) fn one_or_more(line: &mut Line<'_>, one: &str, more: &str) -> Read<()> {
     if has(line, more) { Ok(()) } else { words(line, one) }
 }
 

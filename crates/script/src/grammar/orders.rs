@@ -17,7 +17,7 @@ use crate::lex::{
 use crate::model::{Group, Handling, Link, Order, Place, Which};
 use crate::source::SpanKind;
 
-use super::conditions::end_of_way;
+use super::conditions::{end_of_way, one_or_more};
 use super::environment;
 use super::names::message_kind;
 use super::nodes::{
@@ -419,6 +419,9 @@ fn of_node(line: &mut Line<'_>) -> Read<Order> {
     if has(line, "loses its disk") {
         return Ok(Order::LoseDisk(vec![node]));
     }
+    if has(line, "loses its last") {
+        return Ok(Order::LoseEntries { node, count: last_entries(line)? });
+    }
     if has_or_had(line, "starts an election", "stands") {
         let _ = has_sign(line, ",");
         words(line, "reaching")?;
@@ -438,4 +441,14 @@ fn of_node(line: &mut Line<'_>) -> Read<Order> {
         return Ok(Order::Replicate { from: node, to, up_to: up_to(line)? });
     }
     nothing()
+}
+
+/// `entry`, `3 entries`
+fn last_entries(line: &mut Line<'_>) -> Read<u64> {
+    if has(line, "entry") {
+        return Ok(1);
+    }
+    let count = number(line, Kind::Entries)?;
+    one_or_more(line, "entry", "entries")?;
+    Ok(count)
 }

@@ -69,6 +69,11 @@ pub enum Order {
     Resume(Group),
     /// Delete everything on the disks of these nodes.
     LoseDisk(Group),
+    /// Delete the last entries of this node's log.
+    LoseEntries {
+        node: Who,
+        count: Index,
+    },
     /// If one of these nodes wins the next term, it appends no no-op entry.
     SkipNoOp(Group),
     /// Let these nodes replace committed entries by a snapshot.

@@ -50,6 +50,7 @@ pub fn presses(command: &Command, world: &World) -> Vec<Press> {
             None => return Vec::new(),
         },
         Command::LoseDisk { .. }
+        | Command::LoseEntries { .. }
         | Command::Compact { .. }
         | Command::CutLink { .. }
         | Command::MendLink { .. }

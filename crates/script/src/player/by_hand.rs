@@ -121,9 +121,15 @@ impl Player<'_> {
     /// Whether the leader knows that the follower has its log. This is also true after the leader has removed
     /// the follower, because then it sends nothing more.
     fn has(&self, leader: NodeId, follower: NodeId, up_to: Option<Index>) -> bool {
-        let last = self.world.server(leader).map_or(0, |server| server.node_or_disk().log().last().index);
-        let target = last.min(up_to.unwrap_or(Index::MAX));
-        self.matched(leader, follower).is_none_or(|matched| matched >= target)
+        let target = self.last_index(leader).min(up_to.unwrap_or(Index::MAX));
+        let Some(matched) = self.matched(leader, follower) else { return true };
+        // The leader never lowers `matchIndex`, so it still counts entries that the follower's disk has lost.
+        let lacks_lost_entries = self.world.has_lost_entries(follower) && self.last_index(follower) < target;
+        matched >= target && !lacks_lost_entries
+    }
+
+    fn last_index(&self, node: NodeId) -> Index {
+        self.world.server(node).map_or(0, |server| server.node_or_disk().log().last().index)
     }
 
     /// The last index at which the leader knows that the follower has the same log. `None` if the leader does

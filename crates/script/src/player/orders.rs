@@ -26,6 +26,10 @@ impl Player<'_> {
             Order::Resume(group) => self.each(group, |node| Command::Resume { node }),
             Order::SkipNoOp(group) => self.each(group, |node| Command::SkipNoOp { node }),
             Order::LoseDisk(group) => self.each(group, |node| Command::LoseDisk { node }),
+            Order::LoseEntries { node, count } => {
+                let node = self.node(node)?;
+                self.give(Command::LoseEntries { node, count: *count })
+            }
             Order::Compact { nodes, up_to } => {
                 self.each(nodes, |node| Command::Compact { node, up_to: *up_to })
             }

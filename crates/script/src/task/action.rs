@@ -12,6 +12,8 @@ pub enum ActionKind {
     Pause,
     Resume,
     LoseDisk,
+    /// Let a disk lose its last entries.
+    LoseEntries,
     Compact,
     TimeOut,
     Partition,
@@ -44,12 +46,13 @@ pub enum ActionKind {
 
 impl ActionKind {
     /// All kinds, with their names in the scenario language.
-    pub const ALL: [(&'static str, Self); 25] = [
+    pub const ALL: [(&'static str, Self); 26] = [
         ("crash", Self::Crash),
         ("restart", Self::Restart),
         ("pause", Self::Pause),
         ("resume", Self::Resume),
         ("lose disk", Self::LoseDisk),
+        ("lose entries", Self::LoseEntries),
         ("compact", Self::Compact),
         ("time out", Self::TimeOut),
         ("partition", Self::Partition),
@@ -80,6 +83,7 @@ impl ActionKind {
             Command::Pause { .. } => Self::Pause,
             Command::Resume { .. } => Self::Resume,
             Command::LoseDisk { .. } => Self::LoseDisk,
+            Command::LoseEntries { .. } => Self::LoseEntries,
             Command::Compact { .. } => Self::Compact,
             Command::Timeout { .. } | Command::FireTimer { .. } => Self::TimeOut,
             Command::Partition { .. } => Self::Partition,
@@ -124,11 +128,11 @@ impl ActionKind {
     }
 
     /// Whether a task with this list allows it. Without a list, a task allows everything except changes of the settings
-    /// and the rules.
+    /// and the rules, and the loss of entries. Many tasks are older than this fault, and it would be a short way to their goals.
     #[must_use]
     pub fn is_in(self, allowed: &[Self]) -> bool {
         if allowed.is_empty() {
-            !matches!(self, Self::Settings | Self::Rules)
+            !matches!(self, Self::Settings | Self::Rules | Self::LoseEntries)
         } else {
             allowed.contains(&self)
         }
@@ -162,6 +166,7 @@ impl ActionKind {
             Self::Pause => t!("pause nodes"),
             Self::Resume => t!("let paused nodes continue"),
             Self::LoseDisk => t!("delete disks"),
+            Self::LoseEntries => t!("let disks lose their last entries"),
             Self::Compact => t!("compact logs"),
             Self::TimeOut => t!("let timers run out"),
             Self::Partition => t!("partition the network"),

@@ -69,8 +69,7 @@ pub struct Task {
     pub line: usize,
     /// What to do.
     pub text: String,
-    /// The allowed kinds of actions. If the task names none, all are allowed except
-    /// [`Settings`](ActionKind::Settings).
+    /// The allowed kinds of actions. If the task names none, most are allowed: see [`ActionKind::is_in`].
     pub allowed: Vec<ActionKind>,
     pub actions_max: Option<u32>,
     /// How long it may take, in microseconds of simulated time.

@@ -21,6 +21,8 @@ pub fn command(command: &Command, present: &mut Present) -> String {
         Command::Resume { node } => format!("resume {node}"),
         Command::SkipNoOp { node } => format!("{node} skips its next no-op"),
         Command::LoseDisk { node } => format!("{node} loses its disk"),
+        Command::LoseEntries { node, count: 1 } => format!("{node} loses its last entry"),
+        Command::LoseEntries { node, count } => format!("{node} loses its last {count} entries"),
         Command::Compact { node, up_to: None } => format!("compact {node}"),
         Command::Compact { node, up_to: Some(index) } => format!("compact {node} up to index {index}"),
         Command::Timeout { node } => format!("{node} times out"),

@@ -86,6 +86,26 @@ fn a_node_without_its_disk_restarts_empty_and_catches_up() {
 }
 
 #[test]
+fn a_node_loses_its_last_entries_but_not_its_term_and_its_vote() {
+    let start =
+        format!("{SETUP}k1 puts x = 1\nuntil k1 is answered\nk1 puts x = 2\nuntil everything is settled\n");
+    must_pass(&format!(
+        "{start}n2 loses its last 2 entries\nexpect n2 is down and n2 log is 1\nn2 loses its last entry\nrestart n2\n\
+         expect n2 log has 0 entries and n2 term 1 and n2 voted for n1\nuntil key x = 2 in n2"
+    ));
+    assert!(must_fail(&format!("{start}n2 loses its last 4 entries")).contains("n2 can lose 1 to 3 entries"));
+    assert!(must_fail(&format!("{start}n4 loses its last entry")).contains("n4 is a spare node"));
+}
+
+#[test]
+fn a_leader_replicates_entries_that_the_follower_has_acknowledged_and_lost() {
+    must_pass(
+        "nodes 3\nhold everything\nn1 starts an election, reaching n2\nk1 puts x = 1 at n1\nafter 50ms\nn1 replicates to n2\n\
+         n2 loses its last 2 entries\nrestart n2\nn1 replicates to n2\nexpect n2 log is 1 1",
+    );
+}
+
+#[test]
 fn a_paused_leader_is_replaced_and_steps_down_on_resume() {
     let report = must_pass(&format!(
         "{SETUP}pause n1\nexpect n1 is paused\nk1 puts x = 1 at n1\nuntil n2 leads or n3 leads\nexpect n1 leads\ntry pause n1\n\

@@ -200,3 +200,13 @@ fn a_wrong_rule_is_explained_in_the_verdict() {
     // The rules of the papers are no own text.
     assert!(!verdict("").is_solved());
 }
+
+#[test]
+fn a_task_allows_the_loss_of_entries_only_if_it_names_it() {
+    let allows = |line: &str| {
+        let text = format!("recraft scenario 1\nnodes 3\ntask \"Stop it.\"\n{line}\ngoal c1 has no leader");
+        parse(&text).unwrap().task.unwrap().allows(ActionKind::LoseEntries)
+    };
+    assert!(!allows("") && !allows("allow crash, lose disk"));
+    assert!(allows("allow crash, lose entries"));
+}

@@ -245,6 +245,7 @@ crate::code_of_choice!(Command {
     43 => DecideAtTimer { node, timer, answer },
     44 => SkipNoOp { node },
     45 => Promote { cluster, learners, if_caught_up },
+    46 => LoseEntries { node, count },
 });
 
 crate::code_of_record!(TimedCommand { at_us, command });

@@ -50,6 +50,7 @@ impl World {
             Command::Pause { node } => self.pause(*node),
             Command::Resume { node } => self.resume(*node),
             Command::LoseDisk { node } => self.lose_disk(*node),
+            Command::LoseEntries { node, count } => self.lose_entries(*node, *count),
             Command::Compact { node, up_to } => self.give_input(*node, Input::Compact(*up_to)),
             Command::Timeout { node } => self.give_input(*node, Input::Timer(Timer::Election)),
             Command::Partition { groups } => {
@@ -157,21 +158,6 @@ impl World {
             server.come_up();
         }
         self.start(node, true);
-        Ok(())
-    }
-
-    fn lose_disk(&mut self, node: NodeId) -> Result<(), CommandError> {
-        if self.manager.has_stopped(node) {
-            return Err(CommandError::NodeStopped(node));
-        }
-        if self.existing(node)?.is_up() {
-            self.crash(node)?;
-        }
-        let settings = self.settings_of(node);
-        if let Some(server) = self.servers.get_mut(&node) {
-            server.node = Node::spare(node, settings).in_edition(self.setup.edition);
-            self.checker.forget_node(node);
-        }
         Ok(())
     }
 

@@ -15,6 +15,7 @@ mod clock;
 mod commands;
 mod commit;
 mod disk;
+mod disk_faults;
 mod environment;
 mod hashes;
 mod hold;

@@ -17,6 +17,8 @@ pub(super) struct Counted {
     changed: SmallSet<(ClusterId, LogId)>,
     /// The nodes that have deleted entries.
     truncated: SmallSet<NodeId>,
+    /// The nodes whose disks have lost their last entries.
+    shortened: SmallSet<NodeId>,
     /// How many snapshots have arrived at each node, each with its last chunk.
     snapshots: Table<NodeId, u64>,
     /// How many snapshots the leaders have begun to send.
@@ -24,6 +26,10 @@ pub(super) struct Counted {
 }
 
 impl Counted {
+    pub(super) fn note_lost_entries(&mut self, node: NodeId) {
+        self.shortened.insert(node);
+    }
+
     pub(super) fn note_departure(&mut self, message: &Message) {
         if let Body::InstallSnapshot { offset: 0, .. } = message.body {
             self.snapshots_sent += 1;
@@ -42,6 +48,12 @@ impl World {
     #[must_use]
     pub fn has_deleted_entries(&self, node: NodeId) -> bool {
         self.counted.truncated.contains(&node)
+    }
+
+    /// Whether the disk of a node has ever lost its last entries. Then the node may lack entries that it has acknowledged.
+    #[must_use]
+    pub fn has_lost_entries(&self, node: NodeId) -> bool {
+        self.counted.shortened.contains(&node)
     }
 
     /// How many snapshots of a leader have arrived at a node, whether it needed them or not.

@@ -65,6 +65,7 @@ fn every_command() -> Vec<Command> {
         Command::Pause { node },
         Command::Resume { node },
         Command::LoseDisk { node },
+        Command::LoseEntries { node, count: 300 },
         Command::Compact { node, up_to: Some(70_000) },
     ]
 }

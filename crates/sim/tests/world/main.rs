@@ -9,6 +9,7 @@ mod faults;
 mod figure_3;
 mod hashes;
 mod hunt;
+mod lost_entries;
 mod managed;
 mod membership;
 mod merges;

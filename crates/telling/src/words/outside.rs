@@ -9,9 +9,9 @@ use recraft_sim::event::What;
 use recraft_sim::flight::FlightId;
 use recraft_sim::setup::{NetworkSetup, TimeSetting};
 use recraft_sim::turn::Answer;
-use recraft_words::{NodeNames, t};
+use recraft_words::{NodeNames, t, tn};
 
-use super::lists::{all_of, attempt, duration, nodes};
+use super::lists::{all_of, attempt, duration, entries, nodes};
 use super::log::client_result;
 use super::messages::{end, loss, nodes_of};
 use super::reconfiguration::change_words;
@@ -44,6 +44,15 @@ pub(super) fn sentence(what: &What, names: &NodeNames) -> Sentence {
             Kind::Fault,
             nodes([*node]),
             t!("{node} crashes: its disk is kept, but everything in memory is lost", node = names.of(node)),
+        ),
+        What::EntriesLost { node, first, last } => Sentence::major(
+            Kind::Fault,
+            nodes([*node]),
+            t!(
+                "The disk of {node} loses {entries}: it keeps only the earlier entries, its term and its vote",
+                node = names.of(node),
+                entries = entries(*first, *last)
+            ),
         ),
         What::MessageLost { from, to, why, .. } => Sentence::detail(
             Kind::Fault,
@@ -121,6 +130,12 @@ pub fn command_words(command: &Command, names: &NodeNames) -> String {
             t!("let {node} start its next term without a no-op entry", node = names.of(node))
         }
         Command::LoseDisk { node } => t!("delete the disk of {node}", node = names.of(node)),
+        Command::LoseEntries { node, count: 1 } => {
+            t!("let {node} lose its last entry", node = names.of(node))
+        }
+        Command::LoseEntries { node, count } => {
+            t!("let {node} lose its last {count} entries", node = names.of(node), count)
+        }
         Command::Compact { node, up_to: None } => t!("compact the log of {node}", node = names.of(node)),
         Command::Compact { node, up_to: Some(index) } => {
             t!("compact the log of {node} up to entry {index}", node = names.of(node), index)
@@ -339,6 +354,19 @@ pub fn command_error(error: &CommandError, names: &NodeNames) -> String {
         ),
         CommandError::NodePaused(node) => t!("{node} is paused; resume it first", node = names.of(node)),
         CommandError::NodeUp(node) => t!("{node} is already running", node = names.of(node)),
+        CommandError::NodeSpare(node) => {
+            t!("{node} is a spare node; choose a node of a cluster", node = names.of(node))
+        }
+        CommandError::CannotLoseEntries { node, most: 0 } => t!(
+            "{node} has no entries after its snapshot or the start of its cluster; write a key first",
+            node = names.of(node)
+        ),
+        CommandError::CannotLoseEntries { node, most } => tn!(
+            *most,
+            "{node} can lose only {count} entry: it has no more after its snapshot or the start of its cluster",
+            "{node} can lose 1 to {count} entries: it has no more after its snapshot or the start of its cluster",
+            node = names.of(node)
+        ),
         CommandError::NotLearner(node) => t!("{node} is not a learner", node = names.of(node)),
         CommandError::LearnerNotReady { node, entries, last } => t!(
             "{node} has not caught up: it has {entries} of {last} entries",
@@ -421,6 +449,7 @@ fn weight(command: &Command) -> (Kind, Importance) {
         // The node will report the same event itself, so this sentence is less important.
         Command::Crash { .. }
         | Command::Restart { .. }
+        | Command::LoseEntries { .. }
         | Command::Deliver { .. }
         | Command::FireTimer { .. } => (Kind::Fault, Importance::Detail),
         Command::Drop { .. } => (Kind::Fault, Importance::Minor),

@@ -51,7 +51,16 @@ pub fn detail(what: &Contradiction, names: &NodeNames) -> String {
             what = known_as(*entry, content.as_ref()),
             leader = names.of(leader)
         ),
-        C::NoQuorum { leader, cluster, entry: id, holders, members } => tn!(
+        C::NoQuorum { leader, cluster, entry: id, lost_by, .. } if !lost_by.is_empty() => tn!(
+            lost_by.len(),
+            "{leader} committed {entry} in {cluster} without a quorum, because the disk of {nodes} had already lost it",
+            "{leader} committed {entry} in {cluster} without a quorum, because the disks of {nodes} had already lost it",
+            leader = names.of(leader),
+            entry = entry(*id),
+            cluster,
+            nodes = all_of(names.each(lost_by.iter()))
+        ),
+        C::NoQuorum { leader, cluster, entry: id, holders, members, .. } => tn!(
             holders.len(),
             "{leader} committed {entry} in {cluster}, but only {holders} has it, and {cluster} has {members} nodes",
             "{leader} committed {entry} in {cluster}, but only {holders} have it, and {cluster} has {members} nodes",

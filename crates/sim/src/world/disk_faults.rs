@@ -1,0 +1,65 @@
+//! Disks that lose what they have stored: everything, or the last entries of the log. Raft assumes that neither happens.
+//!
+//! In both cases the node crashes first, because a running node would still have the data in memory. Its commit index,
+//! its data and its configuration are only in memory. So at the restart, it computes them from what is left.
+
+use recraft_protocol::node::Node;
+use recraft_protocol::types::{Index, NodeId};
+
+use crate::command::CommandError;
+use crate::event::What;
+use crate::world::World;
+
+impl World {
+    pub(super) fn lose_disk(&mut self, node: NodeId) -> Result<(), CommandError> {
+        if self.manager.has_stopped(node) {
+            return Err(CommandError::NodeStopped(node));
+        }
+        if self.existing(node)?.is_up() {
+            self.crash(node)?;
+        }
+        let settings = self.settings_of(node);
+        if let Some(server) = self.servers.get_mut(&node) {
+            server.node = Node::spare(node, settings).in_edition(self.setup.edition);
+            self.checker.forget_node(node);
+        }
+        Ok(())
+    }
+
+    pub(super) fn lose_entries(&mut self, node: NodeId, count: Index) -> Result<(), CommandError> {
+        if self.manager.has_stopped(node) {
+            return Err(CommandError::NodeStopped(node));
+        }
+        let server = self.existing(node)?;
+        // A spare node has also stored that it has left its cluster. That would not fit a log without the reason for it.
+        if server.durable().spare {
+            return Err(CommandError::NodeSpare(node));
+        }
+        let most = losable_entries(server.node_or_disk());
+        if !(1..=most).contains(&count) {
+            return Err(CommandError::CannotLoseEntries { node, most });
+        }
+        let last = server.durable().log.last().index;
+        let first = last + 1 - count;
+        if server.is_up() {
+            self.crash(node)?;
+        }
+        if let Some(server) = self.servers.get_mut(&node) {
+            server.change_disk(|mut disk| {
+                disk.log.truncate(first);
+                disk
+            });
+            self.checker.lose_entries(node, server.durable().log.last());
+        }
+        self.counted.note_lost_entries(node);
+        self.record(|| What::EntriesLost { node, first, last });
+        Ok(())
+    }
+}
+
+/// How many entries a node can lose. Those in its snapshot stay. So does the entry with which its epoch began, because
+/// the node has stored its new epoch together with this entry.
+fn losable_entries(node: &Node) -> Index {
+    let last_kept = node.log().base().index.max(node.epoch_start());
+    node.log().last().index.saturating_sub(last_kept)
+}
