@@ -67,7 +67,7 @@ impl Shelf {
 }
 
 /// The shelf for each scenario. The first entry that matches the beginning of its name decides.
-const SHELVES: [(&str, Shelf); 23] = [
+const SHELVES: [(&str, Shelf); 24] = [
     ("raft-in-five-minutes", Shelf::Start),
     ("watch-a-split", Shelf::Start),
     ("watch-a-merge", Shelf::Start),
@@ -77,6 +77,7 @@ const SHELVES: [(&str, Shelf); 23] = [
     ("why-a-merge-needs-promises", Shelf::Merges),
     ("why-no-manager", Shelf::Merges),
     ("an-old-value", Shelf::Mistakes),
+    ("a-missing-fsync", Shelf::Mistakes),
     ("figure-8-mistake", Shelf::Mistakes),
     ("single-server-change-bug", Shelf::Mistakes),
     ("chapter-4", Shelf::Members),
