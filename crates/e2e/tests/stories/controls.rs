@@ -87,7 +87,7 @@ fn the_message_panel_offers_every_message_action() {
 }
 
 #[test]
-fn the_node_panel_can_pause_a_node_and_damage_its_disk() {
+fn the_node_panel_can_pause_a_node_and_delete_its_disk() {
     in_each_browser(|page| {
         let leader = open_with_leader(page, "preset=five&seed=3&speed=1")?;
         let other = if leader == "n1" { "n2" } else { "n1" };
@@ -105,12 +105,20 @@ fn the_node_panel_can_pause_a_node_and_damage_its_disk() {
         page.wait_for_text(&format!("{other} is paused; resume it first."))?;
         page.find("#pause")?.click()?;
         line("follower")?;
-        page.find("#lose-entry")?.click()?;
-        line("down")?;
-        page.find("#crash")?.click()?;
-        line("follower")?;
         page.find("#lose-disk")?.click()?;
         line("down")
+    });
+}
+
+#[test]
+fn the_node_panel_lets_a_node_lose_its_last_entry() {
+    in_each_browser(|page| {
+        // Only the leader is sure to have an entry at this moment: its no-op entry.
+        let leader = open_with_leader(page, "preset=five&seed=3&speed=1")?;
+        page.select(&leader)?;
+        page.find("#more-acts")?.click()?;
+        page.find("#lose-entry")?.click()?;
+        page.wait_for_text(&format!("The disk of {leader} loses entry"))
     });
 }
 
