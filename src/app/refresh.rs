@@ -27,8 +27,11 @@ impl App {
         self.hear_events();
         self.bring_back_logs_of_moment();
         let draft = self.start_logs.draft();
-        self.stage.preview = draft
-            .map(|draft| Preview { world: draft.world.clone(), crowning: self.start_logs.crowning(draft) });
+        self.stage.preview = draft.map(|draft| Preview {
+            world: draft.world.clone(),
+            crowning: self.start_logs.crowning(draft),
+            is_outdated: draft.is_unreadable(),
+        });
         if !self.page.has_run() {
             return self.refresh_log();
         }

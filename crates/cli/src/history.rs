@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use clap::Args;
-use recraft_script::slide::Slide;
+use recraft_script::slide::{Change, Reading, Slide};
 use recraft_script::{TEXT_MAX, decode};
 
 use crate::files::{print, read};
@@ -12,6 +12,9 @@ use crate::verdict::Verdict;
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Exit status: 0 with a history, 1 if the logs cannot exist, 2 if the lab cannot read them or cannot answer.
+
+It reads plain lines and tables, such as Markdown, LaTeX, CSV and JSON, and says what it has guessed or left out. Begin a line with
+`log:` to make it a log, with `index:` to make it the indexes, or with `#` to leave it out.
 
 Examples:
   recraft history \"5 6 7 / 5 8 / 5 8\"
@@ -22,17 +25,26 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
-    let slide =
-        Slide::read(&text(&options.logs)?).map_err(|flaw| format!("line {}: {}", flaw.line, flaw.what))?;
+    let text = text(&options.logs)?;
+    let slide = Slide::read(&text).map_err(|flaw| format!("line {}: {}", flaw.line, flaw.what))?;
     if slide.nodes() == 0 {
         return Err("there are no logs. Write one line for each node".into());
     }
     for reading in &slide.readings {
-        eprintln!("{}", reading.words());
+        let mut sentences = vec![reading.words()];
+        sentences.extend(reading.changes().iter().filter_map(way_to));
+        eprintln!("{}", sentences.join(" "));
     }
     let term = slide.least_term();
     if let Err(objection) = slide.setup(term) {
-        eprintln!("These logs cannot exist. {}", objection.why);
+        match slide.more_nodes(&text, 0) {
+            Some(more) => {
+                eprintln!("{} {}", more.not_alone(), objection.why);
+                eprintln!("{}\n  {}", more.words(), more.lines.join("\n  "));
+                eprintln!("To get that history, add one row for each further node to your logs.");
+            }
+            None => eprintln!("These logs cannot exist. {}", objection.why),
+        }
         return Ok(Verdict::Failed);
     }
     if slide.has_history() {
@@ -42,11 +54,43 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     Ok(Verdict::Held)
 }
 
+/// What to write instead of the click in the page.
+fn way_to(change: &Change) -> Option<String> {
+    let way = match change {
+        Change::AsLog(_) => "To read it as a log, write `log:` before its numbers.",
+        Change::AsIndexes(_) => "To read it as the indexes, write only `index:` before its numbers.",
+        Change::LeaveOut(_) => "To leave it out, begin it with `# `.",
+        Change::Join { line, .. } => {
+            return Some(format!("If it continues line {line}, join the two lines."));
+        }
+        Change::SwapPairs => "For the other order, write only the terms.",
+        Change::SeparateDigits => "To read each digit as a term, put spaces between them.",
+        Change::KeepNumbersWhole => "To read a number as one term, put it in square brackets.",
+        Change::RemoveZeros => "If the 0 is only a placeholder, remove it from each log.",
+        Change::AddNodes(_) | Change::Crown(_) => return None,
+    };
+    Some(way.into())
+}
+
+/// Logs with / between them are typed, and not copied from a slide. So a first log that counts up is a log.
+fn typed(logs: &str) -> String {
+    let text = logs.replace('/', "\n");
+    let readings = Slide::read(&text).map(|slide| slide.readings).unwrap_or_default();
+    for reading in readings {
+        if let Reading::Indexes { at, is_guess: true } = reading
+            && logs.contains('/')
+        {
+            return Change::AsLog(at).applied_to(&text);
+        }
+    }
+    text
+}
+
 fn text(logs: &str) -> Result<String, String> {
     let path = Path::new(logs);
     let looks_like_logs = logs.contains(' ') || logs.starts_with(|c: char| c.is_ascii_digit());
     if looks_like_logs && !path.exists() {
-        return Ok(logs.replace('/', "\n"));
+        return Ok(typed(logs));
     }
     let bytes = read(path, TEXT_MAX as u64 + 1).map_err(|error| format!("cannot read {logs}: {error}"))?;
     if bytes.len() > TEXT_MAX {

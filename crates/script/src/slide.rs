@@ -9,17 +9,39 @@
 //!
 //! A bar ends the entries that the node knows to be committed.
 //!
-//! `words` and `row` read one line. `numbering` finds the row of indexes, and counts terms and indexes as the lab does.
-//! `stacked` reads slides that have three rows for each log. `history` writes the scenario that leads to the logs.
+//! That is the plain form. People paste many others, so the lab reads the table first, and then the logs:
+//!
+//! 1. `grid` turns the text into lines with cells. `markup` removes Markdown and LaTeX for it, and `packed` finds the rows in
+//!    lists of lists. `stacked` reads slides that have three rows for each log.
+//! 2. `columns` says what each column is, and `pairs` finds the terms in entries such as `(2,1)`.
+//! 3. `row_reader` makes a `row` of the `words` of each line. `sheet` joins the rows that belong together.
+//! 4. `fit` compares the `name` of each row with the others, and says which rows are logs.
+//! 5. `numbering` counts terms and indexes as the lab does.
+//!
+//! Each guess is a [`Reading`], and a [`Change`] writes the text for another one. `more_nodes` looks for a larger cluster in
+//! which the logs can exist. `history` writes the scenario that leads to the logs.
 
+mod change;
+mod columns;
+mod fit;
+mod grid;
 mod history;
+mod markup;
+mod more_nodes;
+mod name;
 mod numbering;
+mod packed;
+mod pairs;
+mod reading;
 mod row;
+mod row_reader;
+mod sheet;
 mod stacked;
 mod words;
 
 use std::fmt::Write as _;
 
+use recraft_history::lesson::nodes_by_name;
 use recraft_logs::{Contradiction, Member, NotLeader, State, Verdict, dangers, decide, least_term};
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Operation;
@@ -31,16 +53,19 @@ use recraft_sim::setup::{Setup, SetupError};
 use recraft_sim::stage::{self, NodeStage, STAGED_ENTRIES_MAX, StageFault, StagedEntry};
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::past;
-use recraft_words::{NUMBERS, t};
+use recraft_words::{NUMBERS, NodeNames, t};
 
 use crate::grammar::VERSION;
-use crate::typed::{self, Plain};
-use crate::write::staged_entry;
+use crate::typed::Plain;
+use crate::write::{quoted, staged_entry};
 use crate::{setup_error, start};
 
 pub use crate::start::Objection;
-pub use numbering::Reading;
+pub use change::Change;
+pub use more_nodes::MoreNodes;
+pub use reading::{Place, Reading};
 use row::Row;
+use sheet::Sheet;
 
 pub const NODES_MAX: usize = 25;
 /// The highest term. Elections must be able to count on from it.
@@ -53,6 +78,7 @@ const SHOWN_MAX: usize = 60;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Slide {
     rows: Vec<Row>,
+    names: NodeNames,
     /// What the lab has decided about the text. Show all of it to the user.
     pub readings: Vec<Reading>,
     verdict: Verdict,
@@ -80,44 +106,47 @@ impl Slide {
     /// # Errors
     /// Names the first line that cannot be read.
     pub fn read(text: &str) -> Result<Self, Unreadable> {
-        let mut slide = Self::default();
-        let unstacked = stacked::as_rows(text);
-        let lines = typed::lines(unstacked.as_deref().unwrap_or(text));
-        let refuse = |line: usize, what| Unreadable::new(line, lines[line - 1], what, None);
-        for (written, line) in lines.iter().zip(1..) {
-            let Some(row) = Row::read(written, line)? else { continue };
-            if row.stage.leads && slide.leader().is_some() {
-                let what = t!("Only one node can start as leader.").into();
-                return Err(Unreadable::new(line, written, what, Some(&without_crown(written))));
-            }
-            slide.rows.push(row);
-            // One row can have the indexes.
-            if slide.rows.len() > NODES_MAX + 1 {
-                break;
-            }
-        }
-        if let Some(line) = row::unclear_name(&slide.rows, &lines) {
-            return Err(refuse(
-                line,
-                t!("Put a colon after each name, so that the lab knows where the entries begin.").into(),
-            ));
-        }
-        slide.readings = numbering::renumber(&mut slide.rows).map_err(|flaw| refuse(flaw.line, flaw.what))?;
-        if unstacked.is_some() {
-            // The user has not written that row of indexes.
-            slide.readings.retain(|reading| reading.switch().is_none());
-            slide.readings.insert(0, Reading::Stacked);
-        }
-        if let Some(row) = slide.rows.get(NODES_MAX) {
-            return Err(refuse(row.line, t!("There can be at most {limit} nodes.", limit = NODES_MAX)));
-        }
+        let sheet = Sheet::read(text)?;
+        let mut readings = sheet.readings.clone();
+        let rows = numbering::renumbered(&sheet, &mut readings)?;
+        let mut slide = Self { rows, readings, ..Self::default() };
+        slide.name_nodes();
         slide.share_values();
         slide.verdict = slide.search();
         let least = slide.least_term();
-        if slide.rows.iter().any(|row| (1..least).contains(&row.stage.term)) {
+        let is_behind = |row: &Row| (1..least).contains(&row.stage.term);
+        if slide.rows.iter().any(|row| row.stage.leads && is_behind(row)) {
             slide.readings.push(Reading::LaterTerm(least));
+        } else if slide.rows.iter().any(is_behind) {
+            slide.readings.push(Reading::SameTerm(least));
         }
         Ok(slide)
+    }
+
+    fn name_nodes(&mut self) {
+        let written: Vec<&str> = self.rows.iter().map(|row| row.name.as_str()).collect();
+        let names = name::all_different(&written);
+        for (row, name) in self.rows.iter().zip(&names) {
+            if !row.name.is_empty() && row.name != *name {
+                self.readings.push(Reading::Renamed { line: row.line, name: name.clone() });
+            }
+        }
+        self.names = (1..).map(NodeId).zip(names).filter(|(node, name)| node.to_string() != *name).collect();
+    }
+
+    /// What the slide calls its nodes. The node of the first row is always `n1` in a scenario.
+    #[must_use]
+    pub const fn names(&self) -> &NodeNames {
+        &self.names
+    }
+
+    /// The line of a scenario that has these names.
+    fn line_of_names(&self) -> Option<String> {
+        if self.names.is_empty() {
+            return None;
+        }
+        let each = self.names.written().iter().map(|(node, name)| format!("{node} {}", quoted(name)));
+        Some(format!("names {}", each.collect::<Vec<_>>().join(", ")))
     }
 
     fn search(&self) -> Verdict {
@@ -155,7 +184,9 @@ impl Slide {
     pub fn verdict(&self) -> String {
         match &self.verdict {
             Verdict::Possible(history) => past::from_term(history),
-            Verdict::Impossible(reason) => past::reason(reason, &start::rows(&self.members())),
+            Verdict::Impossible(reason) => {
+                nodes_by_name(&past::reason(reason, &start::rows(&self.members())), &self.names)
+            }
             Verdict::Unknown => {
                 let why = if self.hidden_entries_can_differ() {
                     t!("That can depend on the entries that are not shown.").into()
@@ -214,12 +245,11 @@ impl Slide {
     #[must_use]
     pub fn least_term(&self) -> Term {
         let members = self.members();
-        let leader = members.iter().find(|member| member.leads);
         let found = match &self.verdict {
             Verdict::Possible(history) => history.term,
             Verdict::Impossible(_) | Verdict::Unknown => least_term(&members),
         };
-        found.max(leader.map_or(0, |leader| leader.term))
+        members.iter().map(|member| member.term).fold(found, Term::max)
     }
 
     /// The cluster with all nodes in this term, and without a leader. It can be drawn even if it cannot exist.
@@ -227,7 +257,7 @@ impl Slide {
     pub fn before_election(&self, term: Term) -> Setup {
         let stage =
             self.stages().map(|(node, stage)| (node, NodeStage { term, leads: false, ..stage.clone() }));
-        Setup { stage: stage.collect(), ..Setup::one_cluster(self.nodes(), 1) }
+        Setup { stage: stage.collect(), names: self.names.clone(), ..Setup::one_cluster(self.nodes(), 1) }
     }
 
     /// The cluster with all nodes in this term.
@@ -235,6 +265,12 @@ impl Slide {
     /// # Errors
     /// Says why it cannot exist, in whole sentences.
     pub fn setup(&self, term: Term) -> Result<Setup, Objection> {
+        // The objections are those against the lines of a scenario, which have the numbers of the nodes.
+        self.checked_setup(term)
+            .map_err(|objection| Objection { why: nodes_by_name(&objection.why, &self.names), ..objection })
+    }
+
+    fn checked_setup(&self, term: Term) -> Result<Setup, Objection> {
         if self.rows.is_empty() {
             return Err(Objection::new(NodeId(1), t!("Write one line for each node.").into()));
         }
@@ -270,6 +306,9 @@ impl Slide {
             let _ = writeln!(text, "about \"{}\"", reading.words().replace('"', "'"));
         }
         let _ = writeln!(text, "show logs\nnodes {}", self.nodes());
+        if let Some(names) = self.line_of_names() {
+            let _ = writeln!(text, "{names}");
+        }
         for (node, stage) in self.stages() {
             let role = if stage.leads { "as leader, " } else { "" };
             let _ = write!(text, "{node} starts {role}with term {term}");
@@ -289,25 +328,6 @@ impl Slide {
             let _ = writeln!(text, "crash {node}");
         }
         text
-    }
-
-    /// The text of this slide with another leader, or without one.
-    #[must_use]
-    pub fn crowned(&self, text: &str, leader: Option<NodeId>) -> String {
-        let text = stacked::as_rows(text).unwrap_or_else(|| text.into());
-        let mut lines: Vec<String> = typed::lines(&text).into_iter().map(str::to_owned).collect();
-        for (row, node) in self.rows.iter().zip((1..).map(NodeId)) {
-            let Some(line) = lines.get_mut(row.line - 1) else { continue };
-            match (row.stage.leads, leader == Some(node)) {
-                (false, true) => {
-                    let end = line.split('#').next().unwrap_or_default().trim_end().len();
-                    line.insert_str(end, &format!(" {LEADER}"));
-                }
-                (true, false) => *line = without_crown(line),
-                _ => {}
-            }
-        }
-        lines.join("\n")
     }
 }
 
@@ -340,32 +360,31 @@ fn plain(line: &str) -> String {
     Plain::of(line).text.split('#').next().unwrap_or_default().to_owned()
 }
 
-/// The line stays as it was typed, if the crown is only its last word. Otherwise, it keeps its own numbers, and a name.
-fn without_crown(line: &str) -> String {
-    if let Some(rest) = line.trim_end().strip_suffix(LEADER) {
-        return rest.trim_end().to_owned();
-    }
-    let Ok(Some(mut row)) = Row::read(line, 1) else { return line.into() };
-    row.stage.leads = false;
-    if row.has_name { format!("follower: {}", row.text()) } else { row.text() }
-}
-
 /// The lines for these nodes. `None` if a log has a snapshot, a later epoch, a change of members, or too many entries.
+/// The nodes keep their names, if lines can say them all.
 #[must_use]
-pub fn text_of(nodes: &[&Server], leader: Option<NodeId>) -> Option<String> {
+pub fn text_of(nodes: &[&Server], leader: Option<NodeId>, names: &NodeNames) -> Option<String> {
     if nodes.len() > NODES_MAX {
         return None;
     }
-    let mut lines = Vec::new();
-    for (server, name) in nodes.iter().zip((1..).map(NodeId)) {
+    let mut numbered = Vec::new();
+    let mut named = Vec::new();
+    for (server, number) in nodes.iter().zip((1..).map(NodeId)) {
         let node = server.node_or_disk();
         let log = staged_log(node)?;
         let leads = leader == Some(node.id());
         let stage = NodeStage { log, commit: node.commit(), leads, ..NodeStage::default() };
-        let row = Row { stage, is_down: !server.is_up(), ..Row::default() };
-        lines.push(format!("{name}: {}", row.text()));
+        let row = Row { name: number.to_string(), stage, is_down: !server.is_up(), ..Row::default() };
+        numbered.push(row.text());
+        let name = names.written().get(&node.id()).unwrap_or(&row.name).clone();
+        named.push(Row { name, ..row });
     }
-    Some(lines.join("\n"))
+    if !names.is_empty()
+        && let Ok(text) = change::plain_lines(named)
+    {
+        return Some(text);
+    }
+    Some(numbered.join("\n"))
 }
 
 /// The entries of a node, if a line can say them all.

@@ -72,6 +72,8 @@ pub struct Stage {
 pub struct Preview {
     pub world: Rc<World>,
     pub crowning: Crowning,
+    /// Whether the text has an error. Then the world is that of an earlier text.
+    pub is_outdated: bool,
 }
 
 impl Stage {

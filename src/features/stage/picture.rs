@@ -126,7 +126,7 @@ impl Stage {
             Some(preview) => !preview.crowning.is_final,
             None => page.layout() != Layout::Ring && !asks_reader(page),
         };
-        if !are_shown {
+        if !are_shown || self.shows_outdated_logs() {
             return Answers::default();
         }
         Answers { safe: self.answers.safe && !self.shows_impossible_state(), ..self.answers }
@@ -134,6 +134,11 @@ impl Stage {
 
     pub fn shows_impossible_state(&self) -> bool {
         self.preview.as_ref().is_some_and(|preview| preview.crowning.is_refused)
+    }
+
+    /// Answers about these logs would seem to be about the text, which has an error.
+    pub fn shows_outdated_logs(&self) -> bool {
+        self.preview.as_ref().is_some_and(|preview| preview.is_outdated)
     }
 
     pub const fn show_answers(&mut self, answers: Answers) {
@@ -145,7 +150,7 @@ impl Stage {
     }
 
     pub fn toggle_answer(&mut self, asked: &StageMsg, page: &mut Page) {
-        if !page.has_run() || page.embedded.is_some() {
+        if !page.has_run() || page.embedded.is_some() || self.shows_outdated_logs() {
             return;
         }
         if self.preview.is_none() && asks_reader(page) {

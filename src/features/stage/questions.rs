@@ -59,10 +59,13 @@ pub fn questions(stage: &Stage, page: &Page) -> Option<Element> {
         button("button").id("ask-history").on_click(play).child(t!("How did we get here?"))
     };
     let buttons = div("ask")
-        .child(ask("ask-winners", t!("Who can win?"), "G", answers.winners, StageMsg::Winners))
+        .child(
+            ask("ask-winners", t!("Who can win?"), "G", answers.winners, StageMsg::Winners)
+                .attr("disabled", stage.shows_outdated_logs()),
+        )
         .child(
             ask("ask-safe", t!("Which entries are safe?"), "U", answers.safe, StageMsg::Safe)
-                .attr("disabled", stage.shows_impossible_state()),
+                .attr("disabled", stage.shows_impossible_state() || stage.shows_outdated_logs()),
         )
         .child((!is_typing && is_fresh_slide(page)).then(history));
     let mut words = div("").id("slide-answers").role("status");
@@ -81,7 +84,7 @@ pub fn questions(stage: &Stage, page: &Page) -> Option<Element> {
         }
         if answers.safe {
             words = words.child(match SafeEntries::of(world, &facts) {
-                Ok(safe) => p("").child(safe.account(page.session.names())),
+                Ok(safe) => p("").child(safe.account(world.names())),
                 Err(unknown) => p("").child(unknown.account()),
             });
         }

@@ -57,6 +57,7 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
     if stage.preview.is_some() {
         return div("stage")
             .id("stage")
+            .class_if("outdated", stage.shows_outdated_logs())
             .child(picture(stage, page, scrolls))
             .child(board_in_words(stage, page))
             .into();
@@ -93,6 +94,9 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
 fn board_in_words(stage: &Stage, page: &Page) -> Option<Element> {
     let view = stage.view(page);
     view.board?;
+    if stage.shows_outdated_logs() {
+        return None;
+    }
     let has_question =
         page.session.lesson().is_some_and(|card| card.is_open()) || stage.is_unanswered_slide(page);
     let is_asked = if stage.preview.is_some() { view.asks } else { has_question };

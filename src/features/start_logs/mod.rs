@@ -170,6 +170,12 @@ impl StartLogs {
                 self.store();
                 page.places.focus(FIELD);
             }
+            (StartLogsMsg::Change(change), Some(draft)) => {
+                draft.change(&change);
+                self.store();
+                // The button can go away with its note.
+                page.places.focus(FIELD);
+            }
             (StartLogsMsg::Crown(_), _) if self.mode != Mode::Editing => {}
             (StartLogsMsg::Crown(node), Some(draft)) => {
                 draft.crown(node);

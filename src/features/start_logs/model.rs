@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use recraft_protocol::types::{NodeId, Term};
 use recraft_scene::view::Crowning;
-use recraft_script::slide::{Objection, Slide, TERM_MAX, Unreadable, text_of};
+use recraft_script::slide::{Change, MoreNodes, Objection, Slide, TERM_MAX, Unreadable, text_of};
 use recraft_sim::code_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
@@ -27,6 +27,8 @@ pub struct Draft {
     /// The last text that could be read.
     pub slide: Slide,
     pub problem: Option<Problem>,
+    /// The further nodes with which impossible logs can exist.
+    pub more_nodes: Option<MoreNodes>,
     /// The scenario that leads to the logs, or why there is none.
     pub history: Result<String, String>,
     /// The term that the user has chosen, if it is higher than it must be.
@@ -67,7 +69,7 @@ impl Draft {
         let present =
             clusters.iter().find(|view| is_selected(view.cluster)).or(clusters.first()).and_then(|view| {
                 let nodes: Vec<_> = view.nodes.iter().filter_map(|id| world.server(id)).collect();
-                text_of(&nodes, view.leader.or(staged_leader))
+                text_of(&nodes, view.leader.or(staged_leader), world.names())
             });
         let is_example = present.is_none();
         let initial_text = present.unwrap_or_else(|| EXAMPLE.into());
@@ -79,6 +81,7 @@ impl Draft {
             is_example,
             slide,
             problem: None,
+            more_nodes: None,
             history: Err(String::new()),
             chosen_term: 0,
             world,
@@ -129,16 +132,21 @@ impl Draft {
             }
             Err(unreadable) => {
                 self.problem = Some(Problem::Unreadable(unreadable));
+                self.more_nodes = None;
                 self.history = Err(t!("Correct the logs first.").into());
             }
         }
+    }
+
+    pub fn change(&mut self, change: &Change) {
+        self.set_text(change.applied_to(&self.text));
     }
 
     /// Makes this node the leader. If it is the leader already, there is none.
     pub fn crown(&mut self, node: NodeId) {
         if !self.is_unreadable() {
             let leader = (self.slide.leader() != Some(node)).then_some(node);
-            self.set_text(self.slide.crowned(&self.text, leader));
+            self.change(&Change::Crown(leader));
         }
     }
 
@@ -177,6 +185,7 @@ impl Draft {
         }
         self.world = Rc::new(world);
         self.history = self.slide.history(self.term());
+        self.more_nodes = self.slide.more_nodes(&self.text, self.chosen_term);
     }
 
     pub fn crowning(&self) -> Crowning {
@@ -239,6 +248,29 @@ mod tests {
         let shown = Draft::of(&session);
         assert_eq!((shown.term(), shown.slide.leader()), (8, Some(NodeId(1))));
         assert_eq!(shown.history, typed.history);
+    }
+
+    #[test]
+    fn the_names_of_a_slide_are_on_the_board_and_come_back_from_its_run() {
+        let mut typed = Draft::of(&after(0));
+        typed.set_text("| S3 | 1 | |\n| S1 | 1 | 2 |\n| S2 | 1 | 2 |".into());
+        assert_eq!(typed.world.names().of(NodeId(1)), "S3");
+        let scenario = recraft_script::parse(&typed.scenario().unwrap()).unwrap();
+        let mut session = after(0);
+        session.load(recraft_script::play(&scenario).run, 0);
+        assert_eq!(Draft::of(&session).text, "S3: 1\nS1: 1 2\nS2: 1 2");
+    }
+
+    #[test]
+    fn the_offer_of_more_nodes_belongs_to_the_present_text() {
+        let mut draft = Draft::of(&after(0));
+        draft.set_text("1 1 2 3 leader\n1 1 1 1 1".into());
+        let change = draft.more_nodes.as_ref().unwrap().change();
+        draft.change(&change);
+        assert_eq!((&draft.problem, &draft.more_nodes), (&None, &None));
+        draft.set_text("1 1 2 3 leader\n1 1 1 1 1".into());
+        draft.set_text("1 1 2 3 leader\n1 x".into());
+        assert_eq!(draft.more_nodes, None);
     }
 
     #[test]

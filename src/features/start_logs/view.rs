@@ -1,7 +1,7 @@
 //! The panel beside the board, with the text of the logs.
 
 use recraft_protocol::types::NodeId;
-use recraft_script::slide::{Reading, TERM_MAX, Unreadable};
+use recraft_script::slide::{Change, MoreNodes, Reading, TERM_MAX, Unreadable};
 use recraft_words::punctuation::signs;
 use recraft_words::punctuation::with_whole_logs;
 use recraft_words::t;
@@ -56,8 +56,9 @@ pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Eleme
             div("")
                 .id("logs-verdict")
                 .role("status")
-                .children(readings.iter().map(|&one| reading(one, &draft.text, on)))
+                .children(readings.iter().enumerate().map(|(place, one)| reading(one, place, on)))
                 .child(draft.problem.as_ref().map_or_else(|| verdict(draft), |found| problem(found, draft)))
+                .child(draft.more_nodes.as_ref().map(|more| more_nodes(more, on)))
                 .child(draft.is_example.then(|| p("note").child(example))),
         )
         .child(grey(history, draft.history.as_ref().err().map(String::as_str)).on_click(tell(StartLogsMsg::History)))
@@ -81,11 +82,27 @@ fn verdict(draft: &Draft) -> Element {
     }
 }
 
-fn reading(reading: Reading, text: &str, on: &Callback<Msg>) -> Element {
-    let note = p("reading-taken").child(el("span").child(reading.words()));
-    let (Some(name), Some(switched)) = (reading.switch(), reading.switched(text)) else { return note };
-    let switch = press(on, Msg::StartLogs(StartLogsMsg::Type(switched)));
-    note.child(button("button").id("logs-reading").on_click(switch).child(name))
+fn reading(reading: &Reading, place: usize, on: &Callback<Msg>) -> Element {
+    let words = format!("logs-reading-{place}");
+    // Several notes can have buttons with the same name.
+    let buttons =
+        reading.changes().into_iter().map(|it| change(it, on).attr("aria-describedby", words.clone()));
+    p("reading-taken")
+        .class_if("left-out", reading.leaves_out())
+        .child(el("span").id(words.clone()).child(reading.words()))
+        .children(buttons)
+}
+
+fn more_nodes(more: &MoreNodes, on: &Callback<Msg>) -> Element {
+    div("reading-taken")
+        .child(el("span").child(more.words()))
+        .child(el("pre").child(more.lines.join("\n")))
+        .child(change(more.change(), on).id("logs-more"))
+}
+
+fn change(change: Change, on: &Callback<Msg>) -> Element {
+    let name = change.name();
+    button("button").on_click(press(on, Msg::StartLogs(StartLogsMsg::Change(change)))).child(name)
 }
 
 pub(super) fn problem(problem: &Problem, draft: &Draft) -> Element {
@@ -96,7 +113,10 @@ pub(super) fn problem(problem: &Problem, draft: &Draft) -> Element {
             div("refusal").child(with_whole_logs(&objection.why))
         }
         Problem::Impossible(objection) => div("refusal")
-            .child(el("strong").child(t!("This state cannot exist.")))
+            .child(el("strong").child(match &draft.more_nodes {
+                Some(more) => more.not_alone(),
+                None => t!("This state cannot exist.").into(),
+            }))
             .child(" ")
             .child(with_whole_logs(&objection.why)),
         Problem::Unreadable(Unreadable { line: number, what, wrong, right }) => {
@@ -121,7 +141,7 @@ fn leader(draft: &Draft, on: &Callback<Msg>) -> Element {
             .key(2 * node.map_or(0, |node| node.0) + u32::from(node == now))
             .value(node.map_or_else(|| "none".into(), |node| node.0.to_string()))
             .attr("selected", node == now)
-            .child(node.map_or_else(|| t!("nobody").into(), |node| node.to_string()))
+            .child(node.map_or_else(|| t!("nobody").into(), |node| draft.slide.names().of(node)))
     };
     let nodes = std::iter::once(None).chain((1..=draft.slide.nodes()).map(|number| Some(NodeId(number))));
     let menu = el("select").class("select").id("logs-leader").on_change(chosen).children(nodes.map(option));

@@ -300,3 +300,34 @@ fn history_prints_a_scenario_or_the_reason_against_the_logs() {
         assert!(err(&refused).contains(why), "{}", err(&refused));
     }
 }
+
+#[test]
+fn history_says_how_it_reads_the_logs_and_how_to_change_that() {
+    let counting = file("counting-logs", "1 2 3 4\n1 2 4\n1 2 4");
+    for (logs, status, said) in [
+        (
+            "1 2 3 4 / 1 2 4 / 1 2 4",
+            1,
+            "Line 1 is read as a log. To read it as the indexes, write only `index:`",
+        ),
+        ("index: 1 2 3 4 / 1 2 4 / 1 2 4", 0, "Line 1 is read as the indexes."),
+        (
+            &counting,
+            0,
+            "Line 1 is read as the indexes. To read it as a log, write `log:` before its numbers.",
+        ),
+        ("Current term: 3 / S1: 1 1 2 / S2: 1 1 2 / S3: 1 1", 0, "Line 1 is left out: “Current term: 3”"),
+        ("votedFor log: 1 / S1: 1 1 / S2: 1", 0, "Line 1 is read as a log. To leave it out, begin it with"),
+        (
+            "S1: 1 2 / S2: 1 1 2 / S3: 1",
+            1,
+            "cannot exist. Term 2 starts at index 2 on S1, but at index 3 on S2.",
+        ),
+        ("1 1 2 3 leader / 1 1 1 1 1", 1, "They can exist with 1 more node, for example:\n  empty\nTo get"),
+        ("1 1 2 3 leader / 1 1 1 1 1 / empty", 0, "These logs can exist"),
+    ] {
+        let output = recraft(&["history", logs]);
+        assert_eq!(output.status.code(), Some(status), "{logs}");
+        assert!(err(&output).contains(said), "{}", err(&output));
+    }
+}

@@ -80,8 +80,51 @@ fn the_history_of_a_slide_plays_after_one_paste_and_one_click() {
         page.wait_for_text("n1 wins term 5")?;
         page.press("s")?;
         assert_eq!(page.find("#logs-text:focus")?.value()?, "5 6 7\n5 8\n5 8");
-        page.find("#logs-reading")?.click()?;
+        page.find("#logs-reading-0 + button")?.click()?;
         page.wait_for_text("Line 1 is read as the indexes")
+    });
+}
+
+#[test]
+fn a_pasted_table_keeps_its_names_and_an_error_hides_the_answers() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=three&seed=1&panels=0")?;
+        paste_logs(
+            page,
+            "| Server | 1 | 2 |\n|---|---|---|\n| S3 | 1 | |\n| S1 | 1 | 2 |\n| S2 | 1 | 2 |\n19",
+        )?;
+        page.wait_for_text("Line 6 is left out")?;
+        page.find("#ask-winners")?.click()?;
+        page.find("#ask-safe")?.click()?;
+        page.wait_for_text("Entries 1–2 of S1 are safe.")?;
+        page.find("#logs-leader")?.choose("S3")?;
+        page.wait_for_text("S3 cannot be the leader of term 3.")?;
+        page.expect_accessible("a table with a line that is left out")?;
+        page.find("#logs-leader")?.choose("nobody")?;
+        page.find(".left-out button")?.click()?;
+        board_says(page, "n4: last index 1")?;
+        page.find("#logs-text:focus")?;
+        page.press(" x")?;
+        page.wait_for_text("“x” is not a term.")?;
+        assert!(page.all("#slide-answers p, #board, .can-exist")?.is_empty());
+        page.find("#logs-text")?.fill("(a) 1 2\n(b) 1 2\n(c) 1")?;
+        page.wait_for_text("Entries 1–2 of (a) are safe.")?;
+        page.find("#logs-history")?.click()?;
+        page.wait_for_text("(a) wins term 1")
+    });
+}
+
+#[test]
+fn two_rows_of_a_larger_cluster_get_their_third_node_with_one_click() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=three&seed=1&panels=0")?;
+        paste_logs(page, "s1: 1 1 2 3 leader\ns2: 1 1 1 1 1")?;
+        page.wait_for_text("These logs cannot exist with only 2 nodes.")?;
+        page.find("#logs-more")?.click()?;
+        page.wait_for_text("These logs can exist, from term 3 on.")?;
+        page.find("#logs-play")?.click()?;
+        page.find("#ask-history")?;
+        board_says(page, "s3: ")
     });
 }
 

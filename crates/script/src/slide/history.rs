@@ -90,6 +90,7 @@ impl Writer<'_> {
             "show terms, votes and messages".into(),
             format!("nodes {}", self.slide.nodes()),
         ]);
+        self.lines.extend(self.slide.line_of_names());
         for node in &self.rows.nodes {
             self.lines.push(format!("{node} starts with term {}, log empty", self.term));
         }

@@ -36,11 +36,11 @@ pub(super) fn as_rows(text: &str) -> Option<String> {
         if !counts || terms.len() != commands.len() || !commands.iter().all(Word::is_command) {
             return None;
         }
-        let mut row = Row::default();
+        let mut row = Row { name: format!("n{}", lines.len()), ..Row::default() };
         for (&term, command) in terms.iter().zip(commands) {
             row.stage.log.push(StagedEntry { term, operation: Some(command.operation()?) });
         }
-        lines.push(format!("n{}: {}", lines.len(), row.text()));
+        lines.push(row.text());
     }
     Some(lines.join("\n"))
 }

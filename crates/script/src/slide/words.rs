@@ -2,60 +2,106 @@
 
 use recraft_protocol::machine::Operation;
 
+/// Slides from PowerPoint have the arrow of its own font.
+const ARROWS: [&str; 6] = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];
+/// Only such a short word before an arrow is a key. So `x=3` is a write, and `term=3` is not.
+const KEY_MAX: usize = 2;
+
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Word<'a> {
     pub(super) text: &'a str,
     /// The text in the round brackets after a term or a command. With the closing bracket, if it is there.
     pub(super) brackets: Option<&'a str>,
-    /// The next character that is not a blank.
+    /// The 3 of `x←3`.
+    value: Option<&'a str>,
+    /// The nearest characters that are not blanks or quotation marks.
+    pub(super) preceded_by: Option<char>,
     pub(super) followed_by: Option<char>,
+    /// Whether it stands in round brackets.
+    pub(super) is_enclosed: bool,
+}
+
+const fn is_padding(c: char) -> bool {
+    c.is_whitespace() || matches!(c, '"' | '\'')
+}
+
+fn separates(c: char) -> bool {
+    is_padding(c) || ",;:=[]{}()<>⟨⟩←⟵\u{f0df}".contains(c)
 }
 
 pub(super) fn words(mut line: &str) -> Vec<Word<'_>> {
-    let separates = |c: char| c.is_whitespace() || ",;:[]{}()\"".contains(c);
     let mut words = Vec::new();
+    let mut is_enclosed = false;
     loop {
-        line = line.trim_start_matches(separates);
-        if line.is_empty() {
+        let (gap, rest) = line.split_at(line.find(|c| !separates(c)).unwrap_or(line.len()));
+        if rest.is_empty() {
             return words;
         }
-        let end = if let Some(word) = chinese_word(line) {
-            word.len()
-        } else {
-            let ends_word =
-                |&(at, c): &(usize, char)| separates(c) || c == '|' || chinese_word(&line[at..]).is_some();
-            line.char_indices().find(ends_word).map_or(line.len(), |(at, _)| at.max(1))
-        };
-        let (text, rest) = line.split_at(end);
-        let mut brackets = None;
+        if let Some(bracket) = gap.chars().rfind(|c| matches!(c, '(' | ')')) {
+            is_enclosed = bracket == '(';
+        }
+        let (text, rest) = rest.split_at(length_of_word(rest));
         line = rest;
+        // This dash is the end of an arrow.
+        if text == "-" && gap.ends_with('<') {
+            continue;
+        }
+        let mut brackets = None;
         if (is_number(text) || is_verb(text))
-            && let Some(inside) = rest.trim_start().strip_prefix('(')
+            && let Some(inside) = line.trim_start().strip_prefix('(')
             && !is_about_node(inside)
         {
             let length = length_in_brackets(inside);
             brackets = Some(&inside[..length]);
             line = &inside[length..];
         }
-        words.push(Word { text, brackets, followed_by: line.trim_start().chars().next() });
+        let mut value = None;
+        if let Some(rest) = after_arrow(text, line) {
+            let (written, rest) = rest.split_at(length_of_word(rest));
+            value = Some(written);
+            line = rest;
+        }
+        let preceded_by = gap.chars().rfind(|&c| !is_padding(c));
+        let followed_by = line.chars().find(|&c| !is_padding(c));
+        words.push(Word { text, brackets, value, preceded_by, followed_by, is_enclosed });
     }
+}
+
+fn length_of_word(text: &str) -> usize {
+    if let Some(word) = chinese_word(text) {
+        return word.len();
+    }
+    let ends_word =
+        |&(at, c): &(usize, char)| separates(c) || c == '|' || chinese_word(&text[at..]).is_some();
+    text.char_indices().find(ends_word).map_or(text.len(), |(at, _)| at.max(1))
+}
+
+/// The text from the value on, if this word is the key of a write.
+fn after_arrow<'a>(word: &str, rest: &'a str) -> Option<&'a str> {
+    let is_key = word.len() <= KEY_MAX && word.bytes().all(|byte| byte.is_ascii_alphabetic());
+    // With blanks around its sign, `a = 1 1 2` is a log.
+    if !is_key || rest.starts_with(" =") {
+        return None;
+    }
+    let value = ARROWS.iter().find_map(|arrow| rest.trim_start().strip_prefix(arrow))?.trim_start();
+    if value.starts_with(char::is_alphanumeric) { Some(value) } else { None }
 }
 
 /// The Chinese word with which a text begins, if it has a meaning in a line. No space needs to stand around it.
 fn chinese_word(text: &str) -> Option<&'static str> {
-    ["任期", "领导人", "领导者", "跟随者", "追随者", "已宕机", "宕机", "已崩溃", "崩溃", "的", "图"]
+    ["任期", "领导人", "领导者", "跟随者", "追随者", "已宕机", "宕机", "已崩溃", "崩溃", "的"]
         .into_iter()
         .find(|word| text.starts_with(word))
 }
 
-/// In “2 (leader)” and “2 (down)”, the brackets are not the value of the entry.
+/// In “2 (leader)” and “2 (term 3)”, the brackets are not the value of the entry.
 fn is_about_node(inside: &str) -> bool {
-    let first = inside.split([' ', ',', ')']).next().unwrap_or_default().to_lowercase();
-    means_leader(&first) || means_down(&first)
+    let first = inside.split(separates).next().unwrap_or_default().to_lowercase();
+    means_role(&first) || means_term(&first)
 }
 
 /// Up to the bracket that closes them. There can be more brackets inside.
-fn length_in_brackets(inside: &str) -> usize {
+pub(super) fn length_in_brackets(inside: &str) -> usize {
     let mut open = 1;
     for (place, character) in inside.char_indices() {
         match character {
@@ -70,6 +116,27 @@ fn length_in_brackets(inside: &str) -> usize {
 
 pub(super) fn means_leader(word: &str) -> bool {
     matches!(word, "leader" | "líder" | "lider" | "领导人" | "领导者")
+}
+
+pub(super) fn means_follower(word: &str) -> bool {
+    matches!(word, "follower" | "followers" | "seguidor" | "seguidores" | "跟随者" | "追随者")
+}
+
+/// Whether the word says what a node is now. It is not a name.
+pub(super) fn means_role(word: &str) -> bool {
+    means_leader(word) || means_follower(word) || means_down(word)
+}
+
+pub(super) fn means_node(word: &str) -> bool {
+    matches!(word, "server" | "node" | "peer" | "replica" | "servidor" | "nodo" | "服务器" | "节点")
+}
+
+pub(super) fn means_log(word: &str) -> bool {
+    matches!(word, "log" | "logs" | "entry" | "entries" | "registro" | "日志")
+}
+
+pub(super) fn means_term(word: &str) -> bool {
+    matches!(word, "term" | "terms" | "currentterm" | "mandato" | "任期")
 }
 
 pub(super) fn means_down(word: &str) -> bool {
@@ -90,15 +157,32 @@ pub(super) fn means_down(word: &str) -> bool {
 }
 
 pub(super) fn means_empty(word: &str) -> bool {
-    matches!(word, "empty" | "vacío" | "vacio" | "空" | "空日志" | "无" | "∅" | "-" | "–" | "—" | "——" | "_")
+    matches!(word, "empty" | "vacío" | "vacio" | "空" | "空日志" | "无" | "∅" | "-" | "--" | "_")
 }
 
 pub(super) fn means_index(word: &str) -> bool {
-    ["index", "índice", "indice", "idx", "索引"].iter().any(|name| word.contains(name))
+    matches!(
+        word,
+        "index"
+            | "indexes"
+            | "indices"
+            | "logindex"
+            | "idx"
+            | "índice"
+            | "índices"
+            | "indice"
+            | "索引"
+            | "日志索引"
+    )
 }
 
 pub(super) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// `T2` can be an entry of term 2.
+pub(super) fn looks_like_term(text: &str) -> bool {
+    text.strip_prefix(['t', 'T']).is_some_and(is_number)
 }
 
 /// Whether a line can have this key or value.
@@ -111,13 +195,25 @@ fn is_verb(text: &str) -> bool {
 }
 
 impl Word<'_> {
-    /// Whether it looks like `set(x, 5)` or `get(x)`.
+    /// Whether it looks like `set(x, 5)`, `get(x)` or `x←5`.
     pub(super) fn is_command(&self) -> bool {
-        is_verb(self.text) && self.brackets.is_some()
+        self.value.is_some() || (is_verb(self.text) && self.brackets.is_some())
+    }
+
+    /// Whether a colon or an equals sign says that the name of the row ends here.
+    pub(super) const fn ends_name(&self) -> bool {
+        matches!(self.followed_by, Some(':' | '='))
+    }
+
+    pub(super) fn means(&self, meaning: fn(&str) -> bool) -> bool {
+        meaning(&self.text.to_lowercase())
     }
 
     /// What the command does, or what the brackets after the term say.
     pub(super) fn operation(&self) -> Option<Operation> {
+        if let Some(value) = self.value {
+            return put(self.text, value);
+        }
         let inside = self.brackets?.strip_suffix(')')?.trim();
         if is_verb(self.text) {
             return command(self.text, inside);
@@ -125,9 +221,7 @@ impl Word<'_> {
         if let Some((verb, rest)) = inside.split_once('(') {
             return command(verb.trim(), rest.strip_suffix(')')?);
         }
-        // Slides from PowerPoint have the arrow of its own font.
-        let arrows = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];
-        let (key, value) = arrows.iter().find_map(|arrow| inside.split_once(arrow))?;
+        let (key, value) = ARROWS.iter().find_map(|arrow| inside.split_once(arrow))?;
         put(key, value)
     }
 }

@@ -20,7 +20,7 @@ fn read(text: &str) -> Slide {
 }
 
 /// Plays the history, and compares its end with the start state of the same slide.
-fn must_lead_to(text: &str) {
+pub(crate) fn must_lead_to(text: &str) {
     let slide = read(text);
     let history = slide.history(slide.least_term()).expect(text);
     let scenario = parse(&history).expect(&history);
@@ -94,7 +94,7 @@ fn the_end_of_a_random_run_has_a_history_and_its_committed_entries_are_safe() {
         let term = facts.nodes.iter().map(|node| node.at.term).max().unwrap_or(0);
         let is_latest = |&leader: &NodeId| facts.node(leader).is_some_and(|node| node.at.term == term);
         let leader = facts.clusters[0].leader.filter(is_latest);
-        let text = text_of(&world.servers().collect::<Vec<_>>(), leader).expect("plain logs");
+        let text = text_of(&world.servers().collect::<Vec<_>>(), leader, world.names()).expect("plain logs");
         let slide = read(&text);
         assert!(slide.has_history() && slide.least_term() <= term && slide.setup(term).is_ok(), "{text}");
         if let Ok(safe) = SafeEntries::of(&world, &facts) {

@@ -19,6 +19,7 @@ mod mistakes;
 mod moves;
 mod node_names;
 mod orders;
+mod pasted;
 mod plain_words;
 mod practice;
 mod raft;

@@ -4,13 +4,14 @@ use recraft_history::lesson::Layout;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::lesson::script;
-use recraft_script::slide::{Reading, Slide, Unreadable};
+use recraft_script::slide::{Change, Reading, Slide, Unreadable};
 use recraft_script::{Report, parse, play, write};
 use recraft_sim::code::{read_run, write_run};
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_words::NodeNames;
 
 pub(crate) const SLIDE_15: &str =
     "1 1 1 2 2 3 3 3 3 3 leader\n1 1 1 2 2 3 3\n1 1 1 2 2 3 3 3 3 3\n1 1\n1 1 1 2 2 3 3 3";
@@ -19,13 +20,15 @@ pub(crate) const SLIDE_16: &str =
 pub(crate) const SLIDE_29: &str = "1 1 1 4 4 5 5 6 6 6\n1 1 1 4 4 5 5 6 6\n1 1 1 4\n1 1 1 4 4 5 5 6 6 6 6\n\
     1 1 1 4 4 5 5 6 6 6 7 7\n1 1 1 4 4 4 4\n1 1 1 2 2 2 3 3 3 3";
 
+/// The start state without the names of its nodes.
 fn setup(text: &str) -> Result<Setup, String> {
     let slide = Slide::read(text).expect("it can be read");
-    slide.setup(slide.least_term()).map_err(|objection| objection.why)
+    let setup = slide.setup(slide.least_term()).map_err(|objection| objection.why)?;
+    Ok(Setup { names: NodeNames::new(), ..setup })
 }
 
 fn crowned(text: &str, node: u32) -> String {
-    Slide::read(text).expect("it can be read").crowned(text, Some(NodeId(node)))
+    Change::Crown(Some(NodeId(node))).applied_to(text)
 }
 
 fn played(text: &str) -> Report {
@@ -68,6 +71,10 @@ fn read(text: &str) -> Slide {
     Slide::read(text).expect(text)
 }
 
+fn notes(text: &str) -> Vec<String> {
+    read(text).readings.iter().map(Reading::words).collect()
+}
+
 #[test]
 fn the_reading_of_a_first_row_that_counts_up_is_named_and_can_be_switched() {
     let logs = ["n1: 1 2 3 4\n1 2", "1 2 3\n1 2", "1 2 3 4\n1 2 3 4 4", "5 6 7\n5 8"];
@@ -77,14 +84,15 @@ fn the_reading_of_a_first_row_that_counts_up_is_named_and_can_be_switched() {
         let mut text = text.to_owned();
         for _ in 0..3 {
             let slide = read(&text);
-            let expected = if is_log { (Reading::Log(1), 2) } else { (Reading::Indexes(1), 1) };
-            assert_eq!((slide.readings[0], slide.nodes()), expected, "{text}");
-            text = slide.readings[0].switched(&text).expect("another reading");
+            let expected =
+                if is_log { ("Line 1 is read as a log.", 2) } else { ("Line 1 is read as the indexes.", 1) };
+            assert_eq!((slide.readings[0].words().as_str(), slide.nodes()), expected, "{text}");
+            text = slide.readings[0].changes()[0].applied_to(&text);
             is_log = !is_log;
         }
     }
-    assert_eq!(read("\n1 2 3 4\n1 1").readings, [Reading::Indexes(2)]);
-    for wrong in ["index 1 3\n1", "1 1\nindex 1 2", "index 1000 1001\n1 1"] {
+    assert_eq!(notes("\n1 2 3 4\n1 1"), ["Line 2 is read as the indexes."]);
+    for wrong in ["index 1 3\n1", "index 1 2\n1 1\nindex 2 3", "index 1000 1001\n1 1"] {
         assert!(Slide::read(wrong).is_err(), "{wrong}");
     }
 }
@@ -92,7 +100,7 @@ fn the_reading_of_a_first_row_that_counts_up_is_named_and_can_be_switched() {
 #[test]
 fn logs_that_are_shown_from_a_later_index_keep_their_indexes() {
     let text = "  4 5 6 7\nS1: 3\nS2: 3 | 3 4\nS3: 3 3 5";
-    assert_eq!(read(text).readings, [Reading::Indexes(1), Reading::StartsAt(4)]);
+    assert!(matches!(read(text).readings[..], [Reading::Indexes { .. }, Reading::StartsAt(4)]));
     assert_eq!(setup(text), setup("1 1 1 3\n1 1 1 3 | 3 4\n1 1 1 3 3 5"));
     assert!(setup("index 4\n3\n4\n5").is_ok(), "the hidden entries can differ");
     assert!(setup("index 4 5\n3 3\n3 4\n3 5").is_err(), "they cannot");
@@ -108,7 +116,10 @@ fn slides_can_count_from_0_and_have_commands() {
         "Index 0 1 2\nTerm 0 0 1\nCommand set(x, 5) set(x, 6) get(x)\n\n0 1\n0 0\nset(x, 5) set(x, 6)",
     ] {
         assert_eq!(setup(text), Ok(setup(plain).expect("it can exist")), "{text}");
-        assert!(read(text).readings.contains(&Reading::TermsFromZero), "{text}");
+        assert!(
+            read(text).readings.contains(&Reading::TermsFromZero { can_be_placeholder: false }),
+            "{text}"
+        );
         assert_eq!(setup(&crowned(text, 1)), setup(&crowned(plain, 1)), "{text}");
     }
     assert_eq!(setup(&crowned("3 4\nleader: 0 1\nb: 0 1", 2)), setup("1 1 1 2\n1 1 1 2 leader"));
@@ -141,15 +152,14 @@ fn a_wrong_row_gets_a_right_one_beside_it() {
         ("1 0", "1 1"),
         ("1 1 - 2 2", "1 1"),
         ("- 2", "empty"),
-        ("1 1 2 term 2", "1 1 2"),
-        ("s1 term 1, log 1 2", "1 2"),
-        ("1:1 2:2", "1 2"),
+        ("1 1 term 2 2", "(term 2): 1 1 2"),
+        ("s2: x 1 2", "s2: 1 2"),
+        ("1 2:2", "1 2"),
         ("1 1 2 get(x)", "1 1 2"),
         ("1 2(jmp)", "1 2(x←3)"),
         ("1 2(x←", "1 2(x←3)"),
-        ("11122", "1 1 1 2 2"),
         ("1 | 1 | 2", "1 | 1 2"),
-        ("s2:", "empty"),
+        ("s2:", "s2: empty"),
         ("1 99999999999", "1 1"),
     ] {
         let Unreadable { line, wrong: shown, right: offered, .. } =
@@ -157,6 +167,8 @@ fn a_wrong_row_gets_a_right_one_beside_it() {
         assert_eq!((line, shown.as_str(), offered.as_deref()), (2, wrong, Some(right)));
         assert!(Slide::read(right).is_ok(), "{right}");
     }
+    assert!(Slide::read("n1: 1 1 | 2\nn2: 1 | 1 | 2").is_err(), "these bars are no borders");
+    assert_eq!(Slide::read("1 1\n11122").expect_err("it is glued").right.as_deref(), Some("1 1 1 2 2"));
 }
 
 #[test]
@@ -334,23 +346,19 @@ fn ten_thousand_accepted_start_states_give_no_violation_under_faults() {
 
 #[test]
 fn a_paste_that_can_mean_something_else_is_refused_or_gets_a_note() {
-    for text in [
-        "Figure 7\n1 1",
-        "1 1\ncurrentTerm: 4",
-        "S1\t1\t\t2",
-        "1,1,,2",
-        "(1,1) (2,2)",
-        "1 1; 1 2; 2",
-        "#1: 1 1\n1",
-        "Follower 1 3 3\nFollower 2 3 3",
-    ] {
+    for text in
+        ["S1\t1\t\t2", "1,1,,2", "(1 1) (2 2)", "1 1; 1 2; 2", "#1: 1 1\n1", "Follower 1 3 3\nFollower 2 3 3"]
+    {
         assert!(Slide::read(text).is_err(), "{text}");
     }
     for text in ["[1,1]\n[]\n[1]", "Peer 1\t\t1\t1\t\nPeer 2 empty\nPeer 3 1", "1;1\n-\n1,"] {
         assert_eq!(setup(text), setup("1 1\nempty\n1"), "{text}");
     }
     assert_eq!(setup("Leader Term: 1 1 2\n1"), setup("1 1 2 leader\n1"));
-    assert_eq!(read("a: 1 1\nb: 1\n1 2 3").readings, [Reading::Log(3)]);
+    assert_eq!(notes("a: 1 1\nb: 1\n1 2 3"), ["Line 3 is read as the indexes."]);
+    for text in ["Figure 7\n1 1", "1 1\ncurrentTerm: 4"] {
+        assert!(read(text).nodes() == 1 && read(text).readings[0].leaves_out(), "{text}");
+    }
     assert_eq!(read("leader for term 2: 1 1\n1 1 2\n1").readings, [Reading::LaterTerm(3)]);
 }
 
@@ -370,7 +378,9 @@ fn chinese_rows_need_no_spaces_between_their_words() {
     for leader in ["S1（领导人，任期3）", "任期3的领导人S1"] {
         assert_eq!(setup(&format!("{leader}：1 1 2。\nS2已宕机：1 1\nS3：无")), plain, "{leader}");
     }
-    for follower in ["跟随者S3：无", "追随者S3：无", "S3：无 追随者"] {
+    for follower in
+        ["跟随者S3：无", "追随者S3：无", "S3：无 追随者", "追随者：无", "追随者 3：无", "S3（追随者）：无"]
+    {
         assert_eq!(setup(&format!("任期3的领导人：1 1 2\n宕机：1 1\n{follower}")), plain, "{follower}");
     }
 }

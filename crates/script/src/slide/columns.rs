@@ -1,0 +1,313 @@
+//! Says what each column of a grid is, and writes each line again with only its name, its term and its entries.
+
+use recraft_protocol::types::Term;
+use recraft_words::t;
+
+use super::grid::{Line, Separator, is_label, is_name, numbers_in};
+use super::name::Shape;
+use super::reading::Reading;
+use super::row_reader::one_line_for_each_node;
+use super::words::{
+    is_number, looks_like_term, means_empty, means_index, means_log, means_node, means_role, means_term,
+    words,
+};
+use super::{NODES_MAX, Unreadable};
+
+/// A line of titles with single blanks between them has at most so many. A longer one is a sentence.
+const TITLES_MAX: usize = 4;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Column {
+    Names,
+    /// One entry of each log. An empty cell is a missing entry.
+    Index,
+    /// Any number of entries.
+    Entries,
+    /// The term of each node.
+    Terms,
+    /// Words such as “leader”.
+    Roles,
+    LeftOut,
+}
+
+pub(super) fn arrange(lines: &mut Vec<Line>, readings: &mut Vec<Reading>) -> Result<(), Unreadable> {
+    if let Some(top) = (0..lines.len()).find(|&top| names_columns(&lines[top..])) {
+        readings.push(Reading::Transposed);
+        return transpose(lines, top);
+    }
+    let with_indexes = lines.iter().position(|line| !indexes_of(line).is_empty());
+    let top = with_indexes.or_else(|| lines.iter().position(has_titles));
+    let (header, below) = match top {
+        Some(top) => {
+            let (above, below) = lines.split_at_mut(top + 1);
+            (above.last_mut(), below)
+        }
+        None => (None, &mut lines[..]),
+    };
+    let mut titles = Vec::new();
+    let mut indexes = Vec::new();
+    if let Some(header) = &header {
+        titles = cells_or_words(header);
+        indexes = indexes_of(header);
+        if indexes.is_empty() && is_title(&titles, means_index) && is_title(&titles, means_term) {
+            return Err(Unreadable::new(header.number, &header.written, one_line_for_each_node(), None));
+        }
+    }
+    let mut body = body_of(header.as_deref(), below);
+    let Some(columns) = columns_of(&titles, !indexes.is_empty(), &body) else { return Ok(()) };
+    let mut left_out = Vec::new();
+    for (place, _) in columns.iter().enumerate().filter(|(_, column)| **column == Column::LeftOut) {
+        let cells: Vec<&str> = body.iter().map(|line| line.cell(place)).collect();
+        left_out.push(titles.get(place).cloned().unwrap_or_else(|| cells.join(" ")));
+    }
+    if !left_out.is_empty() {
+        readings.push(Reading::words_left_out(&left_out.join(", ")));
+    }
+    for line in &mut body {
+        line.text = text_of(line, &columns);
+    }
+    if let Some(header) = header {
+        header.text =
+            if indexes.is_empty() { String::new() } else { format!("index: {}", indexes.join(" ")) };
+    }
+    Ok(())
+}
+
+fn is_title(cells: &[String], meaning: fn(&str) -> bool) -> bool {
+    cells.iter().any(|cell| means(cell, meaning))
+}
+
+/// `Current term` means the same as `currentTerm`.
+fn means(cell: &str, meaning: fn(&str) -> bool) -> bool {
+    meaning(&cell.to_lowercase().replace([' ', '_', ':'], ""))
+}
+
+/// A line without separators has one cell for each word.
+fn cells_or_words(line: &Line) -> Vec<String> {
+    let mut cells = line.cells.clone();
+    if line.separator == Separator::Blanks && cells.len() < 2 {
+        cells = line.text.split_whitespace().map(str::to_owned).collect();
+    }
+    while cells.last().is_some_and(String::is_empty) {
+        cells.pop();
+    }
+    cells
+}
+
+/// The 2 of the titles `2` and `Entry 2`.
+fn index_of(title: &str) -> Option<Term> {
+    title.trim_start_matches(|c: char| c.is_alphabetic() || c == ' ').parse().ok()
+}
+
+/// The indexes in a line of titles. It has none if it can also be a log: then the other rows decide what it is.
+fn indexes_of(line: &Line) -> Vec<String> {
+    let corner = line.cell(0);
+    let is_corner = (corner.is_empty() && line.separator != Separator::Blanks)
+        || means(corner, means_node)
+        || means(corner, means_index);
+    let is_heading = line.is_heading && line.separator.is_certain() && !is_name(corner);
+    let has_role = words(&line.text).iter().any(|word| word.means(means_role));
+    if !(is_corner || is_heading) || has_role {
+        return Vec::new();
+    }
+    let indexes: Vec<Term> = line.cells.iter().filter_map(|title| index_of(title)).collect();
+    let counts = indexes.windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]));
+    if counts && indexes.len() > 1 { indexes.iter().map(Term::to_string).collect() } else { Vec::new() }
+}
+
+/// Whether the line has only words, one above each column.
+fn has_titles(line: &Line) -> bool {
+    let titles = cells_or_words(line);
+    let is_of_node = |cell: &String| is_name(cell) || means(cell, means_role) || means(cell, means_empty);
+    if titles.len() < 2 || line.text.contains(|c: char| c.is_ascii_digit()) || titles.iter().any(is_of_node) {
+        return false;
+    }
+    let names_log = is_title(&titles, means_log) || is_title(&titles, means_index);
+    if line.cells.len() < 2 {
+        return titles.len() <= TITLES_MAX && names_log && is_title(&titles, means_term);
+    }
+    line.separator.is_certain() || names_log || is_title(&titles, means_node)
+}
+
+/// The lines that have the columns of this header. Each gets one cell for each column.
+fn body_of<'a>(header: Option<&Line>, below: &'a mut [Line]) -> Vec<&'a mut Line> {
+    let Some(header) = header else {
+        return below.iter_mut().filter(|line| line.separator.is_certain()).collect();
+    };
+    let titles = cells_or_words(header);
+    let mut body = Vec::new();
+    for line in below {
+        if header.separator == Separator::Blanks {
+            line.cells = line
+                .text
+                .split("  ")
+                .filter(|cell| !cell.is_empty())
+                .map(|cell| cell.trim().into())
+                .collect();
+            if line.cells.len() < titles.len() && indexes_of(header).is_empty() {
+                line.cells = line.text.split_whitespace().map(str::to_owned).collect();
+            }
+        } else if line.separator != header.separator {
+            continue;
+        }
+        let first = line.cell(0);
+        let begins_with_entries = !is_label(first) && numbers_in(first) > 0 && !is_number(first);
+        if line.cells.len() < 2 || (begins_with_entries && !header.separator.is_certain()) {
+            continue;
+        }
+        // Without borders, the entries of a log look like cells of their own.
+        if !header.separator.is_certain()
+            && line.cells.len() > titles.len()
+            && let Some(log) = titles.iter().position(|title| means(title, means_log))
+        {
+            let last = log + line.cells.len() - titles.len();
+            let entries = line.cells.drain(log..=last).collect::<Vec<_>>().join(",");
+            line.cells.insert(log, entries);
+        }
+        body.push(line);
+    }
+    body
+}
+
+/// `None` if nothing shows which columns have the entries. Then all of them can.
+fn columns_of(titles: &[String], has_indexes: bool, body: &[&mut Line]) -> Option<Vec<Column>> {
+    let width = body.iter().map(|line| line.cells.len()).max()?.max(titles.len());
+    let title = |place: usize| titles.get(place).map_or("", String::as_str);
+    let cells = |place: usize| body.iter().map(move |line| line.cell(place)).filter(|cell| !cell.is_empty());
+    let mut log = None;
+    if !has_indexes {
+        let has_lists = |&place: &usize| {
+            let lists = cells(place).filter(|cell| numbers_in(cell) > 1).count();
+            lists > 0 && (!titles.is_empty() || 2 * lists >= body.len())
+        };
+        let lists: Vec<usize> = (0..width).filter(has_lists).collect();
+        let titled = (0..width).find(|&place| words(title(place)).iter().any(|word| word.means(means_log)));
+        log = Some(match lists[..] {
+            [only] => only,
+            _ => (0..width).find(|&place| means(title(place), means_log)).or(titled)?,
+        });
+    }
+    let mut columns = Vec::new();
+    for place in 0..width {
+        // The title of a log can stand above the first of its entries.
+        let continues_log = !titles.is_empty() && columns.last() == Some(&Column::Entries);
+        let is_untitled = title(place).is_empty() && (continues_log || (has_indexes && place > 0));
+        let is_role = |cell: &str| means(cell, means_role) || means(cell, means_empty);
+        let can_be_names =
+            !columns.contains(&Column::Names) && are_names(&cells(place).collect::<Vec<_>>(), place);
+        columns.push(if has_indexes && index_of(title(place)).is_some() {
+            Column::Index
+        } else if log == Some(place) || is_untitled {
+            Column::Entries
+        } else if means(title(place), means_term) {
+            Column::Terms
+        } else if cells(place).all(is_role) {
+            Column::Roles
+        } else if can_be_names {
+            Column::Names
+        } else if place == 0 && has_indexes {
+            Column::Entries
+        } else {
+            Column::LeftOut
+        });
+    }
+    Some(columns)
+}
+
+/// Numbers are names only in the first column, and only if they all differ.
+fn are_names(cells: &[&str], place: usize) -> bool {
+    let differ = cells.iter().enumerate().all(|(nth, cell)| !cells[..nth].contains(cell));
+    if cells.iter().all(|cell| is_number(cell)) {
+        return place == 0 && differ;
+    }
+    place == 0 || (differ && cells.iter().all(|cell| is_label(cell)))
+}
+
+fn text_of(line: &Line, columns: &[Column]) -> String {
+    let mut label = Vec::new();
+    let mut entries = Vec::new();
+    let mut marks = Vec::new();
+    for (place, column) in columns.iter().enumerate() {
+        let cell = line.cell(place);
+        match column {
+            Column::Index | Column::Entries if !cell.is_empty() => entries.push(cell),
+            Column::Index => entries.push("-"),
+            Column::Entries if !entries.is_empty() => entries.push("-"),
+            _ if cell.is_empty() || means(cell, means_empty) => {}
+            Column::Names => label.push(cell.to_owned()),
+            Column::Terms => marks.push(format!("(term {cell})")),
+            Column::Roles => marks.push(cell.to_owned()),
+            // A role can also stand among other words, such as “up” and “candidate”.
+            Column::LeftOut if means(cell, means_role) => marks.push(cell.to_owned()),
+            Column::Entries | Column::LeftOut => {}
+        }
+    }
+    let name = label.concat();
+    let has_no_entries = entries.iter().all(|&cell| cell == "-");
+    // A title can stand in the first cell of a line.
+    if has_no_entries && marks.is_empty() && !is_name(&name) && !is_number(&name) {
+        return name;
+    }
+    let entries = if has_no_entries { "-".to_owned() } else { entries.join(" ") };
+    let colon = if name.is_empty() { "" } else { ":" };
+    format!("{name}{colon} {entries} {}", marks.join(" "))
+}
+
+/// Whether the first line has the names of nodes, and the next one begins their logs.
+fn names_columns(lines: &[Line]) -> bool {
+    let [top, next, ..] = lines else { return false };
+    let titles = cells_or_words(top);
+    let begins_with_number =
+        next.text.trim_start_matches([' ', '-', ',']).starts_with(|c: char| c.is_ascii_digit());
+    if !begins_with_number || titles.len() < 2 || titles.len() > NODES_MAX + 2 {
+        return false;
+    }
+    let names = &titles[usize::from(has_corner(&titles))..];
+    let differ =
+        names.iter().enumerate().all(|(nth, name)| !names[..nth].contains(name) || means(name, means_role));
+    let is_node = |name: &String| (is_name(name) && !looks_like_term(name)) || means(name, means_role);
+    let is_word =
+        |name: &String| Shape::of(name) == Shape::Word && is_label(name) && !means(name, means_term);
+    let has_words = top.separator.is_certain() && means(&titles[0], means_index) && names.iter().all(is_word);
+    names.len() > 1 && differ && (names.iter().all(is_node) || has_words)
+}
+
+/// Whether the first title stands above the indexes.
+fn has_corner(titles: &[String]) -> bool {
+    titles.first().is_some_and(|first| first == "i" || !(is_name(first) || means(first, means_role)))
+}
+
+/// Replaces the table at this line by one line for each of its columns.
+fn transpose(lines: &mut Vec<Line>, top: usize) -> Result<(), Unreadable> {
+    let header = lines[top].clone();
+    let mut titles = cells_or_words(&header);
+    if has_corner(&titles) {
+        titles[0] = "index".into();
+    }
+    let mut made: Vec<String> = titles.iter().map(|title| format!("{title}:")).collect();
+    let mut end = top + 1;
+    while let Some(line) = lines.get(end) {
+        let is_aligned = header.separator == Separator::Blanks;
+        if line.separator != header.separator || is_label(line.cell(0)) {
+            break;
+        }
+        let cells = if is_aligned {
+            line.text.split_whitespace().map(str::to_owned).collect()
+        } else {
+            cells_or_words(line)
+        };
+        if cells.len() > titles.len() || (is_aligned && cells.len() < titles.len()) {
+            let what = t!(
+                "The lab cannot tell which node has these entries. Write a term or a dash below each name."
+            );
+            return Err(Unreadable::new(line.number, &line.written, what.into(), None));
+        }
+        for (place, log) in made.iter_mut().enumerate() {
+            log.push(' ');
+            log.push_str(cells.get(place).map_or("-", |cell| if cell.is_empty() { "-" } else { cell }));
+        }
+        end += 1;
+    }
+    lines.splice(top..end, made.into_iter().map(|text| Line::made(header.number, text)));
+    Ok(())
+}

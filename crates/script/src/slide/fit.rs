@@ -1,0 +1,241 @@
+//! Says what each row is. The logs of a slide look alike, so the lab compares the rows, and needs no list of headings.
+//!
+//! The rows whose names have the most common [`Shape`] are the *family*. A row outside the family is never a node without a
+//! [`Reading`]. Rows that only name a role, such as the leader of Figure 7, fit every family.
+
+use recraft_sim::stage::StagedEntry;
+use recraft_words::t;
+
+use super::name::Shape;
+use super::reading::{Place, Reading};
+use super::row::{Part, Row};
+use super::{NODES_MAX, Unreadable, shortened};
+
+/// Without any names, a first row that counts from 1 has the indexes if it has at least so many numbers.
+const LEAST_INDEXES: usize = 4;
+
+pub(super) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable> {
+    for row in rows.iter_mut() {
+        row.part = part_by_itself(row);
+    }
+    check_indexes(rows)?;
+    let family = family(rows);
+    let has_plain_log =
+        rows.iter().any(|row| row.part == Part::Log && !row.shape().is_words() && !only_has_role(row));
+    for row in rows.iter_mut().filter(|row| row.part == Part::Log && !row.says_log) {
+        let is_stranger = match &family {
+            Some(family) => !fits(row, family),
+            None => has_plain_log && row.shape().is_words(),
+        };
+        if is_stranger {
+            row.part = if row.check().is_ok() || could_be_indexes(row) { Part::LeftOut } else { Part::Text };
+        }
+    }
+    let is_guess = find_indexes(rows);
+    if !rows.iter().any(|row| row.part == Part::Log)
+        && let Some(first) = rows.iter().find(|row| row.part != Part::Indexes)
+    {
+        first.check()?;
+    }
+    Ok(readings(rows, family.as_ref(), is_guess))
+}
+
+/// A row that has no entries is still meant as a log if it has a name such as `S3`. It gets an error.
+fn part_by_itself(row: &Row) -> Part {
+    let has_wrong_entries = row.is_bare() && row.flaw.is_some();
+    if row.says_index {
+        if row.stage.log.is_empty() { Part::Text } else { Part::Indexes }
+    } else if !row.commands.is_empty() {
+        Part::Text
+    } else if row.has_log() || row.shape().is_counted() || has_wrong_entries {
+        Part::Log
+    } else {
+        Part::Text
+    }
+}
+
+/// A slide can repeat its indexes above each log.
+fn check_indexes(rows: &[Row]) -> Result<(), Unreadable> {
+    let mut start = None;
+    for row in rows.iter().filter(|row| row.part == Part::Indexes) {
+        let first = row.stage.log[0].term;
+        if !row.counts_up() || *start.get_or_insert(first) != first {
+            return Err(
+                row.refuse(t!("The indexes must count up by 1, from the same start for all logs.").into())
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Words after the numbers, such as “log entry #”, do not matter.
+fn could_be_indexes(row: &Row) -> bool {
+    row.counts_up() && row.stage.log.len() + usize::from(row.number_in_name.is_some()) > 1
+}
+
+fn only_has_role(row: &Row) -> bool {
+    row.name.is_empty() && (row.stage.leads || (row.is_down && row.has_label))
+}
+
+fn fits(row: &Row, family: &Shape) -> bool {
+    let shape = row.shape();
+    // `L` can lead `F1` and `F2`, and only a node can crash.
+    let is_node = (row.stage.leads || row.is_down) && shape.is_counted();
+    shape == *family || shape == Shape::Follower || only_has_role(row) || is_node
+}
+
+/// `None` if no two rows look alike. Counted names are the best sign. Otherwise, headings have fewer numbers than logs.
+fn family(rows: &[Row]) -> Option<Shape> {
+    struct Group {
+        shape: Shape,
+        rows: usize,
+        entries: usize,
+    }
+    let likely_indexes =
+        rows.iter().position(|row| row.part == Part::Log && row.is_bare() && could_be_indexes(row));
+    let mut groups: Vec<Group> = Vec::new();
+    for (place, row) in rows.iter().enumerate().filter(|(_, row)| row.part == Part::Log) {
+        let shape = row.shape();
+        let repeats_name = !row.name.is_empty() && rows[..place].iter().any(|other| other.name == row.name);
+        let says_what_it_is = !shape.is_counted() && (row.says_log || (only_has_role(row) && row.has_label));
+        if repeats_name || says_what_it_is || likely_indexes == Some(place) {
+            continue;
+        }
+        let entries = row.stage.log.len() + usize::from(row.has_ended);
+        match groups.iter_mut().find(|group| group.shape == shape) {
+            Some(group) => {
+                group.rows += 1;
+                group.entries += entries;
+            }
+            None => groups.push(Group { shape, rows: 1, entries }),
+        }
+    }
+    groups.retain(|group| group.rows > 1 && group.entries > 0);
+    // Of equal groups, this takes the first.
+    let best = groups.into_iter().rev().max_by_key(|group| (group.shape.is_counted(), group.entries))?;
+    Some(best.shape)
+}
+
+/// Finds the row of indexes, if no row says that it has them. Returns whether that row looks like the logs.
+fn find_indexes(rows: &mut [Row]) -> bool {
+    if rows.iter().any(|row| row.part == Part::Indexes) {
+        return false;
+    }
+    for place in 0..rows.len() {
+        let row = &rows[place];
+        if row.part == Part::Text || row.says_log || !could_be_indexes(row) {
+            continue;
+        }
+        let above: Vec<&Row> = rows[..place].iter().filter(|row| row.part == Part::Log).collect();
+        let below: Vec<&Row> = rows[place + 1..].iter().filter(|row| row.part == Part::Log).collect();
+        let is_certain = match (&above[..], &below[..]) {
+            ([], [_, ..]) => is_above_logs(row, &below),
+            ([_, ..], []) => is_below_logs(row, &above),
+            _ => false,
+        };
+        let is_long =
+            below.first().is_some_and(|next| row.stage.log.len() >= LEAST_INDEXES.max(next.stage.log.len()));
+        let is_likely = above.is_empty() && row.is_bare() && row.stage.log[0].term == 1 && is_long;
+        if is_certain || is_likely {
+            let row = &mut rows[place];
+            row.part = Part::Indexes;
+            if let Some(term) = row.number_in_name.take() {
+                row.stage.log.insert(0, StagedEntry { term, operation: None });
+                row.name = row.name.trim_end_matches(|c: char| c.is_ascii_digit() || c == ' ').to_owned();
+            }
+            return !is_certain;
+        }
+    }
+    false
+}
+
+fn all_have_labels(logs: &[&Row]) -> bool {
+    logs.iter().all(|log| !log.is_bare() || log.stage.leads) && logs.iter().any(|log| !log.is_bare())
+}
+
+fn covers(row: &Row, logs: &[&Row]) -> bool {
+    logs.iter().all(|log| log.stage.log.len() <= row.stage.log.len())
+}
+
+/// `1 2 3`, `Entry 1 2 3` or `Server 1 2 3`, above logs that look different.
+fn is_above_logs(row: &Row, logs: &[&Row]) -> bool {
+    if row.name.is_empty() {
+        return !row.says_follower && (row.part == Part::LeftOut || row.is_bare()) && all_have_labels(logs);
+    }
+    let shape = row.shape();
+    let looks_different = logs.iter().all(|log| log.shape() != shape);
+    let first = row.stage.log[0].term;
+    if let Some(number) = row.number_in_name {
+        let counts = number.checked_add(1) == Some(first);
+        return counts && (looks_different || logs.iter().any(|log| log.name == row.name));
+    }
+    // `nextIndex: 4 5 6` is about the nodes.
+    let is_range = first <= 1 || (shape == Shape::Word && covers(row, logs));
+    row.part == Part::LeftOut && !shape.is_counted() && is_range
+}
+
+/// A shorter row is more likely the rest of a line that was too long.
+fn is_below_logs(row: &Row, logs: &[&Row]) -> bool {
+    row.is_bare() && row.part == Part::LeftOut && covers(row, logs)
+}
+
+fn readings(rows: &[Row], family: Option<&Shape>, is_guess: bool) -> Vec<Reading> {
+    let logs = || rows.iter().filter(|row| row.part == Part::Log);
+    let has_indexes = rows.iter().any(|row| row.part == Part::Indexes);
+    // Without a family, a row must look like each of the others.
+    let shapes: Vec<Shape> = match family {
+        Some(family) => vec![family.clone()],
+        None => logs()
+            .filter(|row| !only_has_role(row) && !row.says_log)
+            .map(Row::shape)
+            .take(NODES_MAX)
+            .collect(),
+    };
+    let is_alone = logs().count() == 1;
+    let mut readings = Vec::new();
+    let mut text_lines = Vec::new();
+    let mut is_first_log = true;
+    for (place, row) in rows.iter().enumerate() {
+        let at = Place { line: row.line, row: place };
+        let counts_up = !has_indexes && row.counts_up() && row.stage.log.len() > 1;
+        match row.part {
+            Part::Indexes if readings.iter().any(|it| matches!(it, Reading::Indexes { .. })) => {}
+            Part::Indexes => readings.push(Reading::Indexes { at, is_guess }),
+            Part::LeftOut if readings.len() < NODES_MAX && row.check().is_ok() => {
+                let text = shortened(row.written.trim()).replace('\t', " ");
+                readings.push(Reading::LeftOut { at, text, counts_up, above: continued_line(rows, place) });
+            }
+            Part::LeftOut | Part::Text if text_lines.last() == Some(&row.line) => {}
+            Part::LeftOut | Part::Text => text_lines.push(row.line),
+            Part::Log if is_alone => {}
+            Part::Log => {
+                let fits = shapes.iter().all(|shape| fits(row, shape)) && !could_be_heading(row, family);
+                let is_named_node = family.is_some_and(Shape::is_counted) && fits;
+                let counts_up = counts_up && (is_first_log || !fits) && !is_named_node;
+                if counts_up || !fits {
+                    readings.push(Reading::Log { at, counts_up, fits });
+                }
+                is_first_log = false;
+            }
+        }
+    }
+    if !text_lines.is_empty() {
+        readings.push(Reading::NoLogs(text_lines));
+    }
+    readings
+}
+
+/// `commit: 2` looks like `alice: 1`, and `Leader: 2` can name the leader among numbered nodes.
+fn could_be_heading(row: &Row, family: Option<&Shape>) -> bool {
+    let names_node = only_has_role(row) && row.has_label && family.is_some_and(Shape::is_counted);
+    row.stage.log.len() == 1 && (row.shape().is_words() || names_node)
+}
+
+/// The line of the log that this row can continue.
+fn continued_line(rows: &[Row], place: usize) -> Option<usize> {
+    let row = &rows[place];
+    let above = rows[..place].last()?;
+    let terms_go_on = above.stage.log.last()?.term <= row.stage.log.first()?.term;
+    let is_open = above.part == Part::Log && !above.has_ended;
+    if row.is_bare() && is_open && terms_go_on { Some(above.line) } else { None }
+}
