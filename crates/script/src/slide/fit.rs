@@ -15,8 +15,13 @@ use super::{NODES_MAX, Unreadable, shortened};
 const LEAST_INDEXES: usize = 4;
 
 pub(super) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable> {
+    let with_logs: Vec<String> =
+        rows.iter().filter(|row| row.has_log()).map(|row| row.name.clone()).collect();
     for row in rows.iter_mut() {
-        row.part = part_by_itself(row);
+        // `Leader: S1` is only about a node whose log is in another row.
+        let is_remark =
+            !row.has_log() && !row.name.is_empty() && row.flaw.is_none() && with_logs.contains(&row.name);
+        row.part = if is_remark { Part::Text } else { part_by_itself(row) };
     }
     check_indexes(rows)?;
     let family = family(rows);

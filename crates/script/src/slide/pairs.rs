@@ -53,9 +53,9 @@ pub(super) fn to_terms(
             return Err(Unreadable::new(line.number, &line.written, what.into(), None));
         }
         (None, Some(_)) => 0,
-        (Some(_), None) => last,
+        // If both numbers count up, the index is the one that starts lower.
         (None, None) if (start[0] <= start[last]) != is_swapped => 0,
-        (None, None) => last,
+        (_, None) => last,
     };
     if last > 0 {
         let can_swap = misfit(last - index).is_none() && start[0] != start[last];
