@@ -13,7 +13,7 @@ use crate::verdict::Verdict;
 #[command(after_help = "\
 Exit status: 0 with a history, 1 if the logs cannot exist, 2 if the lab cannot read them or cannot answer.
 
-It reads plain lines and tables, such as Markdown, LaTeX, CSV and JSON, and says what it has guessed or left out. Begin a line with
+It reads plain lines and tables, such as Markdown, LaTeX, CSV and JSON, and says what it has guessed or left out. Begin a line with \
 `log:` to make it a log, with `index:` to make it the indexes, or with `#` to leave it out.
 
 Examples:
@@ -41,7 +41,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
             Some(more) => {
                 eprintln!("{} {}", more.not_alone(), objection.why);
                 eprintln!("{}\n  {}", more.words(), more.lines.join("\n  "));
-                eprintln!("To get that history, add one row for each further node to your logs.");
+                eprintln!("To get a history, add these rows to your logs.");
             }
             None => eprintln!("These logs cannot exist. {}", objection.why),
         }
