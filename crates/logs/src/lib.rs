@@ -43,7 +43,7 @@ use recraft_protocol::types::Term;
 pub use contradiction::{Contradiction, Election, NotLeader, check_alone, check_leader, check_pair};
 pub use danger::{Danger, NotCommitted, dangers};
 pub use history::{Delivery, History, Reign};
-pub use log::{Log, can_win, common, tips};
+pub use log::{Log, can_win, common, tips, would_vote};
 pub use member::{Member, least_term};
 pub use reason::{Cell, LostElection, Reason};
 pub use safety::{Safety, Threat, safe_entries};

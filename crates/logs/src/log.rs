@@ -31,7 +31,8 @@ pub fn common(one: &[Term], other: &[Term]) -> usize {
 }
 
 /// A node votes only for a candidate whose log is at least as up to date as its own.
-pub(crate) fn would_vote(voter: &[Term], candidate: &[Term]) -> bool {
+#[must_use]
+pub fn would_vote(voter: &[Term], candidate: &[Term]) -> bool {
     rank(voter) <= rank(candidate)
 }
 

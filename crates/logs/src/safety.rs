@@ -15,7 +15,7 @@ pub struct Safety {
     pub holder: usize,
     /// So many entries at the start of its log are safe. No other entry of any log is.
     pub length: usize,
-    /// What can overwrite its next entry, if it has one.
+    /// What can overwrite the entry after them. If the logs differ there, this is about the entry that most nodes have.
     pub threat: Option<Threat>,
 }
 
@@ -23,6 +23,8 @@ pub struct Safety {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Threat {
     pub node: usize,
+    /// A node that has the entry.
+    pub victim: usize,
     /// Otherwise, other leaders must first overwrite entries of its voters.
     pub can_win_now: bool,
 }
@@ -40,14 +42,29 @@ pub fn safe_entries(logs: &[Log]) -> Option<Safety> {
         if !can_ever_win(node, log, logs) {
             return None;
         }
-        Some(Threat { node, can_win_now: can_win(&logs[node], logs) })
+        Some(Threat { node, victim: holder, can_win_now: can_win(&logs[node], logs) })
     };
     for length in 0..log.len() {
         if let Some(threat) = threat_to(length) {
+            let threat = match more_widespread(holder, length, logs) {
+                // The most up-to-date log can always win.
+                Some(victim) => Threat { node: holder, victim, can_win_now: true },
+                None => threat,
+            };
             return Some(Safety { holder, length, threat: Some(threat) });
         }
     }
     Some(Safety { holder, length: log.len(), threat: None })
+}
+
+/// A node whose entry after the first `length` entries of `holder` is on more nodes than that of `holder`. Such an entry looks
+/// safest, so it is the one that needs a reason.
+fn more_widespread(holder: usize, length: usize, logs: &[Log]) -> Option<usize> {
+    let safe = &logs[holder][..length];
+    let next = |node: usize| logs[node].strip_prefix(safe)?.first();
+    let copies = |node: usize| (0..logs.len()).filter(|&other| next(other) == next(node)).count();
+    let most = (0..logs.len()).rev().filter(|&node| next(node).is_some()).max_by_key(|&node| copies(node))?;
+    if copies(most) > copies(holder) { Some(most) } else { None }
 }
 
 /// Of equal logs, this is the first one.

@@ -1,14 +1,16 @@
 //! Which entries of a run are safe: no sequence of elections and deliveries can overwrite them.
 
-use recraft_logs::{Log, Safety, Threat, safe_entries};
-use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_logs::{Log, Safety, Threat, safe_entries, would_vote};
+use recraft_protocol::quorum::majority;
+use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_sim::flight::Cargo;
 use recraft_sim::stage::STAGED_ENTRIES_MAX;
 use recraft_sim::world::World;
 use recraft_words::punctuation::two_sentences;
-use recraft_words::{NodeNames, t};
+use recraft_words::{NodeNames, t, tn};
 
 use crate::facts::{Facts, NodeFacts, Standing};
+use crate::words::lists::all_of;
 
 /// The logs of a cluster as rows of terms.
 pub struct Rows {
@@ -33,11 +35,17 @@ impl Rows {
         }
         Some(Self { nodes, logs })
     }
+
+    /// The nodes whose logs fulfil a condition.
+    fn nodes_with(&self, condition: &dyn Fn(&Log) -> bool) -> NodeSet {
+        self.nodes.iter().zip(&self.logs).filter(|(_, log)| condition(log)).map(|(&node, _)| node).collect()
+    }
 }
 
 pub struct SafeEntries {
     rows: Rows,
     safety: Safety,
+    down: NodeSet,
 }
 
 /// Why the lab cannot say which entries are safe.
@@ -65,7 +73,9 @@ impl SafeEntries {
         if !is_proved && earlier_term_acts(facts) {
             return Err(Unknown::EarlierTerm);
         }
-        Ok(Self { rows, safety })
+        let down =
+            facts.nodes.iter().filter(|node| node.standing == Standing::Down).map(|node| node.id).collect();
+        Ok(Self { rows, safety, down })
     }
 
     /// A node that has all safe entries.
@@ -90,25 +100,76 @@ impl SafeEntries {
             1 => t!("Entry 1 of {holder} is safe.", holder = names.of(holder)),
             last => t!("Entries 1–{last} of {holder} are safe.", last, holder = names.of(holder)),
         };
-        let Some(Threat { node, can_win_now }) = self.safety.threat else { return safe };
-        let node = self.rows.nodes[node];
+        match self.safety.threat {
+            None => safe,
+            Some(threat) if threat.can_win_now => two_sentences(safe, self.present_threat(threat, names)),
+            Some(Threat { node, victim, .. }) => two_sentences(
+                safe,
+                t!(
+                    "{node} lacks entry {index} of {holder}. It can win later, after other leaders have overwritten entries of its voters.",
+                    node = names.of(self.rows.nodes[node]),
+                    index = self.last() + 1,
+                    holder = names.of(self.rows.nodes[victim])
+                ),
+            ),
+        }
+    }
+
+    /// Which node can win without the next entry, and with whose votes.
+    fn present_threat(&self, threat: Threat, names: &NodeNames) -> String {
+        let rows = &self.rows;
+        let node = names.of(rows.nodes[threat.node]);
         let index = self.last() + 1;
-        let threat = if can_win_now {
+        let up_to_entry = &rows.logs[threat.victim][..=self.safety.length];
+        let holders = rows.nodes_with(&|log| log.starts_with(up_to_entry));
+        let voters = self.voters(threat.node);
+        let votes = all_of(names.each(voters.iter()));
+        let mut account = if holders.len() >= majority(rows.nodes.len()) {
+            // Two majorities overlap, so a voter has the entry. A log without it can only be ahead by a later term.
             t!(
-                "{node} lacks entry {index} of {holder}, and can win if all nodes take part.",
-                node = names.of(node),
+                "Entry {index} of term {term} is on {have} of {all} nodes, but it is not safe. {node} lacks it, and can win with the votes of {votes}. A voter compares only the last entries, and that of {node} has a later term.",
                 index,
-                holder = names.of(holder)
+                term = up_to_entry[self.safety.length],
+                have = holders.len(),
+                all = rows.nodes.len(),
+                node,
+                votes
             )
         } else {
+            let holder = names.of(rows.nodes[threat.victim]);
             t!(
-                "{node} lacks entry {index} of {holder}. It can win later, after other leaders have overwritten entries of its voters.",
-                node = names.of(node),
+                "{node} lacks entry {index} of {holder}, and can win with the votes of {votes}.",
+                node,
                 index,
-                holder = names.of(holder)
+                holder,
+                votes
             )
         };
-        two_sentences(safe, threat)
+        let down = voters.intersection(&self.down);
+        if !down.is_empty() {
+            let nodes = all_of(names.each(down.iter()));
+            let returns = tn!(
+                down.len(),
+                "{nodes} is down, but it can restart.",
+                "{nodes} are down, but they can restart.",
+                nodes
+            );
+            account = two_sentences(account, returns);
+        }
+        account
+    }
+
+    /// The nodes that would vote for the node in this row. Other nodes that are down count only if it needs them.
+    fn voters(&self, row: usize) -> NodeSet {
+        let willing = self.rows.nodes_with(&|log| would_vote(log, &self.rows.logs[row]));
+        let mut voters = willing.without(&self.down);
+        voters.insert(self.rows.nodes[row]);
+        for node in willing.iter() {
+            if voters.len() < majority(self.rows.nodes.len()) {
+                voters.insert(node);
+            }
+        }
+        voters
     }
 }
 

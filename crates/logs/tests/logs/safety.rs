@@ -9,7 +9,7 @@ use crate::logs;
 
 #[test]
 fn an_entry_can_be_lost_although_all_who_can_win_have_it() {
-    let threat = Some(Threat { node: 3, can_win_now: false });
+    let threat = Some(Threat { node: 3, victim: 0, can_win_now: false });
     assert_eq!(
         safe_entries(&logs("1 2 5 / 1 2 5 / 1 4 / 3 / empty")),
         Some(Safety { holder: 0, length: 0, threat })
@@ -46,6 +46,11 @@ fn compare(rows: &str, nodes: usize, appending: u32) -> usize {
                 is_safe,
                 "{entry:?} in {logs:?}"
             );
+        }
+        if let Some(Threat { node, victim, can_win_now }) = safety.threat {
+            let entry = &logs[victim][..=safety.length];
+            assert!(!logs[node].starts_with(entry), "{logs:?}");
+            assert_eq!(can_win(packed(&logs[node]), &cluster), can_win_now, "{logs:?}");
         }
         indirect += usize::from(safety.threat.is_some_and(|threat| !threat.can_win_now));
     }

@@ -5,4 +5,5 @@ mod doing;
 mod now;
 mod possible;
 mod run;
+mod safety;
 mod sentences;
