@@ -8,6 +8,7 @@ mod writes;
 use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::quorum::Count;
+use recraft_protocol::rules::Rule;
 use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
 use recraft_sim::world::World;
 use recraft_words::punctuation::two_sentences;
@@ -76,6 +77,15 @@ impl Now {
             }
         }
     }
+}
+
+/// Whether all nodes decide as in the papers. Only then can a text promise what they will do.
+fn follows_the_papers(world: &World) -> bool {
+    world.changed_rules().is_none() && world.settings().mistakes.is_empty()
+}
+
+fn changes_any(world: &World, rules: &[Rule]) -> bool {
+    world.changed_rules().is_some_and(|changed| changed.rules().any(|rule| rules.contains(&rule)))
 }
 
 fn broken_rule(world: &World) -> Option<Now> {
@@ -207,6 +217,11 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
                     "It does not reach a majority, but the others still get its heartbeats. So they do not elect a new leader."
                 );
                 (Weight::Stuck, Now::new(what, why))
+            } else if world.changed_rules().is_some() {
+                let why = t!(
+                    "It does not reach a majority. With changed rules, the other nodes may not elect a new leader."
+                );
+                (Weight::Elects, Now::new(what, why))
             } else if world.is_paused(leader) {
                 (Weight::Elects, Now::new(what, t!("It is paused. The other nodes will elect a new leader.")))
             } else {
@@ -223,7 +238,7 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
             }
         }
         Situation::Electing(candidates) | Situation::Undecided(candidates) => {
-            (Weight::Elects, election(facts, &candidates))
+            (Weight::Elects, election(world, facts, &candidates))
         }
         Situation::Gathering => {
             (Weight::Elects, Now::new(t!("The merged cluster collects its data"), next_step(facts, cluster)))
@@ -232,7 +247,11 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
             Weight::Elects,
             Now::new(
                 t!("{leader}, the leader, is down", leader = names.of(leader)),
-                t!("The others notice it when a timer runs out. Then they elect a new leader."),
+                if world.changed_rules().is_some() {
+                    t!("The others notice it when a timer runs out.")
+                } else {
+                    t!("The others notice it when a timer runs out. Then they elect a new leader.")
+                },
             ),
         ),
         Situation::Leaderless { lost: None } => (
@@ -245,6 +264,7 @@ fn of_cluster(world: &World, facts: &Facts, cluster: &ClusterFacts) -> (Weight, 
         Situation::Changing { .. } => (Weight::Changes, change(facts, cluster)),
         Situation::Working { leader } => {
             let now = two_leaders(facts, leader, &members)
+                .or_else(|| writes::held_back(world, leader))
                 .or_else(|| writes::retry(world))
                 .or_else(|| election_under_a_leader(leader, &members, names))
                 .or_else(|| without_own_entry(leader, &members, names))
@@ -290,7 +310,7 @@ fn lack(facts: &Facts, obstacle: &Obstacle) -> String {
 }
 
 /// An election is in progress. This says which nodes ask for votes, and whether any of them can still win.
-fn election(facts: &Facts, candidates: &[Candidate]) -> Now {
+fn election(world: &World, facts: &Facts, candidates: &[Candidate]) -> Now {
     let names = facts.names;
     let can_win = candidates.iter().filter(|candidate| candidate.can_win);
     let Some(best) = can_win.max_by_key(|candidate| candidate.votes.len()) else {
@@ -310,11 +330,16 @@ fn election(facts: &Facts, candidates: &[Candidate]) -> Now {
             t!("It starts a new term only if a majority would vote for it."),
         );
     }
-    let why = t!(
-        "Its timer ran out. It has {votes} and needs {more} more.",
-        votes = tn!(best.votes.len(), "{count} vote", "{count} votes"),
-        more = missing(best.quorum, best.votes)
-    );
+    let votes = tn!(best.votes.len(), "{count} vote", "{count} votes");
+    let why = if changes_any(world, &[Rule::Wins, Rule::WinsDuringSplit]) {
+        t!("Its timer ran out. It has {votes}. A changed rule decides how many it needs.", votes)
+    } else {
+        t!(
+            "Its timer ran out. It has {votes} and needs {more} more.",
+            votes,
+            more = missing(best.quorum, best.votes)
+        )
+    };
     Now::new(t!("{node} asks for votes in {time}", node = names.of(best.id), time = time(best.at)), why)
 }
 
@@ -417,7 +442,7 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
             }
             None => t!("{written} is committed: a majority has it in its log.", written),
         },
-        (None, true) => voters(leader, members, names),
+        (None, true) => voters(world, leader, members),
         (Some(_), false) => {
             let nodes = all_of(names.each(down.iter()));
             tn!(
@@ -429,7 +454,7 @@ fn works(world: &World, leader: &Node, members: &[&NodeFacts]) -> Now {
         }
         (None, false) => {
             let nodes = all_of(names.each(down.iter()));
-            let voters = voters(leader, members, names);
+            let voters = voters(world, leader, members);
             tn!(down.len(), "{voters} {nodes} is down.", "{voters} {nodes} are down.", voters, nodes)
         }
     };
@@ -450,7 +475,7 @@ fn has_applied(node: &NodeFacts, index: Index) -> bool {
     node.node.is_some_and(|node| node.applied() >= index)
 }
 
-fn voters(leader: &Node, members: &[&NodeFacts], names: &NodeNames) -> String {
+fn voters(world: &World, leader: &Node, members: &[&NodeFacts]) -> String {
     let voted = |node: &&&NodeFacts| {
         node.at == leader.at() && node.node.and_then(Node::voted_for) == Some(leader.id())
     };
@@ -458,13 +483,13 @@ fn voters(leader: &Node, members: &[&NodeFacts], names: &NodeNames) -> String {
     let config: &Configuration = leader.configuration();
     let need = config.quorum;
     let of = config.members.len();
-    if voters.len() < need {
+    if voters.len() < need || changes_any(world, &[Rule::Wins]) {
         return t!("The other nodes follow it and copy its log.").to_owned();
     }
     let who = if voters.len() > VOTERS_NAMED {
         t!("{count} nodes", count = voters.len())
     } else {
-        all_of(names.each(voters.iter()))
+        all_of(world.names().each(voters.iter()))
     };
     t!("{who} voted for it: {need} of {of} are enough.", who, need, of)
 }

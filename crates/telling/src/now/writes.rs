@@ -3,13 +3,18 @@
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
+use recraft_protocol::rules::Rule;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_sim::world::World;
 use recraft_words::t;
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts};
+use crate::waiting::holders;
 
-use super::Now;
+use super::{Now, changes_any, follows_the_papers};
+
+/// The rules that decide whether a leader commits an entry.
+const COMMIT_RULES: [Rule; 2] = [Rule::Reached, Rule::Commits];
 
 /// A request: its client, and the client's number for it.
 type Sent = (ClientId, u64);
@@ -56,9 +61,38 @@ pub(super) fn retry(world: &World) -> Option<Now> {
             t!("{node} is down. Soon, the client will ask another node.", node = world.names().of(node)),
         ));
     }
+    let why = if follows_the_papers(world) {
+        t!("This is normal. A client repeats its request until it gets a response from the leader.")
+    } else {
+        t!("A client repeats its request until it gets a response from the leader.")
+    };
     Some(Now::new(
         t!("Client {client} sends its request again, to {node}", client, node = world.names().of(node)),
-        t!("This is normal. A client repeats its request until it gets a response from the leader."),
+        why,
+    ))
+}
+
+/// The leader knows that a quorum has an entry of its term, but a changed rule does not let it commit this entry.
+pub(super) fn held_back(world: &World, leader: &Node) -> Option<Now> {
+    // Under load, a rule that is only slower would change the headline all the time.
+    if !changes_any(world, &COMMIT_RULES) || world.load().clients > 0 {
+        return None;
+    }
+    let quorum = leader.commit_quorum();
+    let open = leader.log().slice(leader.commit() + 1, leader.log().last().index);
+    let mut own = open.filter(|entry| entry.id.at == leader.at());
+    let index = own.next()?.id.index;
+    let have = holders(leader, index).intersection(&quorum.voters());
+    if !quorum.is_met_by(&have) {
+        return None;
+    }
+    Some(Now::new(
+        t!("{leader} has not committed entry {index}", leader = world.names().of(leader.id()), index),
+        t!(
+            "It knows that {have} of {of} nodes have the entry. Without a changed rule, that would have been enough.",
+            have = have.len(),
+            of = quorum.voters().len()
+        ),
     ))
 }
 
@@ -75,7 +109,9 @@ pub(super) fn replicates(world: &World, leader: &Node, members: &[&NodeFacts]) -
     let have = holders.len();
     let of = quorum.voters().len();
     let need: usize = quorum.0.iter().map(|count| count.need).sum();
-    let why = if quorum.is_met_by(&holders) {
+    let why = if changes_any(world, &COMMIT_RULES) {
+        t!("{have} of {of} nodes have it. A changed rule decides when it is committed.", have, of)
+    } else if quorum.is_met_by(&holders) {
         t!(
             "{have} of {of} nodes have it. {leader} commits it when it knows that {need} have it.",
             have,

@@ -323,3 +323,46 @@ fn all_nodes_have_a_write_only_when_the_last_one_has_carried_it_out() {
     run.run_ms(200);
     assert_eq!(Now::of(&run.world).why, "apple = 1 is committed, and all 5 nodes have carried it out.");
 }
+
+/// All headlines of the next seconds, with their reasons.
+fn all_said(run: &mut Run) -> String {
+    let mut said = String::new();
+    for _ in 0..1_000 {
+        run.run_ms(3);
+        let Now { what, why } = Now::of(&run.world);
+        said.extend([what.as_str(), ": ", why.as_str(), "\n"]);
+    }
+    said
+}
+
+#[test]
+fn the_text_promises_no_commit_that_a_changed_rule_prevents() {
+    let mut run = run_with_leader();
+    let node = leader(&run.world, 1).unwrap();
+    let text = "function reached(matched) { return Math.min(...matched); }".to_owned();
+    run.command(Command::SetRules { text });
+    run.command(Command::Crash { node: NodeId(node.0 % 5 + 1) });
+    let operation = Operation::Put { key: "x".into(), value: "1".into() };
+    run.command(Command::Request { client: ClientId(1), operation });
+    let said = all_said(&mut run);
+    for claim in ["This is normal", "commits it when", "It is committed when"] {
+        assert!(!said.contains(claim), "{claim}");
+    }
+    let now = Now::of(&run.world);
+    assert_eq!(now.what, format!("{node} has not committed entry 2"));
+    assert_eq!(
+        now.why,
+        "It knows that 4 of 5 nodes have the entry. Without a changed rule, that would have been enough."
+    );
+}
+
+#[test]
+fn the_text_promises_no_leader_that_a_changed_rule_prevents() {
+    let mut run = run_with_leader();
+    let text = "function wins(votes, members) { return votes.length === members.length; }".to_owned();
+    run.command(Command::SetRules { text });
+    run.command(Command::Crash { node: leader(&run.world, 1).unwrap() });
+    let said = all_said(&mut run);
+    assert!(said.contains("It has 4 votes. A changed rule decides how many it needs."));
+    assert!(!said.contains("elect a new leader") && !said.contains(" more."));
+}
