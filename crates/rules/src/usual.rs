@@ -8,8 +8,8 @@ use recraft_words::t;
 pub struct Usual {
     pub rule: Rule,
     pub text: &'static str,
-    /// Whether random runs show that it is wrong. Some wrong answers only make the cluster slower, or need a fault that
-    /// lasts for ever.
+    /// Whether long random runs show that it is wrong. Some wrong answers only make the cluster slower. Others need a node
+    /// that stays down, as in the short runs of a check.
     pub is_found: bool,
     says: fn() -> &'static str,
 }
@@ -31,7 +31,7 @@ const fn slow(rule: Rule, text: &'static str, says: fn() -> &'static str) -> Usu
 }
 
 /// All of them, by rule.
-pub const ALL: [Usual; 52] = [
+pub const ALL: [Usual; 53] = [
     found(Rule::Vote, "function vote(me, candidate) { return true; }", || {
         t!("This node votes for every candidate that asks. How many votes may it give in one term?")
     }),
@@ -173,6 +173,9 @@ pub const ALL: [Usual; 52] = [
         "function reached(matched) { return matched.toSorted((a, b) => b - a)[Math.floor((matched.length - 1) / 2)]; }",
         || t!("This is right with an odd number of nodes. With four nodes, only two have this entry."),
     ),
+    slow(Rule::Reached, "function reached(matched) { return Math.min(...matched); }", || {
+        t!("This is safe, but all members must have the entry. If one node is down, the leader cannot commit anything.")
+    }),
     found(Rule::Commits, "function commits(me, entry) { return true; }", || {
         t!("A quorum has this entry of an earlier term. A later leader can still overwrite it: this is Figure 8 of the paper.")
     }),

@@ -6,11 +6,13 @@ use recraft_sim::{code_of_choice, code_of_record};
 use crate::explore::Shard;
 use crate::explore::goals::Wish;
 use crate::explore::hunt::{Faults, Find, Found, Goal, Hunt};
+use crate::explore::rule_check::RuleCheck;
 use crate::search_job::{Report, SearchJob};
 
 code_of_record!(Faults { crashes, partitions, messages, changes });
 code_of_record!(Shard { index, of });
 code_of_record!(Hunt { goal, seed, runs, shard, faults, mistakes, rules, extensions, replays_max });
+code_of_record!(RuleCheck { rules, seed, shard });
 code_of_record!(Find { nth, run, at_us, what });
 code_of_choice!(Goal { 0 => AnythingWrong, 1 => Violation(property), 2 => Wish(wish) });
 code_of_choice!(Found { 0 => Violated(property), 1 => Lost(what), 2 => Stuck(what), 3 => Shown(wish) });
@@ -24,7 +26,11 @@ code_of_choice!(Wish {
     6 => MergeAborted,
     7 => MergeWithoutItsLeader,
 });
-code_of_choice!(SearchJob { 0 => Hunt(hunt), 1 => Search { world, mistakes, states_max, property } });
+code_of_choice!(SearchJob {
+    0 => Hunt(hunt),
+    1 => Search { world, mistakes, states_max, property },
+    2 => RuleCheck(check),
+});
 code_of_choice!(Report {
     0 => Looked(runs),
     1 => Shrinking { replays, commands },

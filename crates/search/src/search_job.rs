@@ -1,7 +1,8 @@
 //! A search that runs in the background, in a worker of the page or in its own thread.
 //!
-//! A [`SearchJob`] is a [hunt](crate::explore::hunt) through random runs, or an [exhaustive search](crate::exhaustive) of
-//! a small world. All searches and their reports have a [code](recraft_sim::code), so that they can be sent as
+//! A [`SearchJob`] is a [hunt](crate::explore::hunt) through random runs, an [exhaustive search](crate::exhaustive) of
+//! a small world, or a [check of changed rules](crate::explore::rule_check).
+//! All searches and their reports have a [code](recraft_sim::code), so that they can be sent as
 //! bytes. This module does not use a clock. [`SearchJob::play`] reports its progress after each small piece
 //! of work, and the caller chooses how often to display it. To stop a search, end its worker.
 
@@ -12,6 +13,7 @@ use recraft_sim::run::Run;
 use crate::exhaustive::recraft::{Recraft, worlds};
 use crate::exhaustive::search::Search;
 use crate::explore::hunt::{Find, Found, Hunt};
+use crate::explore::rule_check::RuleCheck;
 
 /// How many states of a small world are searched between two reports.
 const SLICE: usize = 500;
@@ -34,6 +36,7 @@ pub enum SearchJob {
         /// first violation, which may be of another property.
         property: Option<Property>,
     },
+    RuleCheck(RuleCheck),
 }
 
 /// A progress report or a result of a search.
@@ -90,15 +93,20 @@ impl SearchJob {
     /// [last](Report::is_last) one.
     pub fn play(&self, tell: &mut dyn FnMut(Report)) {
         let last = match *self {
-            Self::Hunt(ref hunt) => match hunt.play(tell) {
-                Some(find) => Report::Found { find, last: true },
-                None => Report::Nothing { all: false },
-            },
+            Self::Hunt(ref hunt) => result_of_random_runs(hunt.play(tell)),
+            Self::RuleCheck(ref check) => result_of_random_runs(check.play(tell)),
             Self::Search { world, mistakes, states_max, property } => {
                 search(world, mistakes, (states_max, property), tell)
             }
         };
         tell(last);
+    }
+}
+
+fn result_of_random_runs(find: Option<Find>) -> Report {
+    match find {
+        Some(find) => Report::Found { find, last: true },
+        None => Report::Nothing { all: false },
     }
 }
 

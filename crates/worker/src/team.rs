@@ -6,6 +6,7 @@
 
 use recraft_search::explore::Shard;
 use recraft_search::explore::hunt::Hunt;
+use recraft_search::explore::rule_check::RuleCheck;
 use recraft_search::search_job::{Report, SearchJob};
 
 use crate::{Answer, Finding, Request, WhatIf};
@@ -38,6 +39,11 @@ impl Team {
                 let of = workers.min(hunt.runs).max(1);
                 let part = |index| Hunt { shard: Shard { index, of }, ..hunt.clone() };
                 (0..of).map(part).map(SearchJob::Hunt).map(Request::SearchJob).collect()
+            }
+            Request::SearchJob(SearchJob::RuleCheck(check)) => {
+                let of = workers.max(1);
+                let part = |index| RuleCheck { shard: Shard { index, of }, ..check.clone() };
+                (0..of).map(part).map(SearchJob::RuleCheck).map(Request::SearchJob).collect()
             }
             Request::WhatIf(WhatIf::Play { text, .. }) => {
                 let part =
@@ -186,6 +192,17 @@ mod tests {
                 assert!(alone.contains(raw.unwrap()), "no other run is shown before");
                 assert_eq!(told.iter().filter(|report| report.is_last()).count(), 1);
             }
+        }
+    }
+
+    #[test]
+    fn any_number_of_workers_finds_the_same_example_for_a_rule() {
+        let rules = "function vote(me, candidate) { return me.votedFor === null; }";
+        let request = Request::SearchJob(SearchJob::RuleCheck(RuleCheck::new(rules, 1)));
+        let alone = answers(&request, 1, 0);
+        assert!(found(&alone).nth > Some(3), "the first runs do not fail, so the order matters");
+        for slow in 0..3 {
+            assert_eq!(found(&answers(&request, 3, slow)), found(&alone), "{slow} is slow");
         }
     }
 

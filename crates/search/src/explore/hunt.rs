@@ -169,24 +169,35 @@ impl Hunt {
     pub fn play(&self, tell: &mut dyn FnMut(Report)) -> Option<Find> {
         let knobs = self.knobs();
         for (done, nth) in self.shard.numbers(self.runs).enumerate() {
-            if let Some((find, part, aim)) = self.look(&knobs, nth) {
-                tell(Report::Found { find: find.clone(), last: false });
-                let limits = Limits { replays_max: self.replays_max, seeds: 3 };
-                let Some(small) = shrink_to(&part, aim, find.at_us, limits, tell) else { return Some(find) };
-                let Showing { run, failure, ended_us, .. } = small.best;
-                let what = failure.map_or(find.what, Found::from);
-                return Some(Find { nth: Some(nth), run, at_us: ended_us, what });
+            if let Some(find) = self.try_run(&knobs, seed_of(self.seed, nth), nth, tell) {
+                return Some(find);
             }
             tell(Report::Looked(done as u64 + 1));
         }
         None
     }
 
-    /// Plays run `nth` of the series. If it reaches the goal, this returns the run, the part of it that can be made
+    /// Plays the run of a seed, which has the number `nth`. If it reaches the goal, this makes it shorter.
+    pub(super) fn try_run(
+        &self,
+        knobs: &Knobs,
+        seed: u64,
+        nth: u64,
+        tell: &mut dyn FnMut(Report),
+    ) -> Option<Find> {
+        let (find, part, aim) = self.look(knobs, seed, nth)?;
+        tell(Report::Found { find: find.clone(), last: false });
+        let limits = Limits { replays_max: self.replays_max, seeds: 3 };
+        let Some(small) = shrink_to(&part, aim, find.at_us, limits, tell) else { return Some(find) };
+        let Showing { run, failure, ended_us, .. } = small.best;
+        let what = failure.map_or(find.what, Found::from);
+        Some(Find { nth: Some(nth), run, at_us: ended_us, what })
+    }
+
+    /// Plays the run of a seed. If it reaches the goal, this returns the run, the part of it that can be made
     /// shorter, and what must still happen in this part.
-    fn look(&self, knobs: &Knobs, nth: u64) -> Option<(Find, Run, Aim)> {
+    fn look(&self, knobs: &Knobs, seed: u64, nth: u64) -> Option<(Find, Run, Aim)> {
         let goal = self.goal;
-        let seed = seed_of(self.seed, nth);
         let nth = Some(nth);
         if let Goal::Wish(wish) = goal {
             let explorer = Explorer::after_storm(knobs, seed, goal);

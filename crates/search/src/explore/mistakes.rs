@@ -49,7 +49,7 @@ pub fn knobs_for_rules(text: &str) -> Knobs {
 }
 
 /// The knobs with which the usual mistakes in a rule are likely to have an effect.
-fn knobs_for_rule(rule: Rule) -> Knobs {
+pub(super) fn knobs_for_rule(rule: Rule) -> Knobs {
     match rule {
         Rule::Commits => figure_8(),
         // The leader goes back further than necessary, and sends one entry at a time. So the follower keeps old entries

@@ -23,6 +23,7 @@ mod progress;
 mod random_action;
 mod recovery;
 mod report;
+pub mod rule_check;
 pub mod settle;
 pub mod shrink;
 mod storm;
@@ -286,13 +287,18 @@ impl Explorer {
                 Some(_) => self.go_on_to(self.world.now_us() + LOOK_EVERY_US),
             };
         }
-        Some(match (self.violation(), self.world.failed_rule()) {
+        Some(self.why_it_stopped())
+    }
+
+    /// The failure of a run that cannot [go on](Self::goes_on).
+    fn why_it_stopped(&self) -> Failure {
+        match (self.violation(), self.world.failed_rule()) {
             (Some(violation), _) => Failure::Unsafe(violation.clone()),
             (None, Some(reason)) => {
                 Failure::Stuck(t!("a changed rule has no answer: {what}", what = reason.what))
             }
             (None, None) => Failure::Stuck(t!("more than {limit} events", limit = EVENTS_MAX)),
-        })
+        }
     }
 
     /// Ends all faults. Two seconds later, the clients stop too. Returns whether the clusters can have leaders.

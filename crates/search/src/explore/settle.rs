@@ -126,6 +126,9 @@ fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
                 cluster
             ));
         }
+        if node.log().last().index < last.index {
+            return Some(t!("{id} lacks entries that it has committed", id = world.names().of(id)));
+        }
         if node.log().last() != last {
             return Some(t!(
                 "{id} has entries that the leader of {cluster} does not have",

@@ -17,6 +17,7 @@ mod mistakes;
 mod random;
 mod record;
 mod replay;
+mod rule_check;
 mod rules;
 mod splits;
 mod stage;
