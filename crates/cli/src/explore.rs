@@ -1,6 +1,7 @@
 //! `recraft explore`: many random runs with faults and reconfigurations, on all cores.
 
 mod editions;
+mod short_runs;
 
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
@@ -9,6 +10,7 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::Instant;
 
 use clap::Args;
+use recraft_checks::Property;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::observation::Observation;
@@ -46,7 +48,8 @@ pub(crate) struct Options {
     /// violation
     #[arg(long, value_name = "NAME", value_parser = mistake)]
     mistake: Option<Mistake>,
-    /// Let every node decide by the rules in this file. The manual explains how to write them
+    /// Let every node decide by the rules in this file. The manual explains how to write them. Short runs with few nodes
+    /// come first
     #[arg(long, value_name = "FILE.js", conflicts_with_all = ["mistake", "baseline", "no_pauses"])]
     rules: Option<PathBuf>,
     /// Use plain Raft clusters that a stop-and-coordinate manager reconfigures, instead of ReCraft
@@ -167,14 +170,20 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     }
     let runs = options.runs.max(options.only.map_or(0, |only| only.saturating_add(1)));
     let campaign = Campaign { knobs: options.knobs()?, ..Campaign::new(options.seed, runs) };
+    let has_short_runs = options.rules.is_some() && options.only.is_none() && options.shard.index == 0;
+    let short_runs_pass =
+        !has_short_runs || short_runs::pass(&campaign.knobs.rules, options.seed, options.save.as_deref());
     let summary = series(options, &campaign, jobs);
     let elapsed_seconds = began.elapsed().as_secs_f64();
     if options.json {
         print(&(summary.json(options.seed, jobs, elapsed_seconds) + "\n"));
     } else {
         print(&summary.table(elapsed_seconds));
+        if !short_runs_pass {
+            print("a short run failed: see above\n");
+        }
     }
-    let passed = summary.passed();
+    let passed = short_runs_pass && summary.passed();
     if interrupt::asked() {
         eprintln!("interrupted: these are the results so far");
     } else if let Some(path) = &options.report {
@@ -256,7 +265,8 @@ fn tell(options: &Options, nth: u64, outcome: &ExploredRun) {
     let whole = (&outcome.run, outcome.world.now_us());
     let (run, ended_us) = small.as_ref().map_or(whole, |small| (&small.run, small.ended_us));
     if let Some(directory) = &options.save {
-        text += &save_run(directory, &format!("{}-{nth}", options.seed), run, ended_us, what);
+        let violated = if let Failure::Unsafe(violation) = what { Some(violation.property) } else { None };
+        text += &save_run(directory, &format!("{}-{nth}", options.seed), run, ended_us, violated);
     }
     if options.verbose {
         let telling = outcome.world.events().rev().filter(|event| is_telling(&event.what));
@@ -295,11 +305,11 @@ fn failure_words(failure: &Failure) -> String {
 }
 
 /// Saves a failing run as a scenario that expects the same failure. Returns a message with the file's name.
-fn save_run(directory: &Path, name: &str, run: &Run, ended_us: u64, failure: &Failure) -> String {
+fn save_run(directory: &Path, name: &str, run: &Run, ended_us: u64, violated: Option<Property>) -> String {
     let file = directory.join(format!("{name}.scenario"));
     let mut scenario = recraft_script::write(run, ended_us);
-    if let Failure::Unsafe(violation) = failure {
-        scenario += &format!("expect violation {}\n", violation.property);
+    if let Some(property) = violated {
+        scenario += &format!("expect violation {property}\n");
     }
     let written = std::fs::create_dir_all(directory).and_then(|()| std::fs::write(&file, scenario));
     match written {

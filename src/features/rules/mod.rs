@@ -212,7 +212,7 @@ fn is_task(rules: &Rules, page: &Page) -> bool {
     page.session.task().is_some_and(|task| task.rule == Some(rules.rule))
 }
 
-/// Puts a found run on the stage, just before the promise is broken.
+/// Puts a found run on the stage, at the moment that matters.
 fn show(broken: &Broken, page: &mut Page) {
     let find = &broken.find;
     let world = find.run.play(find.at_us);
@@ -220,9 +220,12 @@ fn show(broken: &Broken, page: &mut Page) {
     page.open(Opening::Example {
         title: t!("A run that breaks your rule"),
         run: Box::new(find.run.clone()),
-        at_us: find.at_us.saturating_sub(1),
+        at_us: broken.shown_us(),
         selection: node.map(Selection::Node),
     });
+    if broken.is_short {
+        page.choose_layout(true);
+    }
 }
 
 /// The rule that decided an event.

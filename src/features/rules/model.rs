@@ -2,25 +2,21 @@
 
 use std::rc::Rc;
 
-use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::rules::Rule;
 use recraft_rules::{Asked, ChangedRules, Flaw, likeness, text_of};
-use recraft_search::explore::Shard;
-use recraft_search::explore::hunt::{Faults, Find, Found, Goal, Hunt};
-use recraft_search::explore::mistakes::runs_for_rules;
+use recraft_search::explore::hunt::{Find, Found};
+use recraft_search::explore::rule_check::{Effort, RuleCheck};
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_telling::words::lists::sentence;
+use recraft_telling::words::recap::recap;
 use recraft_telling::words::rules::{rule_subject, wrong_rule};
 use recraft_telling::words::{Kind, checks, violations};
 use recraft_words::{NUMBERS, t};
 
 use crate::keep::{self, TypedText};
-
-/// How many smaller runs are tried to make a found run shorter.
-const REPLAYS_MAX: u32 = 200;
 
 /// A decision of the run on the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,8 +40,8 @@ pub enum Checked {
     Shrinking(String),
     /// This run breaks a promise of Raft.
     Broken(Broken),
-    /// None of so many runs has failed.
-    Unbroken(u64),
+    /// None of these runs has failed.
+    Unbroken(Effort),
     /// There is no result, for this reason.
     Failed(String),
 }
@@ -56,6 +52,24 @@ pub struct Broken {
     pub find: Rc<Find>,
     /// The broken promise, in one sentence.
     pub promise: String,
+    /// Whether it is one of the short runs, which fit on the board.
+    pub is_short: bool,
+    /// What happens in a short run, up to the moment that shows the failure.
+    pub recap: Vec<String>,
+}
+
+impl Broken {
+    fn of(find: &Find, check: &RuleCheck) -> Self {
+        let is_short = check.is_short(find);
+        let recap = if is_short { recap(&find.run.play(find.at_us)) } else { Vec::new() };
+        Self { find: Rc::new(find.clone()), promise: promise(find), is_short, recap }
+    }
+
+    /// The moment that the stage shows, in simulated microseconds. In a long run, the reader needs the last step to see what
+    /// matters.
+    pub fn shown_us(&self) -> u64 {
+        if self.is_short { self.find.at_us } else { self.find.at_us.saturating_sub(1) }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -111,18 +125,12 @@ impl Rules {
 
     /// The search for a run that this text breaks.
     pub fn search_job(&self) -> SearchJob {
-        SearchJob::Hunt(Hunt {
-            goal: Goal::AnythingWrong,
-            // The same text always has the same result.
-            seed: 1 + self.tried,
-            runs: runs_for_rules(self.text.as_str()),
-            shard: Shard::WHOLE,
-            faults: Faults::ALL,
-            mistakes: Mistakes::NONE,
-            rules: self.text.as_str().to_owned(),
-            extensions: None,
-            replays_max: REPLAYS_MAX,
-        })
+        SearchJob::RuleCheck(self.check())
+    }
+
+    fn check(&self) -> RuleCheck {
+        // The same text always has the same result.
+        RuleCheck::new(self.text.as_str(), 1 + self.tried)
     }
 
     pub const fn is_checking(&self) -> bool {
@@ -135,15 +143,14 @@ impl Rules {
             _ if !self.is_checking() => {}
             Report::Looked(runs) => self.checked = Checked::Runs(*runs),
             Report::Found { find, last: true } => {
-                let broken = Broken { find: Rc::new(find.clone()), promise: promise(find) };
+                let broken = Broken::of(find, &self.check());
                 self.checked = Checked::Broken(broken.clone());
                 return Some(broken);
             }
             Report::Found { find, .. } => self.checked = Checked::Shrinking(promise(find)),
             Report::Nothing { .. } => {
-                let runs = runs_for_rules(self.text.as_str());
                 self.tried += 1;
-                self.checked = Checked::Unbroken(runs * self.tried);
+                self.checked = Checked::Unbroken(self.check().effort().times(self.tried));
             }
             _ => {}
         }
@@ -213,6 +220,21 @@ mod tests {
         assert!(broken.promise.starts_with("“No double vote”. n"), "{}", broken.promise);
         assert!(rules.explanation().contains("every candidate"), "{}", rules.explanation());
         assert!(broken.find.run.commands.len() <= 5, "{:?}", broken.find.run.commands);
+    }
+
+    #[test]
+    fn a_rule_that_waits_for_all_nodes_is_refuted_with_one_crash() {
+        let rules = check(Rule::Reached, "function reached(matched) { return Math.min(...matched); }");
+        let Checked::Broken(broken) = &rules.checked else { panic!("{:?}", rules.checked) };
+        assert_eq!(
+            broken.promise,
+            "2 of 3 nodes are up and connected, and that is a majority. But a client gets no response to “put x = 1” in 30 seconds."
+        );
+        assert_eq!(
+            broken.recap,
+            ["n1 wins term 1.", "n1 commits entry 1.", "n3 crashes.", "A client sends “put x = 1” to n1."]
+        );
+        assert!(rules.explanation().contains("If one node is down"), "{}", rules.explanation());
     }
 
     #[test]

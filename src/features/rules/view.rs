@@ -4,10 +4,12 @@ use std::rc::Rc;
 
 use recraft_protocol::rules::Rule;
 use recraft_rules::{Flaw, Line};
+use recraft_search::explore::rule_check::Effort;
 use recraft_telling::words::Kind;
 use recraft_telling::words::rules::{
     answer_words, rule_hints, rule_question, rule_source, rule_subject, rule_values,
 };
+use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -19,7 +21,7 @@ use crate::ui::menu::menu;
 use crate::ui::press::{act, press};
 use crate::ui::words::milliseconds;
 
-use super::model::{Checked, Decided, Rules};
+use super::model::{Broken, Checked, Decided, Rules};
 
 /// The id of the field with the text of the rule.
 pub const CODE: &str = "rule-code";
@@ -223,7 +225,7 @@ fn result(props: &Props) -> Html {
     };
     match &rules.checked {
         Checked::No => p("dim")
-            .child(t!("“Check” plays hundreds of random runs with this rule, and shows the shortest one that goes wrong."))
+            .child(t!("“Check” plays random runs with this rule, first with few nodes. It shows a simple run that goes wrong."))
             .into(),
         Checked::Runs(runs) => p("").child(t!("{runs} random runs, and nothing went wrong so far.", runs)).into(),
         Checked::Shrinking(promise) => fragment()
@@ -232,15 +234,21 @@ fn result(props: &Props) -> Html {
             .into(),
         Checked::Broken(found) if props.is_task => fragment()
             .child(broken(&found.promise))
+            .child(recap(found))
             .child(explained())
             .child(does("button", "rule-show", on, RulesMsg::Show).child(t!("Show the run")))
             .into(),
         Checked::Broken(found) => fragment()
             .child(broken(&found.promise))
+            .child(recap(found))
             .child(explained())
             .child(
                 p("dim")
-                    .child(t!("The run is on the stage, just before it happens. Press “Next event” to see it."))
+                    .child(if found.is_short {
+                        t!("The board shows this run.")
+                    } else {
+                        t!("The run is on the stage, just before it happens. Press “Next event” to see it.")
+                    })
                     .child(" ")
                     .child(does("link", "rule-show", on, RulesMsg::Show).child(t!("Show it again")))
                     .child(props.has_own.then(|| {
@@ -253,8 +261,9 @@ fn result(props: &Props) -> Html {
                     })),
             )
             .into(),
-        Checked::Unbroken(runs) => fragment()
-            .child(p("good").child(t!("{runs} random runs, and nothing went wrong.", runs)))
+        Checked::Unbroken(effort) => fragment()
+            .child(p("good").child(t!("{runs} random runs, and nothing went wrong.", runs = effort.all())))
+            .child(p("").child(tried(*effort)))
             .child(explained())
             .child(p("dim").child(t!(
                 "This is no proof. A mistake can need a rare situation, or only make the cluster slower. Press “Check” to play other runs."
@@ -266,6 +275,35 @@ fn result(props: &Props) -> Html {
 
 fn broken(promise: &str) -> Element {
     p("bad").child(el("strong").child(t!("With this rule, a run goes wrong: "))).child(promise.to_owned())
+}
+
+fn recap(found: &Broken) -> Option<Element> {
+    if found.recap.is_empty() {
+        return None;
+    }
+    Some(p("").id("rule-recap").child(found.recap.join(signs().space)))
+}
+
+/// Which kinds of runs a check has played, and what they demand.
+fn tried(Effort { fixed, changing, long }: Effort) -> String {
+    let mut sentences = Vec::new();
+    if fixed > 0 {
+        sentences.push(t!(
+            "{runs} short runs had three, four or five nodes. Clients got their responses, also while a minority stayed down.",
+            runs = fixed
+        ));
+    }
+    if changing > 0 {
+        sentences.push(t!(
+            "In {runs} short runs, a node crashed during a reconfiguration and stayed down. Clients got their responses.",
+            runs = changing
+        ));
+    }
+    sentences.push(t!(
+        "{runs} long runs had many faults. When all faults had ended, the nodes agreed.",
+        runs = long
+    ));
+    sentences.join(signs().space)
 }
 
 fn hints(rules: &Rules, on: &Callback<Msg>) -> Html {

@@ -217,6 +217,21 @@ fn explore_compares_two_editions_and_saves_a_worse_run() {
 }
 
 #[test]
+fn explore_refutes_a_rule_that_waits_for_all_nodes() {
+    let directory = format!("{}/waits-for-all", env!("CARGO_TARGET_TMPDIR"));
+    let _ = std::fs::remove_dir_all(&directory);
+    let rules = format!("{directory}.js");
+    std::fs::write(&rules, "function reached(matched) { return Math.min(...matched); }").unwrap();
+    let output = recraft(&["explore", "--rules", &rules, "--runs", "1", "--save", &directory]);
+    assert_eq!(output.status.code(), Some(1), "{}", err(&output));
+    assert!(err(&output).contains("a short run with 3 nodes fails: 2 of 3 nodes are up"), "{}", err(&output));
+    let replayed = recraft(&["run", &format!("{directory}/1-short.scenario")]);
+    assert!(replayed.status.success() && out(&replayed).contains("n3 crashes"), "{}", out(&replayed));
+    // A run of the series is repeated alone.
+    assert!(recraft(&["explore", "--rules", &rules, "--only", "0"]).status.success());
+}
+
+#[test]
 fn explore_finds_shortens_and_saves_a_mistake() {
     let directory = format!("{}/found", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&directory);

@@ -27,6 +27,24 @@ fn a_wrong_rule_is_explained_and_its_run_is_on_the_stage() {
 }
 
 #[test]
+fn a_rule_of_plain_raft_is_refuted_on_the_board() {
+    in_each_browser(|page| {
+        page.open("preset=five&seed=3")?;
+        write(page, "reached", "function reached(matched) { return Math.min(...matched); }")?;
+        page.find("#rule-check")?.click()?;
+        page.wait_for_text("But a client gets no response to “put x = 1” in 30 seconds.")?;
+        page.find("#outline[data-playing=false] #outline-n3[data-role=down]")?;
+        assert!(page.all("#outline-n4")?.is_empty(), "three nodes are enough");
+        // Only the board has this question.
+        page.find("#ask-safe")?;
+        page.wait_for_text("n1 has not committed entry 2")?;
+        let recap = page.find("#rule-recap")?.text()?;
+        assert!(recap.ends_with("n3 crashes. A client sends “put x = 1” to n1."), "{recap}");
+        page.expect_accessible("the example for a rule on the board")
+    });
+}
+
+#[test]
 fn an_event_shows_the_rule_that_decided_it() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3&speed=1&play=1")?;

@@ -25,6 +25,7 @@ pub mod messages;
 pub mod outside;
 pub mod past;
 pub mod quorum;
+pub mod recap;
 pub mod reconfiguration;
 pub mod refusals;
 pub mod roles;
