@@ -35,8 +35,8 @@ fn a_rule_of_plain_raft_is_refuted_on_the_board() {
         page.wait_for_text("But a client gets no response to “put x = 1” in 30 seconds.")?;
         page.find("#outline[data-playing=false] #outline-n3[data-role=down]")?;
         assert!(page.all("#outline-n4")?.is_empty(), "three nodes are enough");
-        // Only the board has this question.
-        page.find("#ask-safe")?;
+        // The button offers the ring, so the board is on the stage.
+        page.find("#layout[title^='Show the nodes in a ring']")?;
         page.wait_for_text("n1 has not committed entry 2")?;
         let recap = page.find("#rule-recap")?.text()?;
         assert!(recap.ends_with("n3 crashes. A client sends “put x = 1” to n1."), "{recap}");
