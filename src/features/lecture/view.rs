@@ -1,5 +1,6 @@
 //! The dialog of the lecture: its moments as a list or as text, the ways to share it, and the ready lectures.
 
+use recraft_script::slide::Slide;
 use recraft_words::{NUMBERS, t};
 use yew::prelude::*;
 
@@ -169,7 +170,7 @@ pub(super) fn about(moment: &Moment, library: &Library) -> Result<String, String
         return Err(problem);
     }
     let kind = match &target.opens {
-        Opens::Logs(logs) => return Ok(shortened(&logs.text.replace('\n', " / "))),
+        Opens::Logs(logs) => return Ok(about_logs(&logs.text)),
         Opens::Lesson(name) => {
             library.lesson(name).map_or_else(|| t!("Lesson").into(), |entry| entry.title().into())
         }
@@ -183,6 +184,17 @@ pub(super) fn about(moment: &Moment, library: &Library) -> Result<String, String
         (1, None) => kind,
         (first, None) => t!("{kind}, from step {first}", kind, first),
     })
+}
+
+/// The room does not see the notes of the editor, so the list says which lines are no nodes.
+fn about_logs(text: &str) -> String {
+    let mut about = shortened(&text.replace('\n', " / "));
+    let readings = Slide::read(text).map(|slide| slide.readings).unwrap_or_default();
+    for reading in readings.iter().filter(|reading| reading.leaves_out()) {
+        about += " · ";
+        about += &reading.words();
+    }
+    about
 }
 
 fn shortened(text: &str) -> String {

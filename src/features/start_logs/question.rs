@@ -6,7 +6,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::{Msg, StartLogsMsg};
-use crate::ui::element::{Element, button, div, el};
+use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::press::press;
 
 use super::model::Draft;
@@ -28,6 +28,9 @@ pub fn question(draft: &Draft, is_answered: bool, can_edit: bool, on: &Callback<
         .child(ask("ask-history", t!("How did we get here?")));
     if is_answered {
         answer = answer.child(draft.problem.as_ref().map(|found| problem(found, draft)));
+        if let Some(more) = &draft.more_nodes {
+            answer = answer.child(p("").child(more.words())).child(el("pre").child(more.lines.join("\n")));
+        }
     }
     if can_edit {
         let edit = press(on, Msg::StartLogs(StartLogsMsg::Open));
