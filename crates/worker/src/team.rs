@@ -197,7 +197,7 @@ mod tests {
 
     #[test]
     fn any_number_of_workers_finds_the_same_example_for_a_rule() {
-        let rules = "function vote(me, candidate) { return me.votedFor === null; }";
+        let rules = "function vote(me, candidate) { return me.votedFor === null && candidate.last.index >= me.last.index; }";
         let request = Request::SearchJob(SearchJob::RuleCheck(RuleCheck::new(rules, 1)));
         let alone = answers(&request, 1, 0);
         assert!(found(&alone).nth > Some(3), "the first runs do not fail, so the order matters");

@@ -225,8 +225,9 @@ fn explore_refutes_a_rule_that_waits_for_all_nodes() {
     let output = recraft(&["explore", "--rules", &rules, "--runs", "1", "--save", &directory]);
     assert_eq!(output.status.code(), Some(1), "{}", err(&output));
     assert!(err(&output).contains("a short run with 3 nodes fails: 2 of 3 nodes are up"), "{}", err(&output));
-    let replayed = recraft(&["run", &format!("{directory}/1-short.scenario")]);
-    assert!(replayed.status.success() && out(&replayed).contains("n3 crashes"), "{}", out(&replayed));
+    let saved = format!("{directory}/1-short.scenario");
+    assert!(std::fs::read_to_string(&saved).unwrap().contains("crash n3\nk1 puts x = 1 at n1"));
+    assert!(recraft(&["run", &saved]).status.success());
     // A run of the series is repeated alone.
     assert!(recraft(&["explore", "--rules", &rules, "--only", "0"]).status.success());
 }
