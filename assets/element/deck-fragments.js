@@ -65,3 +65,12 @@ export const arrangeFragments = (slide) => {
     }
   }
 };
+
+/** Hides the author's fragments that follow a figure. @param {Element} slide @param {Steps} steps */
+export const hideFragmentsAfter = (slide, steps) => {
+  const parts = partsOfSlide(slide);
+  const later = parts.slice(parts.findIndex((part) => part.steps === steps) + 1);
+  for (const part of later.filter((part) => !part.steps)) {
+    for (const fragment of part.fragments) fragment.classList.remove("visible");
+  }
+};

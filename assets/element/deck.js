@@ -2,7 +2,7 @@
 //
 // The steps are fragments of the slide, and this file reads no keys. So the deck decides what a press means, with its own settings. Its arrows,
 // a swipe and the speaker view work, too.
-import { arrangeFragments, isShown, stepsOfFigures } from "./deck-fragments.js";
+import { arrangeFragments, hideFragmentsAfter, isShown, stepsOfFigures } from "./deck-fragments.js";
 
 /**
  * How far a figure is. The positions of a film and of the program differ, so `source` says which of them counts. It is `null` while neither is
@@ -156,8 +156,12 @@ export class DeckSteps {
     const all = known + Number(needsMore);
     this.#steps.behind = Math.min(this.#wanted ?? this.#taken, all);
     this.#steps.ahead = all - this.#steps.behind;
-    if (all > 0 && !this.#steps.holder.parentNode) this.#element.append(this.#steps.holder);
     const slide = this.#element.closest("section");
+    if (all > 0 && !this.#steps.holder.parentNode) {
+      this.#element.append(this.#steps.holder);
+      // After a reload, the deck has counted its place in the address without these steps. It would skip the figure.
+      if (slide?.matches(".present")) hideFragmentsAfter(slide, this.#steps);
+    }
     if (slide) arrangeFragments(slide);
   }
 

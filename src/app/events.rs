@@ -64,6 +64,9 @@ impl App {
         }
         self.you.hear(event, page);
         if !counts {
+            if matches!(event, Event::Chosen | Event::Changed) {
+                self.say_that_lecture_waits();
+            }
             return;
         }
         self.hand_in.hear(event, page);

@@ -251,6 +251,7 @@ impl App {
             .child(questions(&self.stage, &self.page));
         let page = div("app calm")
             .class_if("presenting", self.page.places.presenting)
+            .class_if("lecturing", self.is_lecturing())
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, self.header_props()))
             .child(el("main").class("main").child(work).child(start_logs::panel(

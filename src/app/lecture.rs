@@ -26,7 +26,11 @@ impl App {
 
     /// Whether answers, solved tasks and progress are noted. A lecture shows answers, and must not spoil a student's homework.
     pub const fn counts(&self) -> bool {
-        self.lectures.showing.is_none()
+        match &self.lectures.showing {
+            // What was open before the lecture can be behind a text, and is the student's own work.
+            Some(showing) => self.page.activities.now().number <= showing.trail.before,
+            None => true,
+        }
     }
 
     pub fn add_to_lecture(&mut self) {
@@ -208,10 +212,18 @@ impl App {
         let entrance = self.entrance();
         let is_presented = self.is_lecturing();
         let visit = self.page.activities.now().number;
-        let Some(showing) = &mut self.lectures.showing else { return };
+        let Some(showing) = &self.lectures.showing else { return };
         if entrance.is_none() && visit == showing.trail.visit {
             // It has come back after a reload.
             return self.resume_lecture();
+        }
+        let begins_with_text = self.lectures.moments().first().is_some_and(|first| first.address().is_none());
+        let Some(showing) = &mut self.lectures.showing else { return };
+        if entrance.is_none() && is_presented && visit == showing.trail.before && begins_with_text {
+            // The browser's Back button has led to where the first text was shown.
+            showing.trail.visit = visit;
+            showing.place = 0;
+            return self.show_in_lecture(Shows::Text);
         }
         let has_left = !is_presented || visit <= showing.trail.before || !self.page.has_run();
         if entrance.is_none() && has_left {
@@ -259,24 +271,41 @@ impl App {
     /// The presenter view has ended. The lecture waits for it, until the user opens something else.
     pub fn interrupt_lecture(&mut self) {
         let Some(showing) = &self.lectures.showing else { return };
-        if showing.shows == Shows::Stage {
-            return;
+        if showing.shows != Shows::Stage {
+            self.clear_stage();
+            self.lectures.show(Shows::Interrupted, &mut self.page);
         }
-        self.clear_stage();
-        self.lectures.show(Shows::Interrupted, &mut self.page);
+        self.say_that_lecture_waits();
+    }
+
+    /// Outside the presenter view, a lesson of the lecture looks like any other. A student must know that it does not count.
+    pub fn say_that_lecture_waits(&mut self) {
+        if self.lectures.showing.is_some() && !self.page.places.presenting {
+            let text = t!(
+                "The lecture waits, and its questions give no points. To go on, press P, or choose “Lecture…” under “Tools”."
+            );
+            self.lectures.say(text.into(), &self.page);
+        }
     }
 
     /// The presenter view is back.
     pub fn resume_lecture(&mut self) {
-        let Some(showing) = &self.lectures.showing else { return };
-        if !self.page.places.presenting {
-            return;
-        }
-        if showing.shows == Shows::Interrupted {
-            self.open_moment(showing.place, Entrance::Beginning);
-        } else {
+        if self.is_lecturing() {
             self.page.fetch_library();
             self.page.places.focus(BAR);
+        }
+    }
+
+    /// Opens the moment again if what it showed is gone, as soon as the room would see that.
+    pub fn reopen_interrupted_moment(&mut self) {
+        let Some(showing) = &self.lectures.showing else { return };
+        // The lecturer can edit logs that cannot exist, and then cancel.
+        let has_lost_logs = showing.shows == Shows::ImpossibleLogs && self.start_logs.draft().is_none();
+        let is_seen =
+            self.page.places.presenting && self.page.places.dialog.is_none() && !self.page.awaits_run;
+        if is_seen && (showing.shows == Shows::Interrupted || has_lost_logs) {
+            self.open_moment(showing.place, Entrance::Beginning);
+            self.hear_events();
         }
     }
 
@@ -382,6 +411,7 @@ impl App {
             "n" | "enter" if !is_turn => self.go_on_in_lecture(),
             " " if is_covered => self.go_on_in_lecture(),
             "pageup" | "arrowleft" => self.go_back_in_lecture(),
+            "b" if !is_covered && self.page.session.has_lesson() => self.go_back_in_lecture(),
             "escape" | "p" if is_covered => self.present(false),
             "?" | "search" => return false,
             "g" | "u" | "s" if has_logs => return false,
@@ -389,15 +419,5 @@ impl App {
             _ => return is_covered,
         }
         true
-    }
-
-    /// The lecturer can edit logs that cannot exist, and then cancel. The run behind them is not what the room should see.
-    pub fn bring_back_logs_of_moment(&mut self) {
-        if self.lectures.shows(&self.page) == Some(&Shows::ImpossibleLogs)
-            && self.start_logs.draft().is_none()
-        {
-            self.lectures.show(Shows::Interrupted, &mut self.page);
-            self.resume_lecture();
-        }
     }
 }

@@ -25,7 +25,7 @@ impl App {
     pub fn refresh(&mut self) -> bool {
         self.hear_end_of_link();
         self.hear_events();
-        self.bring_back_logs_of_moment();
+        self.reopen_interrupted_moment();
         let draft = self.start_logs.draft();
         self.stage.preview = draft.map(|draft| Preview {
             world: draft.world.clone(),

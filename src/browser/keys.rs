@@ -26,7 +26,8 @@ const CONTROLS: &str = "button, input, a, summary, [role=separator]";
 const WITH_ARROWS: &str = "input[type=radio], input[type=range], [role=tab], [role=separator], [data-roving]";
 
 /// The fields of the presenter view. A remote control must go on working while one of them has the focus.
-const FIELDS_IN_HALL: &str = ".presenting input";
+const FIELDS_IN_HALL: &str =
+    ".presenting input, .lecturing :is(select, textarea), .lecturing ~ .curtain :is(input, select)";
 /// The buttons along which a remote control moves the focus.
 const ALONG_REMOTE: &str = "[data-remote]";
 

@@ -10,6 +10,7 @@ use crate::page::Page;
 use crate::page::browser_tab::without;
 
 use super::list::Moment;
+use super::target::no_quiz;
 use super::{Lectures, message};
 
 /// What is in front of the run.
@@ -35,6 +36,10 @@ impl Lectures {
             Some(InFront::Experiment { title, link }) => {
                 self.added = None;
                 pack(title, Address { needs_fragment: true, ..Address::default() }, link, page);
+            }
+            // The lecture would show the answer, which the student has still to give.
+            None if page.activity().question().is_some_and(|question| question.in_quiz.is_some()) => {
+                self.say(no_quiz().into(), page);
             }
             None if page.has_run() => self.add_run(page),
             None => self.say(t!("The log of another cluster cannot be in a lecture.").into(), page),

@@ -12,15 +12,20 @@
 
 use recraft_words::t;
 
-use super::target::{names_something, place_in};
+use super::line::{Linked, bullet_of, heading_of, links_in};
 
 /// The longest text, in bytes. It still fits into a link.
 pub const TEXT_MAX: usize = 120_000;
 pub const MOMENTS_MAX: usize = 300;
+const FENCE: &str = "```";
+const COMMENT_BEGINS: &str = "<!--";
+const COMMENT_ENDS: &str = "-->";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lecture {
     pub moments: Vec<Moment>,
+    /// The lines before the first moment, which the room does not see.
+    preamble: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,10 +73,17 @@ impl Lecture {
         if text.len() > TEXT_MAX {
             return Err(too_long());
         }
-        let mut lecture = Self::default();
-        for line in text.trim_start_matches('\u{feff}').split(['\n', '\r']) {
-            lecture.read_line(line);
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let lines: Vec<&str> = text.split(['\n', '\r']).collect();
+        let (settings, lines) = lines.split_at(front_matter(&lines));
+        let mut reader = Reader::default();
+        for line in settings {
+            reader.keep(line);
         }
+        for line in lines {
+            reader.read_line(line);
+        }
+        let lecture = reader.finish();
         if lecture.moments.len() > MOMENTS_MAX {
             return Err(t!(
                 "This lecture is too long. It can have at most {limit} moments. Divide it into two lectures.",
@@ -81,49 +93,8 @@ impl Lecture {
         Ok(lecture)
     }
 
-    fn read_line(&mut self, written: &str) {
-        let line = written.trim();
-        let is_rule = line.len() >= 3 && line.chars().all(|sign| "-=*_".contains(sign));
-        if line.is_empty() || is_rule {
-            return;
-        }
-        let source = written.trim_end().to_owned();
-        if let Some(heading) = heading_of(line) {
-            self.moments.push(Moment { source, ..Moment::of_heading(heading) });
-            return;
-        }
-        let bullet = bullet_of(line);
-        if let Some(Linked { title, address }) = linked_in(bullet.unwrap_or(line)) {
-            self.moments.push(Moment { title, content: Content::Address(address), source });
-            return;
-        }
-        if self.moments.last().is_none_or(|last| last.address().is_some()) {
-            // Without an empty heading, it would join the text before it when the order changes.
-            self.moments.push(Moment { source: "##".into(), ..Moment::of_heading("") });
-        }
-        let Some(Moment { content: Content::Text(blocks), source: lines, .. }) = self.moments.last_mut()
-        else {
-            return;
-        };
-        match (bullet, blocks.last_mut()) {
-            (Some(bullet), Some(Block::Bullets(bullets))) => {
-                bullets.push(bullet.into());
-                *lines += "\n";
-            }
-            (Some(bullet), _) => {
-                blocks.push(Block::Bullets(vec![bullet.into()]));
-                *lines += "\n\n";
-            }
-            (None, _) => {
-                blocks.push(Block::Line(line.into()));
-                *lines += "\n\n";
-            }
-        }
-        *lines += &source;
-    }
-
     pub fn text(&self) -> String {
-        let mut text = String::new();
+        let mut text = self.preamble.clone();
         let mut is_in_list = false;
         for moment in &self.moments {
             let goes_on = is_in_list && moment.address().is_some();
@@ -151,67 +122,141 @@ pub fn too_long() -> String {
     )
 }
 
-fn heading_of(line: &str) -> Option<&str> {
-    let words = line.strip_prefix('#')?.trim_start_matches('#');
-    if words.is_empty() || words.starts_with(char::is_whitespace) { Some(words.trim()) } else { None }
-}
-
-/// The words of an item of a list, which begins with a sign or a number.
-fn bullet_of(line: &str) -> Option<&str> {
-    let after_number = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    let words = if after_number.len() < line.len() {
-        after_number.strip_prefix(['.', ')'])?
-    } else {
-        line.strip_prefix(['-', '*', '+', '•'])?
-    };
-    if words.starts_with(char::is_whitespace) { Some(words.trim_start()) } else { None }
-}
-
-struct Linked {
-    title: String,
-    address: String,
-}
-
-/// The address of the lab in a line: in a link, or as a word. The other words are its title.
-fn linked_in(line: &str) -> Option<Linked> {
-    if let Some((before, rest)) = line.split_once("](")
-        && let Some((lead, words)) = before.rsplit_once('[')
-    {
-        let end = closing_bracket(rest).unwrap_or(rest.len());
-        let address = address_of(&rest[..end])?;
-        let after = rest.get(end + 1..).unwrap_or_default();
-        return Some(Linked { title: format!("{lead}{words}{after}").trim().into(), address });
+/// How many lines at the beginning are the settings of a site generator, between two lines of dashes.
+fn front_matter(lines: &[&str]) -> usize {
+    let [first, second, later @ ..] = lines else { return 0 };
+    if first.trim() != "---" || !second.contains(':') {
+        return 0;
     }
-    let (word, address) = line.split_whitespace().find_map(|word| Some((word, address_of(word)?)))?;
-    let title = line.replacen(word, "", 1);
-    let title = title.trim_matches(|sign: char| sign.is_whitespace() || ":-–".contains(sign));
-    Some(Linked { title: title.into(), address })
+    later.iter().position(|line| line.trim() == "---").map_or(0, |end| end + 3)
 }
 
-/// Where the bracket closes that has opened before this text. Names such as `(a)` have brackets, too.
-fn closing_bracket(text: &str) -> Option<usize> {
-    let mut depth = 0_usize;
-    for (place, sign) in text.char_indices() {
-        match sign {
-            '(' => depth += 1,
-            ')' if depth == 0 => return Some(place),
-            ')' => depth -= 1,
-            _ => {}
+#[derive(Default)]
+struct Reader {
+    lecture: Lecture,
+    is_in_comment: bool,
+    is_in_code: bool,
+}
+
+impl Reader {
+    fn read_line(&mut self, written: &str) {
+        let source = written.trim_end();
+        if !self.is_in_comment && source.trim_start().starts_with(FENCE) {
+            self.is_in_code = !self.is_in_code;
+            self.begin_text();
+            return self.keep(source);
+        }
+        if self.is_in_code {
+            self.add_block(Block::Line(source.into()));
+            return self.keep(source);
+        }
+        let visible = self.without_comments(source);
+        let line = visible.trim();
+        let is_rule = line.len() >= 3 && line.chars().all(|sign| "-=*_".contains(sign));
+        if source.is_empty() || is_rule {
+            return;
+        }
+        if line.is_empty() {
+            return self.keep(source);
+        }
+        if let Some(heading) = heading_of(line) {
+            return self
+                .lecture
+                .moments
+                .push(Moment { source: source.into(), ..Moment::of_heading(heading) });
+        }
+        let bullet = bullet_of(line);
+        let links = links_in(bullet.unwrap_or(line));
+        match &links[..] {
+            [] => self.add_text(line, bullet, source),
+            [Linked { title, address }] => {
+                let content = Content::Address(address.clone());
+                self.lecture.moments.push(Moment { title: title.clone(), content, source: source.into() });
+            }
+            // Each of them needs a line of its own, so that it can move alone.
+            several => {
+                self.lecture
+                    .moments
+                    .extend(several.iter().map(|link| Moment::of_address(&link.title, &link.address)));
+                if let Some(comment) = source.find(COMMENT_BEGINS) {
+                    self.keep(&source[comment..]);
+                }
+            }
         }
     }
-    None
-}
 
-fn address_of(written: &str) -> Option<String> {
-    let whole = written.trim().trim_start_matches('<').trim_end_matches('>').replace("&amp;", "&");
-    let place = place_in(&whole)?;
-    let is_ours = if place.len() == whole.len() {
-        // It can mean no other site. So a typing mistake in it gets a message.
-        place.contains('=')
-    } else {
-        !whole.starts_with('`') && names_something(place)
-    };
-    if is_ours { Some(place.into()) } else { None }
+    /// A comment is a note of the lecturer, and can have the answer. So the room must not see it.
+    fn without_comments(&mut self, line: &str) -> String {
+        let mut visible = String::new();
+        let mut rest = line;
+        loop {
+            let sign = if self.is_in_comment { COMMENT_ENDS } else { COMMENT_BEGINS };
+            let found = rest.split_once(sign);
+            if !self.is_in_comment {
+                visible += found.map_or(rest, |(before, _)| before);
+            }
+            let Some((_, after)) = found else { return visible };
+            self.is_in_comment = !self.is_in_comment;
+            rest = after;
+        }
+    }
+
+    fn begin_text(&mut self) {
+        if self.lecture.moments.last().is_none_or(|last| last.address().is_some()) {
+            // Without an empty heading, it would join the text before it when the order changes.
+            self.lecture.moments.push(Moment { source: "##".into(), ..Moment::of_heading("") });
+        }
+    }
+
+    fn blocks(&mut self) -> Option<&mut Vec<Block>> {
+        if let Content::Text(blocks) = &mut self.lecture.moments.last_mut()?.content {
+            Some(blocks)
+        } else {
+            None
+        }
+    }
+
+    fn add_block(&mut self, block: Block) {
+        if let Some(blocks) = self.blocks() {
+            blocks.push(block);
+        }
+    }
+
+    fn add_text(&mut self, line: &str, bullet: Option<&str>, source: &str) {
+        self.begin_text();
+        if let (Some(bullet), Some(Block::Bullets(bullets))) =
+            (bullet, self.blocks().and_then(|blocks| blocks.last_mut()))
+        {
+            bullets.push(bullet.into());
+        } else {
+            self.add_block(
+                bullet.map_or_else(|| Block::Line(line.into()), |first| Block::Bullets(vec![first.into()])),
+            );
+            self.keep("");
+        }
+        self.keep(source);
+    }
+
+    /// Adds a line to the source of the last moment.
+    fn keep(&mut self, line: &str) {
+        if let Some(last) = self.lecture.moments.last_mut() {
+            last.source += "\n";
+            last.source += line;
+        } else {
+            self.lecture.preamble += line;
+            self.lecture.preamble += "\n";
+        }
+    }
+
+    /// What is still open would swallow a moment that is added later.
+    fn finish(mut self) -> Lecture {
+        if self.is_in_code {
+            self.keep(FENCE);
+        } else if self.is_in_comment {
+            self.keep(COMMENT_ENDS);
+        }
+        self.lecture
+    }
 }
 
 #[cfg(test)]
@@ -232,6 +277,9 @@ mod tests {
             ("Votes: https://lab.example/#r=AQ", "Votes", "#r=AQ"),
             ("\t<https://lab.example/?practice=03-a-7>", "", "?practice=03-a-7"),
             ("#logs=1+1/1", "", "#logs=1+1/1"),
+            ("[Votes](?lesson=a\\&last=3 \"A tip\")", "Votes", "?lesson=a&last=3"),
+            ("Open https://lab.example/?lesson=a.", "Open", "?lesson=a"),
+            ("See [it](https://x.example/a.pdf) in [the lab](?lesson=a)", "See it in the lab", "?lesson=a"),
             ("- [Figure 7](#logs=(a) 1 1 / (b) 1)", "Figure 7", "#logs=(a) 1 1 / (b) 1"),
             ("- [A mistake](?lesion=02-a)", "A mistake", "?lesion=02-a"),
         ] {
@@ -251,6 +299,29 @@ mod tests {
         ] {
             assert_eq!(titles_and_addresses(line), [(String::new(), None)], "{line}");
         }
+    }
+
+    #[test]
+    fn each_address_in_a_line_is_a_moment() {
+        let moments = titles_and_addresses("[A](?lesson=a), then [B](?lesson=b) or ?lesson=c");
+        let expected = [("A", "?lesson=a"), ("then B", "?lesson=b"), ("or", "?lesson=c")];
+        assert_eq!(moments, expected.map(|(title, address)| (title.into(), Some(address.into()))));
+    }
+
+    #[test]
+    fn notes_and_settings_are_kept_but_not_shown() {
+        let text = "---\r\ntitle: A\r\n---\r\n# One <!-- a -->\r\n<!-- n3\r\n# wins\r\n-->\r\n```\r\n# code\r\n?lesson=a";
+        let mut lecture = Lecture::read(text).unwrap();
+        let code = vec![Block::Line("# code".into()), Block::Line("?lesson=a".into())];
+        assert_eq!((lecture.title(), &lecture.moments[0].content), ("One", &Content::Text(code)));
+        lecture.moments.insert(0, Moment::of_address("B", "?lesson=b"));
+        lecture.moments.push(Moment::of_heading("Last"));
+        let written = lecture.text();
+        assert!(
+            written.starts_with("---\ntitle: A\n---\n") && written.contains("<!-- n3\n# wins\n-->"),
+            "{written}"
+        );
+        assert_eq!(Lecture::read(&written), Ok(lecture));
     }
 
     #[test]

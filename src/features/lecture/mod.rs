@@ -5,7 +5,7 @@
 //!
 //! | File | Job |
 //! | --- | --- |
-//! | `list` | reads and writes the text |
+//! | `list`, `line` | read and write the text |
 //! | `target` | what the address of a moment opens |
 //! | `adding` | turns what is on the stage into a moment |
 //! | `showing` | where the lecturer is while presenting |
@@ -13,6 +13,7 @@
 //! | `sheet` | what the room sees besides the stage: moments with text, and the bar |
 
 pub mod adding;
+mod line;
 pub mod list;
 pub mod sheet;
 pub mod showing;
@@ -127,6 +128,7 @@ impl Lectures {
     /// Says which limit it exceeds. Nothing has changed then.
     pub fn take(&mut self, text: String, page: &mut Page) -> Result<(), String> {
         Lecture::read(&text)?;
+        self.end(page);
         self.typed().replace(text);
         self.shows_text = false;
         self.follow_text(page);
@@ -152,12 +154,18 @@ impl Lectures {
                 self.follow_text(page);
             }
             LectureMsg::BringBack => {
+                self.end(page);
                 self.typed().bring_back();
                 self.follow_text(page);
             }
             LectureMsg::Open(None) => self.say(list::too_long(), page),
             LectureMsg::Open(Some(text)) => match self.take(text, page) {
-                Ok(()) => page.places.open(Some(Dialog::Lecture)),
+                Ok(()) => {
+                    page.places.open(Some(Dialog::Lecture));
+                    if self.text().contains(char::REPLACEMENT_CHARACTER) {
+                        self.say(t!("Some letters of this file cannot be read. Save it as UTF-8, and open it again.").into(), page);
+                    }
+                }
                 Err(why) => self.say(why, page),
             },
             LectureMsg::Save => self.save(page),
@@ -182,16 +190,18 @@ impl Lectures {
 
     /// The text has changed in any way, so the places of the moments mean something else now.
     fn follow_text(&mut self, page: &mut Page) {
+        let shown = self.moment().cloned();
         self.read();
-        self.end(page);
+        self.follow_shown(shown.as_ref(), page);
         self.removed = None;
         self.added = None;
         self.make_link(page);
     }
 
-    fn change_list(&mut self, page: &mut Page) {
-        let text = self.lecture.text();
-        self.typed().set(text);
+    fn change_list(&mut self, page: &mut Page, change: impl FnOnce(&mut Vec<Moment>)) {
+        let mut changed = self.lecture.clone();
+        change(&mut changed.moments);
+        self.typed().set(changed.text());
         self.follow_text(page);
     }
 
@@ -217,27 +227,24 @@ impl Lectures {
         if from.max(to) >= self.moments().len() {
             return;
         }
-        let moment = self.lecture.moments.remove(from);
-        self.lecture.moments.insert(to, moment);
-        self.change_list(page);
+        self.change_list(page, |moments| {
+            let moment = moments.remove(from);
+            moments.insert(to, moment);
+        });
         // The focus goes with the moment, so that the next press moves it on.
         page.places.focus(view::mover_id(to, to < from));
     }
 
     fn remove(&mut self, place: usize, page: &mut Page) {
-        if place >= self.moments().len() {
-            return;
-        }
-        let moment = self.lecture.moments.remove(place);
-        self.change_list(page);
+        let Some(moment) = self.moments().get(place).cloned() else { return };
+        self.change_list(page, |moments| _ = moments.remove(place));
         self.removed = Some(Removed { place, moment });
         page.places.focus(view::PUT_BACK);
     }
 
     fn put_back(&mut self, page: &mut Page) {
         let Some(Removed { place, moment }) = self.removed.take() else { return };
-        self.lecture.moments.insert(place, moment);
-        self.change_list(page);
+        self.change_list(page, |moments| moments.insert(place, moment));
         page.places.focus(view::moment_id(place));
     }
 

@@ -47,7 +47,7 @@ pub enum Shows {
     ImpossibleLogs,
     /// The moment cannot open. The text says why.
     Refused(String),
-    /// What the moment showed is gone, after a reload or outside the presenter view. It must open again.
+    /// What the moment showed is gone, after a reload, a change or a time outside the presenter view. It must open again.
     Interrupted,
 }
 
@@ -124,6 +124,27 @@ impl Lectures {
     pub fn show(&mut self, shows: Shows, page: &mut Page) {
         if let Some(showing) = &mut self.showing {
             showing.shows = shows;
+        }
+        self.store_place(page);
+    }
+
+    /// The list has changed. The lecturer stays at the moment that was `shown`, wherever it is now.
+    pub(super) fn follow_shown(&mut self, shown: Option<&Moment>, page: &mut Page) {
+        let moments = &self.lecture.moments;
+        let (Some(showing), Some(last)) = (&mut self.showing, moments.len().checked_sub(1)) else {
+            return self.end(page);
+        };
+        let was_on_detour = showing.is_on_detour();
+        let same = (0..=last).filter(|&place| moments.get(place) == shown);
+        if let Some(place) = same.min_by_key(|place| place.abs_diff(showing.place)) {
+            showing.place = place;
+        } else {
+            showing.place = showing.place.min(last);
+            showing.shows = Shows::Interrupted;
+        }
+        showing.trail.moments.clear();
+        if showing.shows == Shows::Stage && !was_on_detour {
+            showing.trail.note_moment(showing.place);
         }
         self.store_place(page);
     }

@@ -1,6 +1,9 @@
 //! What the address of a moment opens. It is an ordinary address of the lab, and `last` can name its last step.
 
+use std::rc::Rc;
+
 use percent_encoding::percent_decode_str;
+use recraft_script::library::Entry;
 use recraft_script::practice::quiz::Quiz;
 use recraft_script::slide::Slide;
 use recraft_share::scenario::BEGINS as SCENARIO_LINK;
@@ -43,6 +46,10 @@ pub fn names_something(place: &str) -> bool {
     opens(place, &parse(&query_of(place)).0).is_some()
 }
 
+pub fn no_quiz() -> &'static str {
+    t!("A quiz gives points, so it cannot be in a lecture. Add single questions instead.")
+}
+
 fn query_of(place: &str) -> String {
     let query = options(place).collect::<Vec<_>>().join("&");
     percent_decode_str(&query).decode_utf8_lossy().into_owned()
@@ -82,6 +89,15 @@ impl Target {
             )
             .into());
         };
+        if let (Some(first), Some(last)) = (start.step, start.last)
+            && last < first
+        {
+            return Err(t!(
+                "This moment begins at step {first}, so it cannot end at step {last}.",
+                first,
+                last
+            ));
+        }
         Ok(Self { opens, start })
     }
 
@@ -100,14 +116,11 @@ impl Target {
             return None;
         }
         match &self.opens {
-            Opens::Lesson(name) if library.lesson(name).is_none() => Some(unknown(name, library.lessons())),
+            Opens::Lesson(name) => self.problem_among(name, library.lessons()),
             Opens::Named(name) => {
-                let all = [&scenarios(), library.lessons(), library.experiments()].concat();
-                if all.iter().any(|entry| entry.name() == name) { None } else { Some(unknown(name, &all)) }
+                self.problem_among(name, &[&scenarios(), library.lessons(), library.experiments()].concat())
             }
-            Opens::Question(link) if Quiz::read(link).is_some() => Some(
-                t!("A quiz gives points, so it cannot be in a lecture. Add single questions instead.").into(),
-            ),
+            Opens::Question(link) if Quiz::read(link).is_some() => Some(no_quiz().into()),
             Opens::Question(link) => {
                 let kind = QuestionLink::read(link).map_or(link.as_str(), |question| question.kind);
                 if library.template(kind).is_some() {
@@ -119,8 +132,25 @@ impl Target {
                 ))
             }
             Opens::Logs(logs) => Slide::read(&logs.text).err().map(|unreadable| link::refusal(&unreadable)),
-            Opens::Lesson(_) | Opens::Preset | Opens::Link(_) => None,
+            Opens::Preset | Opens::Link(_) => None,
         }
+    }
+
+    fn problem_among(&self, name: &str, entries: &[Rc<Entry>]) -> Option<String> {
+        let Some(entry) = entries.iter().find(|entry| entry.name() == name) else {
+            return Some(unknown(name, entries));
+        };
+        // The end of a lesson counts as a step, and each game of a level has its own steps.
+        let step = self.start.step?;
+        if entry.scenario().is_level() || step <= entry.beats() + 1 {
+            return None;
+        }
+        Some(t!(
+            "“{name}” has no step {step}. Its last one is step {last}.",
+            name,
+            step,
+            last = entry.beats()
+        ))
     }
 }
 
@@ -145,6 +175,8 @@ mod tests {
         assert!(Target::read("?lesson=02-a&last=0").unwrap_err().contains("last=0"));
         let problem = |place| Target::read(place).unwrap().problem(&Library::of_project());
         assert!(problem("?lesson=02-leader-electon").unwrap().contains("02-leader-election"));
+        assert!(Target::read("?lesson=a&step=9&last=3").unwrap_err().contains("cannot end at step 3"));
+        assert!(problem("?lesson=02-leader-election&step=99").unwrap().contains("no step 99"));
         assert!(problem("?scenario=marge").unwrap().contains("“merge”"));
         assert!(problem("?practice=10").unwrap().contains("quiz"));
         assert!(problem("?practice=99-none-7").unwrap().contains("99-none-7"));

@@ -233,7 +233,7 @@ fn sharing(lectures: &Lectures, on: &Callback<Msg>) -> Element {
                 .child(p("note").child(t!("This lecture is too long for a link. Share its file instead.")));
         }
         Some(Link::Coming | Link::Nowhere) | None => {
-            part = part.child(p("dim").child(t!("Creating the link…")))
+            part = part.child(p("dim").child(t!("Creating the link…")));
         }
     }
     part.child(div("row").child(action("lecture-save", t!("Save as a file"), LectureMsg::Save, on)))

@@ -266,3 +266,20 @@ fn each_position_is_the_same_on_the_way_forward_and_back() {
         Ok(())
     });
 }
+
+#[test]
+fn a_reload_in_the_middle_of_a_slide_does_not_skip_its_figure() {
+    in_each_browser(|page| {
+        let slide = format!(
+            "<p class=fragment id=first>A</p>{}<p class=fragment id=later>B</p>",
+            figure("lab", TWO_CAPTIONS)
+        );
+        show(page, folder_of(page, "reload")?, &deck(&slide), "")?;
+        page.script::<()>(
+            "history.replaceState(null, '', '#/1/0/1'); document.body.id = ''; location.reload();",
+        )?;
+        page.find("#begun #slide.present #first.visible")?;
+        page.find("#lab .fragment:not(.visible)")?;
+        page.find("#later:not(.visible)").map(drop)
+    });
+}

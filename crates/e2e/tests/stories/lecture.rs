@@ -271,6 +271,8 @@ fn a_student_opens_the_link_and_a_reload_keeps_the_place() {
         at(page, 2, "stage")?;
         go(page, -1)?;
         at(page, 1, "stage")?;
+        go(page, -1)?;
+        at(page, 0, "text")?;
         page.find("#lecture-list")?.click()?;
         page.find("#moment-3")?.click()?;
         at(page, 3, "logs")?;
@@ -312,5 +314,50 @@ fn outside_a_lecture_the_clicker_works_after_a_click() {
         page.find("#ask-history")?;
         page.press("s")?;
         wait_until(page, "document.getElementById('logs-term')?.value === '7'")
+    });
+}
+
+#[test]
+fn the_lecturer_keeps_the_place_while_the_list_changes() {
+    in_each_browser(|page| {
+        present(page, "?lesson=05-repairing-logs&step=2&last=2\n# Two\n# Three")?;
+        at_beat(page, 1)?;
+        page.find("#lecture-list")?.click()?;
+        page.find("#moment-down-0")?.click()?;
+        page.find("#moment-1[aria-current=true]")?;
+        for opens_field in ["s", "k"] {
+            page.press(key::PAGE_DOWN)?;
+            page.find(".app:not([inert]) #lecture-bar[data-place='1']")?;
+            if opens_field == "s" {
+                page.press("s")?;
+            } else {
+                page.press_holding(key::CONTROL, "k")?;
+            }
+            page.find(":is(textarea, input):focus")?;
+        }
+        page.press(key::PAGE_DOWN)?;
+        page.find(".app:not([inert]) #lecture-list")?.click()?;
+        page.find("#moment-remove-1")?.click()?;
+        page.find("#lecture-present")?.click()?;
+        at(page, 1, "text")?;
+        assert_eq!(page.find("#lecture-sheet")?.text()?, "Three");
+        Ok(())
+    });
+}
+
+#[test]
+fn a_lecture_neither_shows_nor_loses_an_answer_of_a_quiz() {
+    in_each_browser(|page| {
+        page.open_as_is("practice=2:1,3")?;
+        page.find("#quiz")?;
+        page.press("m")?;
+        page.wait_for_text("A quiz gives points")?;
+        write(page, "# One")?;
+        page.find("#lecture-present:not([aria-disabled])")?.click()?;
+        at(page, 0, "text")?;
+        page.press(key::ESCAPE)?;
+        crate::lessons::choose(page, 0)?;
+        page.find("#lesson-next")?.click()?;
+        wait_until(page, "localStorage.getItem('recraft-work')")
     });
 }

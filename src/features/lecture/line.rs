@@ -1,0 +1,89 @@
+//! One line of a lecture: its heading, its bullet, and the addresses of the lab in it.
+
+use super::target::{names_something, place_in};
+
+/// An address of the lab, and the words around it.
+pub struct Linked {
+    pub title: String,
+    pub address: String,
+}
+
+pub fn heading_of(line: &str) -> Option<&str> {
+    let words = line.strip_prefix('#')?.trim_start_matches('#');
+    if words.is_empty() || words.starts_with(char::is_whitespace) { Some(words.trim()) } else { None }
+}
+
+/// The words of an item of a list, which begins with a sign or a number.
+pub fn bullet_of(line: &str) -> Option<&str> {
+    let after_number = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let words = if after_number.len() < line.len() {
+        after_number.strip_prefix(['.', ')'])?
+    } else {
+        line.strip_prefix(['-', '*', '+', '•'])?
+    };
+    if words.starts_with(char::is_whitespace) { Some(words.trim_start()) } else { None }
+}
+
+/// The addresses of the lab in a line: in links, or else as words. Each has the words before it as its title, and the last one
+/// also has those after it.
+pub fn links_in(line: &str) -> Vec<Linked> {
+    let mut links: Vec<Linked> = Vec::new();
+    let mut words = String::new();
+    let mut rest = line;
+    while let Some((before, after)) = rest.split_once("](") {
+        let end = closing_bracket(after).unwrap_or(after.len());
+        words += &match before.rsplit_once('[') {
+            Some((lead, inside)) => format!("{lead}{inside}"),
+            None => before.to_owned(),
+        };
+        // In Markdown, a tip in quotation marks can follow the address.
+        let target = after[..end].split(" \"").next().unwrap_or_default();
+        if let Some(address) = address_of(target) {
+            links.push(Linked { title: std::mem::take(&mut words), address });
+        }
+        rest = after.get(end + 1..).unwrap_or_default();
+    }
+    for word in rest.split_inclusive(char::is_whitespace) {
+        // An address can stand at the end of a sentence.
+        match address_of(word.trim_end().trim_end_matches(['.', ',', ';', '。'])) {
+            Some(address) => links.push(Linked { title: std::mem::take(&mut words), address }),
+            None => words += word,
+        }
+    }
+    if let Some(last) = links.last_mut() {
+        last.title += &words;
+    }
+    for link in &mut links {
+        link.title =
+            link.title.trim_matches(|sign: char| sign.is_whitespace() || ":,-–".contains(sign)).into();
+    }
+    links
+}
+
+/// Where the bracket closes that has opened before this text. Names such as `(a)` have brackets, too.
+fn closing_bracket(text: &str) -> Option<usize> {
+    let mut depth = 0_usize;
+    for (place, sign) in text.char_indices() {
+        match sign {
+            '(' => depth += 1,
+            ')' if depth == 0 => return Some(place),
+            ')' => depth -= 1,
+            _ => {}
+        }
+    }
+    None
+}
+
+fn address_of(written: &str) -> Option<String> {
+    // Editors of Markdown and HTML protect some signs. An address of the lab has no backslash of its own.
+    let whole =
+        written.trim().trim_start_matches('<').trim_end_matches('>').replace("&amp;", "&").replace('\\', "");
+    let place = place_in(&whole)?;
+    let is_ours = if place.len() == whole.len() {
+        // It can mean no other site. So a typing mistake in it gets a message.
+        place.contains('=')
+    } else {
+        !whole.starts_with('`') && names_something(place)
+    };
+    if is_ours { Some(place.into()) } else { None }
+}
