@@ -44,7 +44,11 @@ impl ShortNames {
     fn of_length(length_max: usize, names: &NodeNames) -> Self {
         let names = names.written();
         let whole: Vec<Arc<str>> = names.values().map(|name| name.as_str().into()).collect();
-        let shortened = short(&whole, length_max);
+        let is_too_long = whole.iter().any(|name| columns(name) > length_max);
+        let shortened = match initials(&whole, length_max) {
+            Some(initials) if is_too_long => initials,
+            _ => short(&whole, length_max),
+        };
         let mut uses: BTreeMap<&str, usize> = BTreeMap::new();
         for form in &shortened {
             *uses.entry(form).or_default() += 1;
@@ -88,9 +92,32 @@ impl ShortNames {
     }
 }
 
+/// `S1` for `Server 1`, as people shorten it on a slide. `None` unless each name is a word and a number, and then fits.
+fn initials(names: &[Arc<str>], length_max: usize) -> Option<Vec<String>> {
+    let mut forms = Vec::new();
+    for name in names {
+        let (word, number) = name.split_once(' ')?;
+        let form = format!("{}{number}", word.chars().next()?);
+        if !number.bytes().all(|byte| byte.is_ascii_digit()) || columns(&form) > length_max {
+            return None;
+        }
+        forms.push(form);
+    }
+    Some(forms)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_word_with_a_number_becomes_its_initial() {
+        let names = (1..).map(NodeId).zip(["Server 1", "Server 2"].map(String::from)).collect();
+        assert_eq!(
+            [5, 8].map(|length| ShortNames::of_length(length, &names).of(NodeId(2))),
+            ["S2", "Server 2"]
+        );
+    }
 
     #[test]
     fn the_nodes_of_a_log_keep_the_part_in_which_their_names_differ() {

@@ -9,7 +9,7 @@ pub mod view;
 use recraft_scene::view::Crowning;
 use recraft_words::t;
 
-use crate::browser::select_in;
+use crate::browser::{replace_text, select_in};
 use crate::keep::{self, TypedText};
 use crate::msg::{Msg, SharingMsg, StartLogsMsg};
 use crate::page::Page;
@@ -172,6 +172,8 @@ impl StartLogs {
             }
             (StartLogsMsg::Change(change), Some(draft)) => {
                 draft.change(&change);
+                // Otherwise, the browser's own Undo would mix the old text with the new one.
+                replace_text(FIELD, &draft.text);
                 self.store();
                 // The button can go away with its note.
                 page.places.focus(FIELD);

@@ -56,9 +56,9 @@ pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Eleme
             div("")
                 .id("logs-verdict")
                 .role("status")
-                .children(readings.iter().enumerate().map(|(place, one)| reading(one, place, on)))
                 .child(draft.problem.as_ref().map_or_else(|| verdict(draft), |found| problem(found, draft)))
                 .child(draft.more_nodes.as_ref().map(|more| more_nodes(more, on)))
+                .children(readings.iter().enumerate().map(|(place, one)| reading(one, place, on)))
                 .child(draft.is_example.then(|| p("note").child(example))),
         )
         .child(grey(history, draft.history.as_ref().err().map(String::as_str)).on_click(tell(StartLogsMsg::History)))

@@ -25,13 +25,14 @@ pub fn any_of<T: Argument>(items: impl IntoIterator<Item = T>) -> String {
 }
 
 /// Turns `text` into a sentence with a capital letter and a full stop. A name such as n5 keeps its small
-/// letter. A full stop that is there already stays the only one.
+/// letter, and so does the key in `x = 1`. A full stop that is there already stays the only one.
 #[must_use]
 pub fn sentence(text: &str, names: &NodeNames) -> String {
     let mut letters = text.chars();
     let is_name = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit()) || names.begin(text);
+    let is_key = text.split(' ').nth(1) == Some("=");
     let sentence: String = match letters.next() {
-        Some(first) if !is_name => first.to_uppercase().chain(letters).collect(),
+        Some(first) if !is_name && !is_key => first.to_uppercase().chain(letters).collect(),
         _ => text.to_owned(),
     };
     with_full_stop(&sentence)
@@ -183,6 +184,7 @@ mod tests {
     fn sentences_get_a_capital_letter_but_node_names_do_not() {
         assert_eq!(sentence("waiting for votes", NUMBERS), "Waiting for votes.");
         assert_eq!(sentence("Nothing happened.", NUMBERS), "Nothing happened.");
+        assert_eq!(sentence("x = 1 was committed", NUMBERS), "x = 1 was committed.");
         assert_eq!(
             (sentence("n5 leads", NUMBERS).as_str(), sentence("", NUMBERS).as_str()),
             ("n5 leads.", ".")
