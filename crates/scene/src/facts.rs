@@ -17,6 +17,7 @@ use recraft_telling::harm::Told;
 
 use crate::face::has_only_terms;
 use crate::kin::{Ancestry, Kin, hue_of_first, kinship};
+use crate::order::Order;
 use crate::palette::{Ink, Tone, step_of_term};
 use crate::proposal::Proposal;
 
@@ -116,7 +117,7 @@ fn ancestries(lineage: &Lineage) -> Vec<Ancestry> {
     };
     let mut records: Vec<&ClusterRecord> = lineage.iter().collect();
     // In this order, a new cluster does not change the colours of the others.
-    records.sort_by_key(|record| (record.born_us, record.cluster));
+    records.order_by_key(|record| (record.born_us, record.cluster));
     records.into_iter().map(ancestry).collect()
 }
 

@@ -67,6 +67,7 @@ pub mod kin;
 pub mod layout;
 pub mod motion;
 pub mod name_look;
+mod order;
 pub mod paint;
 pub mod palette;
 pub mod proposal;

@@ -8,6 +8,7 @@ use recraft_words::{NodeNames, t};
 use crate::camera::Camera;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::layout::{LEAST_LETTERS, NOTE, Places, Plan, SMALL, Spot, is_wide, seats_in_row};
+use crate::order::Order;
 use crate::scene::BOLD;
 use crate::short_names::ShortNames;
 use crate::subject::Client;
@@ -199,7 +200,7 @@ impl Seating {
             places.spots.push(Spot { node, at: grid.foot, radius: radius.min(step / 2.0) });
             grid.foot.x += step;
         }
-        places.spots.sort_by_key(|spot| spot.node);
+        places.spots.order_by_key(|spot| spot.node);
         seats_in_row(plan, Rect { y: top, h: CLIENTS * letters, ..area }, &mut places);
         Places { grid: Some(grid), ..places }
     }

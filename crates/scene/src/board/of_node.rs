@@ -15,6 +15,7 @@ use recraft_words::t;
 
 use crate::facts::Facts;
 use crate::geometry::Rect;
+use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BoardMark, Mark, Scene};
 use crate::short_names::ShortNames;
@@ -63,7 +64,7 @@ impl<'a> Knowledge<'a> {
         let met = self.turn.iter().map(Turn::sender).chain([me.id()]);
         let known = me.configuration().everyone().union(&met.collect());
         let mut nodes: Vec<NodeId> = known.iter().collect();
-        nodes.sort_by_key(|&node| first_key(node));
+        nodes.order_by_key(|&node| first_key(node));
         let mut rows = Vec::new();
         for (nth, &node) in nodes.iter().enumerate() {
             let (row, veil) = self.row(facts, node);
@@ -95,7 +96,7 @@ impl<'a> Knowledge<'a> {
             board.groups.push(Group { name: name(facts, other.cluster, true), bands: Vec::new(), rows });
         }
         // The whole board has this order, too.
-        board.groups.sort_by_key(|group| {
+        board.groups.order_by_key(|group| {
             Some(plan.participant(group.name.cluster)?.ranges.ranges().first()?.start.as_str())
         });
     }

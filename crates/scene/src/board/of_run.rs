@@ -14,6 +14,7 @@ use recraft_telling::safety::SafeEntries;
 use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
+use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::short_names::ShortNames;
 use crate::subject::of_run::{RULES_MAX, split_plan};
@@ -61,10 +62,10 @@ impl<'a> Board<'a> {
                 None => board.spares.push(node.id),
             }
         }
-        seated.sort_by(|a, b| a.0.cmp(&b.0));
+        seated.order_by(|a, b| a.0.cmp(&b.0));
         // A cluster has one outline, also if its last nodes will enter different subclusters.
         let order: Vec<ClusterId> = seated.iter().map(|(rank, _)| rank.cluster).collect();
-        seated.sort_by_key(|(rank, _)| order.iter().position(|cluster| *cluster == rank.cluster));
+        seated.order_by_key(|(rank, _)| order.iter().position(|cluster| *cluster == rank.cluster));
         let leader_of_progress = leader_of_progress(facts, view, cue);
         board.leader_of_progress = leader_of_progress.map(|leader| leader.id);
         for same in seated.chunk_by(|a, b| a.0.cluster == b.0.cluster) {

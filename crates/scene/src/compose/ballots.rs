@@ -12,6 +12,7 @@ use recraft_words::{NodeNames, t, tn};
 use crate::geometry::{Bow, Point, Rect, limited, pt};
 use crate::layout::{LEAST_LETTERS, Places, Reach};
 use crate::motion::Motion;
+use crate::order::Order;
 use crate::scene::{BOLD, Ballot, BallotForm, Ballots, Mark, RowMark, Scene, Tray, VoteArrow};
 use crate::short_names::ShortNames;
 use crate::subject::{Election, Seeker, Subject};
@@ -107,7 +108,7 @@ impl<'a> Count<'a> {
         // The order does not depend on the votes, so that no tray jumps when a vote arrives.
         let mut elections = elections.to_vec();
         let x = |election: &Election| anchor(self.places, election).centre().x.round() as i32;
-        elections.sort_by_key(|election| (x(election), election.candidate()));
+        elections.order_by_key(|election| (x(election), election.candidate()));
         let size = limited(TEXT * strip.h, LEAST_LETTERS, TEXT_MAX);
         let (above, below) = (0.11 * strip.h, Tray::SENTENCE * size + 1.0);
         let row = Rect { y: strip.y + above, h: strip.h - above - below, ..strip };
@@ -147,7 +148,7 @@ impl<'a> Count<'a> {
             is_given: tally.have.contains(voter),
         };
         let mut ballots: Vec<Ballot> = tally.of.iter().map(ballot).collect();
-        ballots.sort_by(|a, b| a.x.total_cmp(&b.x));
+        ballots.order_by(|a, b| a.x.total_cmp(&b.x));
         ballots
     }
 
@@ -158,7 +159,7 @@ impl<'a> Count<'a> {
             middle.x + middle.y
         };
         let mut tallies: Vec<&Tally> = election.tallies.iter().collect();
-        tallies.sort_by(|a, b| place(a).total_cmp(&place(b)));
+        tallies.order_by(|a, b| place(a).total_cmp(&place(b)));
         tallies
     }
 

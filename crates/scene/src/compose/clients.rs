@@ -8,6 +8,7 @@ use recraft_words::{t, tn};
 use crate::geometry::Bow;
 use crate::layout::{Guest, LEAST_LETTERS, Places};
 use crate::motion::Motion;
+use crate::order::Order;
 use crate::scene::{ClientMark, Mark, Part, Scene, Trace, Voice};
 use crate::subject::{AnyClient, Client, Group, Subject};
 use crate::text::{clip, width};
@@ -112,7 +113,7 @@ pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     let is_shown = |client: &&Client| is_lit(client) || client.is_wronged();
     let mut clients: Vec<&Client> = subject.clients.iter().filter(is_shown).collect();
     // In this order, a new request does not change which line is on top.
-    clients.sort_by_key(|client| client.id);
+    clients.order_by_key(|client| client.id);
     scene.marks.extend(clients.into_iter().filter_map(line));
 }
 

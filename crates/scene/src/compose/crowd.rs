@@ -7,6 +7,7 @@ use recraft_sim::flight::Endpoint;
 use recraft_telling::glyph::Glyph;
 
 use crate::geometry::{Bow, Point};
+use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Mark, Scene, Speck, Swarm, Words};
 use crate::subject::Message;
@@ -68,7 +69,7 @@ impl Crowd {
     /// Adds the messages to the picture. Heartbeats are at the back. All messages are behind the nodes, so
     /// that they do not cover the names.
     pub(super) fn settle(mut self, scene: &mut Scene, word: f32) {
-        self.swarms.sort_by_key(|swarm| swarm.glyph != Glyph::Heartbeat);
+        self.swarms.order_by_key(|swarm| swarm.glyph != Glyph::Heartbeat);
         let nodes = scene.marks.iter().position(|mark| matches!(mark, Mark::Strip(_) | Mark::Node(_)));
         let nodes = nodes.unwrap_or(scene.marks.len());
         scene.marks.splice(nodes..nodes, self.swarms.into_iter().map(Mark::Swarm));

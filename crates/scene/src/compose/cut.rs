@@ -8,6 +8,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use crate::geometry::{Point, Rect};
 use crate::layout::Spot;
 use crate::motion::Motion;
+use crate::order::Order;
 use crate::scene::{CellTerms, Cut, Mark, Scene, Title};
 use crate::subject::Subject;
 
@@ -51,7 +52,7 @@ impl Division {
                 return Some(Self { enclosed, parting: Some(parting), sites });
             }
             // The largest side stays outside. Of equal ones, it is the last: the nodes that a command does not name.
-            open.sort_by_key(NodeSet::len);
+            open.order_by_key(NodeSet::len);
             enclosed.extend(open.drain(..open.len() - 1));
         }
         Some(Self { enclosed, parting: None, sites: sites(&open, motion) })

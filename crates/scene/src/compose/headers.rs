@@ -6,6 +6,7 @@ use recraft_words::{t, tn};
 use crate::geometry::{Rect, pt};
 use crate::layout::{Head, Home, SMALL, is_wide};
 use crate::motion::Motion;
+use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{KeyGrip, KeyThing, Keys, Mark, Scene, Words};
 use crate::subject::{Group, KeyValue, Role, Service, Subject};
@@ -154,7 +155,7 @@ fn add_values(piece: &mut Keys, service: &Service) {
         }
         shown.push(value);
     }
-    shown.sort_by_key(|value| value.key);
+    shown.order_by_key(|value| value.key);
     piece.more = service.stored.saturating_sub(shown.iter().filter(|value| value.has_value).count());
     let thing = |value: &KeyValue| KeyThing {
         key: value.key.to_string(),
@@ -172,7 +173,7 @@ pub(super) fn title_of_spares(subject: &Subject, view: &View, motion: &Motion, p
     let places = motion.seen();
     let spares = subject.nodes.iter().filter(|node| node.role == Role::Spare && node.member_of.is_none());
     let mut spots: Vec<_> = spares.filter_map(|node| places.spot(node.id)).collect();
-    spots.sort_by(|a, b| a.at.y.total_cmp(&b.at.y));
+    spots.order_by(|a, b| a.at.y.total_cmp(&b.at.y));
     let (Some(first), Some(last)) = (spots.first(), spots.last()) else { return };
     let size = places.word_size;
     let above = pt(first.at.x, first.at.y - first.radius - size * 1.2);

@@ -9,6 +9,7 @@
 //! front of the picture on purpose, and follow what they are about: the text of a gesture, and the number of a swarm.
 
 use crate::geometry::{Point, Rect};
+use crate::order::Order;
 use crate::scene::{Mark, Scene};
 
 use super::space::Space;
@@ -100,7 +101,7 @@ impl<'a> Placer<'a> {
     /// Adds the labels to the scene, and takes their room from the space.
     pub(super) fn place(mut self, space: &mut Space, scene: &mut Scene) {
         // Labels of the same rank keep their order.
-        self.labels.sort_by_key(|label| label.rank);
+        self.labels.order_by_key(|label| label.rank);
         for label in self.labels {
             if let Some(Choice { marks, areas }) = choose(label, space) {
                 space.take(areas);

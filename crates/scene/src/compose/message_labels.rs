@@ -9,6 +9,7 @@ use recraft_sim::flight::FlightId;
 use recraft_telling::glyph::Glyph;
 
 use crate::geometry::{Point, Rect, pt};
+use crate::order::Order;
 use crate::scene::{FlightMark, Mark, Scene};
 use crate::view::{Labels, View};
 
@@ -53,7 +54,7 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
     let has_counts = !scene.cue.is_sparing;
     let mut flights = labelled(scene);
     let was_shown = |flight: &FlightMark| matches!(before.get(&flight.id), Some(Fate::Shown(_)));
-    flights.sort_by_key(|flight| (rank(flight), !was_shown(flight)));
+    flights.order_by_key(|flight| (rank(flight), !was_shown(flight)));
     let mut counts: Table<String, usize> = Table::new();
     for text in flights.iter().filter_map(|flight| flight.label.clone()) {
         *counts.or_insert_with(text, || 0) += 1;

@@ -7,6 +7,7 @@
 use std::f32::consts::PI;
 
 use crate::geometry::{Point, Rect, limited, pt};
+use crate::order::Order;
 
 /// The number of directions that are tried for a straight line.
 const DIRECTIONS: u32 = 48;
@@ -129,7 +130,7 @@ fn common_edges(tiles: &[Tile]) -> Vec<Line> {
             }
         }
     }
-    pieces.sort_by(|a, b| (a.0.x + a.0.y).total_cmp(&(b.0.x + b.0.y)));
+    pieces.order_by(|a, b| (a.0.x + a.0.y).total_cmp(&(b.0.x + b.0.y)));
     let is_upright = |line: &Line| (line.1.x - line.0.x).abs() < 1.0;
     let mut lines: Vec<Line> = Vec::new();
     for piece in pieces {

@@ -7,6 +7,7 @@ use crate::face::CellFace;
 use crate::geometry::{Point, pt};
 use crate::hit::inside;
 use crate::layout::LEAST_LETTERS;
+use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Align, Cell, Face, Mark, Pointer, Scene, Strip, Words};
 use crate::subject::Subject;
@@ -24,7 +25,7 @@ pub(super) fn pointers(subject: &Subject, scene: &Scene, placer: &mut Placer) {
     let is_leader =
         |strip: &Strip| scene.node(strip.node).is_some_and(|it| matches!(it.face, Face::Leader { .. }));
     let mut strips: Vec<&Strip> = scene.strips().collect();
-    strips.sort_by_key(|strip| (!scene.cue.names(Shown::Node(strip.node)), !is_leader(strip)));
+    strips.order_by_key(|strip| (!scene.cue.names(Shown::Node(strip.node)), !is_leader(strip)));
     for letter in ['J', 'P', 'N', 'A'] {
         let mut choices = Vec::new();
         let mut first_look = None;

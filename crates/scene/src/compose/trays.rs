@@ -2,6 +2,7 @@
 //! stand side by side in the middle.
 
 use crate::geometry::{Rect, limited};
+use crate::order::Order;
 use crate::scene::{BallotForm, Ballots, Tray};
 
 /// The room between two ballots, and at each end of a tray, relative to the text size.
@@ -54,7 +55,7 @@ impl<'a> Slot<'a> {
         if are_inside && ballots.windows(2).all(|pair| pair[1].x - pair[0].x >= self.pitch) {
             return;
         }
-        ballots.sort_by_key(|ballot| ballot.voter);
+        ballots.order_by_key(|ballot| ballot.voter);
         let pitch = (to - from) / ballots.len() as f32;
         for (place, ballot) in ballots.iter_mut().enumerate() {
             ballot.x = from + pitch * (place as f32 + 0.5);

@@ -5,6 +5,7 @@ use recraft_words::t;
 use crate::geometry::{Bow, Point, pt};
 use crate::hit::inside;
 use crate::layout::{LEAST_LETTERS, Reach};
+use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Align, Mark, NodeMark, Scene, Trace, Words, YouMark};
 use crate::subject::Subject;
@@ -40,7 +41,7 @@ pub(super) fn mark(subject: &Subject, arrows: &[Bow], scene: &mut Scene, placer:
         let corners = words.bounds().corners();
         scene.hulls().any(|hull| corners.iter().all(|corner| inside(&hull.outline, *corner)))
     };
-    choices.sort_by_key(|words| (is_crossed(words, &lines), !is_in_a_hull(words)));
+    choices.order_by_key(|words| (is_crossed(words, &lines), !is_in_a_hull(words)));
     placer.offer(Rank::Title, choices.into_iter().map(Mark::Words));
     // Behind the nodes, the ring does not cross a crown.
     let is_above = |mark: &Mark| matches!(mark, Mark::Node(_) | Mark::Flight(_) | Mark::Swarm(_));

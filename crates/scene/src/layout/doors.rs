@@ -4,6 +4,7 @@ use recraft_protocol::types::ClientId;
 
 use crate::geometry::{Point, pt};
 use crate::hit::inside;
+use crate::order::Order;
 
 use super::{Home, Places, Plan};
 
@@ -64,7 +65,7 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         };
         let seat = |guest, x: f32, y, room| Seat { guest, group, at: pt(x + voice, y), room };
         let mut spoken: Vec<_> = here.iter().enumerate().collect();
-        spoken.sort_by_key(|(_, client)| **client);
+        spoken.order_by_key(|(_, client)| **client);
         seats.extend(spoken.into_iter().map(|(place, &client)| {
             let room = if is_oval { room } else { slot };
             seat(Guest::One(client), left(corners.map_or(place, |corners| corners[place])), y, room)

@@ -29,6 +29,7 @@ use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 
 use crate::board::grid::Grid;
 use crate::geometry::{Point, Rect, pt};
+use crate::order::Order;
 use crate::subject::{Client, Group, Subject};
 use crate::view::{Covered, View};
 
@@ -486,7 +487,7 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let at = along(beside, number, spares.len(), spare_radius * 2.6, scale.word * 1.6);
         places.spots.push(Spot { node, at, radius: spare_radius });
     }
-    places.spots.sort_by_key(|spot| spot.node);
+    places.spots.order_by_key(|spot| spot.node);
     places.seats = doors::seats(plan, &places);
     Places { ballots, manager, ..places }
 }

@@ -9,6 +9,7 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use crate::contour::{rounded, sides};
 use crate::geometry::{Point, Rect, limited};
 use crate::hit::inside;
+use crate::order::Order;
 
 use super::clearance::corner_radius;
 use super::patchwork::{Patch, Patchwork};
@@ -156,7 +157,7 @@ fn possible_lanes(tenants: &[Tenant], shapes: &Shapes, places: &Places, narrowes
         let apart = own.filter(|other| !shapes.are_in_one_piece(&one.room, &other.room));
         pairs.extend(apart.map(|other| (one.room, other.room)));
     }
-    pairs.sort_by_key(|(one, other)| one.frame.centre().distance(other.frame.centre()) as i32);
+    pairs.order_by_key(|(one, other)| one.frame.centre().distance(other.frame.centre()) as i32);
     pairs.truncate(PAIRS_MAX);
 
     let mut lanes = Vec::new();
@@ -191,7 +192,7 @@ fn possible_lanes(tenants: &[Tenant], shapes: &Shapes, places: &Places, narrowes
 fn free_rows(frame: Rect, bodies: &[Rect], height: f32) -> Vec<Rect> {
     let mut bodies = bodies.to_vec();
     bodies.push(Rect { y: frame.bottom(), ..frame });
-    bodies.sort_by(|a, b| a.y.total_cmp(&b.y));
+    bodies.order_by(|a, b| a.y.total_cmp(&b.y));
     let (mut strips, mut y) = (Vec::new(), frame.y);
     for body in bodies {
         let h = body.y.min(frame.bottom()) - y;
@@ -200,7 +201,7 @@ fn free_rows(frame: Rect, bodies: &[Rect], height: f32) -> Vec<Rect> {
         }
         y = y.max(body.bottom());
     }
-    strips.sort_by(|a, b| b.h.total_cmp(&a.h));
+    strips.order_by(|a, b| b.h.total_cmp(&a.h));
     strips
 }
 
@@ -217,6 +218,6 @@ fn ledges(border: &[Point]) -> Vec<Rect> {
     let upper = sides(border).filter(|(from, to)| to.x > from.x + 1.0);
     let mut ledges: Vec<Rect> =
         upper.map(|(from, to)| Rect::new(from.x, from.y, to.x - from.x, 0.0)).collect();
-    ledges.sort_by_key(|ledge| (ledge.y as i32, ledge.x as i32));
+    ledges.order_by_key(|ledge| (ledge.y as i32, ledge.x as i32));
     ledges
 }

@@ -3,6 +3,7 @@
 use recraft_protocol::types::ClusterId;
 
 use crate::geometry::{Point, Rect, pt};
+use crate::order::Order;
 
 /// Edges that are nearer to each other than this are the same edge. In pixels.
 const SAME: f32 = 1.0;
@@ -125,7 +126,7 @@ impl Patchwork {
 
 fn lines(edges: impl Iterator<Item = f32>) -> Vec<f32> {
     let mut lines: Vec<f32> = edges.collect();
-    lines.sort_by(f32::total_cmp);
+    lines.order_by(f32::total_cmp);
     lines.dedup_by(|line, before| *line - *before <= SAME);
     lines
 }

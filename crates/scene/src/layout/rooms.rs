@@ -1,6 +1,7 @@
 //! Divides the box of a block among its nodes, so that each node has a room of its own.
 
 use crate::geometry::{Point, Rect};
+use crate::order::Order;
 
 /// The rooms for nodes of this radius at these seats. Together they fill `frame`. Columns come before rows, so a node
 /// that has a column of its own gets all of it.
@@ -27,7 +28,7 @@ pub(super) fn divide(frame: Rect, seats: &[Point], radius: f32) -> Vec<Rect> {
 /// The middle of the first gap between these numbers through which a line can pass without touching a node.
 fn border(numbers: impl Iterator<Item = f32>, radius: f32) -> Option<f32> {
     let mut numbers: Vec<f32> = numbers.collect();
-    numbers.sort_by(f32::total_cmp);
+    numbers.order_by(f32::total_cmp);
     let gap = numbers.windows(2).find(|pair| pair[1] - pair[0] > 2.2 * radius)?;
     Some(f32::midpoint(gap[0], gap[1]))
 }

@@ -6,6 +6,7 @@ use recraft_words::t;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
+use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BOLD, Face, Mark, NodeMark, Scene};
 use crate::text::width;
@@ -40,7 +41,7 @@ pub(super) fn nodes(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     let all = marks.iter().filter_map(|mark| if let Mark::Node(node) = mark { Some(node) } else { None });
     let (mut followers, others): (Vec<&NodeMark>, Vec<&NodeMark>) =
         all.partition(|node| is_crowd && node.face == Face::Follower && !node.is_learner);
-    followers.sort_by_key(|node| style(node));
+    followers.order_by_key(|node| style(node));
     followers.iter().for_each(|node| halo(node, brush));
     rings(&followers, brush);
     for follower in followers {

@@ -8,6 +8,7 @@ use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_words::t;
 
 use crate::geometry::{Point, pt};
+use crate::order::Order;
 use crate::palette::{Theme, step_of_term};
 use crate::view::Target;
 use recraft_telling::glyph::Glyph;
@@ -315,7 +316,7 @@ impl<'a> Plan<'a> {
             }
         }
         // Sort lines by their look, so that similar ones are drawn together. The selected line is on top.
-        lines.sort_by_key(|line| (line.chosen, !line.dim, line.weight, line.hue, line.id));
+        lines.order_by_key(|line| (line.chosen, !line.dim, line.weight, line.hue, line.id));
         lines
     }
 

@@ -10,6 +10,7 @@ use recraft_sim::world::World;
 use recraft_telling::glyph::Glyph;
 
 use crate::kin::Kin;
+use crate::order::Order;
 use crate::short_names::ShortNames;
 
 use super::chronicle::{Axis, Chronicle, Colour, Event, Life, Period, Standing, Way, Waypoint};
@@ -25,7 +26,7 @@ pub(super) fn chronicle<'a>(world: &'a World, lives: &'a Lives, look: &'a Look<'
     let mut nodes: Vec<Life> =
         world.servers().map(|server| past.life(server.id(), server.node_or_disk().cluster())).collect();
     // Spare nodes are last.
-    nodes.sort_by_key(|life| (life.cluster.is_none(), life.cluster, life.node));
+    nodes.order_by_key(|life| (life.cluster.is_none(), life.cluster, life.node));
     Chronicle {
         now_us: world.now_us() as f64,
         axis: Axis::Time,

@@ -7,6 +7,7 @@ use crate::compose::labels::{Placer, Rank};
 use crate::compose::you::{is_crossed, ring_radius, words};
 use crate::geometry::{Bow, Point, pt};
 use crate::layout::LEAST_LETTERS;
+use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Align, Arrow, Mark, Scene, YouMark};
 use crate::subject::Vote;
@@ -77,7 +78,7 @@ pub(super) fn ballot(
             choices.push(label(at.plus(pt(0.0, below)), Align::Middle));
             choices.push(label(at.plus(pt(0.5 * size, below)), Align::End));
             choices.push(label(at.plus(pt(-0.5 * size, below)), Align::Start));
-            choices.sort_by_key(|words| is_crossed(words, arrows));
+            choices.order_by_key(|words| is_crossed(words, arrows));
             placer.offer(Rank::Status, choices.into_iter().map(Mark::Words));
         }
     } else if let (Some(Vote::Unused), Some(node)) = (vote, scene.node(you)) {

@@ -7,6 +7,7 @@ use recraft_words::t;
 use crate::compose::labels::Rank;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::layout::Spot;
+use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::scene::{Arrow, BOLD, Bubble, Loose, Mark, YouMark};
 use crate::subject::{Exchange, Subject};
@@ -66,11 +67,12 @@ pub(super) fn choices(
         }
         // A refusal stays near its arrow, which says for whom it is.
         let best = if arrow.from == ways.you { arrow.path.at(0.5) } else { ways.middle() };
-        beside
-            .sort_by_key(|bubble| (covers(bubble, &arrow.path), bubble.frame.centre().distance(best) as u32));
+        beside.order_by_key(|bubble| {
+            (covers(bubble, &arrow.path), bubble.frame.centre().distance(best) as u32)
+        });
         bubbles.extend(beside);
     }
-    bubbles.sort_by_key(|bubble| others.iter().any(|other| covers(bubble, other)));
+    bubbles.order_by_key(|bubble| others.iter().any(|other| covers(bubble, other)));
     bubbles.into_iter().map(|bubble| vec![Mark::You(YouMark::Bubble(bubble))]).collect()
 }
 

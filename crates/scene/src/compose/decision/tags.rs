@@ -7,6 +7,7 @@ use recraft_words::t;
 use crate::compose::ballots;
 use crate::geometry::{Rect, limited, pt};
 use crate::layout::LEAST_LETTERS;
+use crate::order::Order;
 use crate::scene::{BOLD, Mark, NodeMark, Scene, Tag, TagLook, YouMark};
 use crate::subject::{Decision, Election, Subject, Vote};
 use crate::text::width;
@@ -28,7 +29,7 @@ pub(super) fn tags(subject: &Subject, you: NodeId, decision: &Decision, scene: &
 /// A tag can be wider than its node, and reach that of a neighbour.
 fn push_apart(tags: &mut [Tag]) {
     const GAP: f32 = 6.0;
-    tags.sort_by(|a, b| a.frame.centre().x.total_cmp(&b.frame.centre().x));
+    tags.order_by(|a, b| a.frame.centre().x.total_cmp(&b.frame.centre().x));
     for right in 0..tags.len() {
         for left in 0..right {
             if tags[left].frame.grown(GAP).overlaps(&tags[right].frame) {

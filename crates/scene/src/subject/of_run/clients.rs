@@ -11,6 +11,7 @@ use recraft_telling::data::{Fault, Says, written};
 use recraft_words::t;
 
 use crate::facts::Facts;
+use crate::order::Order;
 use crate::scene::Part;
 use crate::subject::{AnyClient, Client, OpenRequest, Speech};
 use crate::thing::{Presence, Thing, spoken};
@@ -20,7 +21,7 @@ pub(super) fn followed<'a>(facts: &Facts<'a>, cue: &'a Cue) -> Vec<Client<'a>> {
     let requests = cue.your_move.iter().flat_map(|your_move| &your_move.requests);
     let mut clients: Vec<Client<'a>> = Vec::new();
     let mut all = facts.says();
-    all.sort_by_key(|says| Reverse(says.request.since_us));
+    all.order_by_key(|says| Reverse(says.request.since_us));
     let asking = requests.filter_map(|press| about_to_ask(facts, &press.command));
     for client in asking.chain(all.iter().map(|says| client(facts, says))) {
         if clients.iter().all(|other| other.id != client.id) {

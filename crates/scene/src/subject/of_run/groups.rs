@@ -11,6 +11,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts};
 use crate::layout::{Block, NodeGroup};
+use crate::order::Order;
 use crate::subject::Group;
 
 /// The groups of all clusters, in the order of their keys.
@@ -66,7 +67,7 @@ fn node_groups(facts: &Facts) -> Vec<NodeGroup> {
     }
     let mut groups: Vec<(Place, NodeGroup)> =
         all.into_iter().flat_map(|(cluster, nodes)| parts(facts, cluster, &nodes)).collect();
-    groups.sort_by(|a, b| a.0.cmp(&b.0));
+    groups.order_by(|a, b| a.0.cmp(&b.0));
     groups.into_iter().map(|(_, group)| group).collect()
 }
 
@@ -153,7 +154,7 @@ fn origins(facts: &Facts, cluster: ClusterId) -> Vec<(ClusterId, NodeSet)> {
     }
     let mut parents = record.parents.clone();
     let key = |id: &ClusterId| (facts.lineage.get(*id).and_then(|one| first_key(&one.ranges)), *id);
-    parents.sort_by_key(key);
+    parents.order_by_key(key);
     parents.into_iter().flat_map(|parent| origins(facts, parent)).collect()
 }
 

@@ -25,6 +25,7 @@ use recraft_telling::words::settings::missing_rule;
 use crate::board::{Board, Knowledge};
 use crate::face::CellFace;
 use crate::facts::{Facts, Standing};
+use crate::order::Order;
 use crate::proposal::Proposal;
 use crate::thing::{Presence, Thing};
 use crate::view::View;
@@ -140,7 +141,7 @@ impl<'a> RunSource<'a> {
             }
         }
         // Of two leaders, the later one comes first.
-        values.sort_by_key(|(node, _)| std::cmp::Reverse((node.standing == Standing::Leader, node.at)));
+        values.order_by_key(|(node, _)| std::cmp::Reverse((node.standing == Standing::Leader, node.at)));
         let (leader, own) = values.first()?;
         let (other, different) = values.iter().find(|(_, thing)| thing.value != own.value)?;
         Some([(leader.id, own.clone()), (other.id, different.clone())])
