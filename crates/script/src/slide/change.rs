@@ -11,7 +11,7 @@ use crate::typed;
 
 use super::grid::Line;
 use super::markup::comment_start;
-use super::reading::Place;
+use super::reading::{Place, Reading};
 use super::row::{Part, Row};
 use super::sheet::Sheet;
 use super::{LEADER, TERM_MAX, row_reader};
@@ -57,21 +57,23 @@ impl Change {
     #[must_use]
     pub fn applied_to(&self, text: &str) -> String {
         let Ok(before) = Sheet::read(text) else { return text.into() };
+        // A plain line has no place for a column or a remark that the lab leaves out.
+        let keeps_old = before.readings.iter().any(|reading| matches!(reading, Reading::WordsLeftOut(_)));
         if *self == Self::SwapPairs {
             return Sheet::read_pairs(text, true)
-                .map_or_else(|_| text.into(), |it| as_plain_lines(text, it.rows));
+                .map_or_else(|_| text.into(), |it| as_plain_lines(text, it.rows, keeps_old));
         }
         let mut rows = before.rows.clone();
         if self.change_rows(&mut rows).is_none() {
             return text.into();
         }
         for rewrite in [with_word_for_crown, Row::text] {
-            let attempt = with_changed_lines(text, &before.rows, &rows, rewrite);
+            let attempt = with_changed_lines(text, &before.rows, &rows, rewrite, keeps_old);
             if has_rows(&attempt, &rows, &before.rows) {
                 return attempt;
             }
         }
-        as_plain_lines(text, rows)
+        as_plain_lines(text, rows, keeps_old)
     }
 
     /// `None` if the change belongs to another text. A row that goes away stays as one of the part `Text`.
@@ -150,8 +152,7 @@ fn crown(rows: &mut [Row], leader: Option<NodeId>) {
 
 /// The line as it was typed, with or without the crown as its last word.
 fn with_word_for_crown(row: &Row) -> String {
-    let line =
-        row.written[..comment_start(&row.written).unwrap_or(row.written.len())].trim_end_matches([' ', '\r']);
+    let line = without_comment(&row.written);
     match line.strip_suffix(LEADER) {
         Some(rest) if !row.stage.leads => rest.trim_end_matches(' ').to_owned(),
         None if row.stage.leads => format!("{line} {LEADER}"),
@@ -159,17 +160,40 @@ fn with_word_for_crown(row: &Row) -> String {
     }
 }
 
-fn with_changed_lines(text: &str, before: &[Row], rows: &[Row], rewrite: fn(&Row) -> String) -> String {
+fn without_comment(line: &str) -> &str {
+    line[..comment_start(line).unwrap_or(line.len())].trim_end_matches([' ', '\r'])
+}
+
+fn without_crown(line: &str) -> &str {
+    without_comment(line).trim_end_matches(LEADER).trim_end()
+}
+
+/// One `#` before a border would be the title of a column.
+fn as_comment(line: &str) -> String {
+    let comment = format!("# {line}");
+    if comment_start(&comment).is_some() { comment } else { format!("#{comment}") }
+}
+
+/// With `keeps_old`, a line that is written anew has the old one as its comment.
+fn with_changed_lines(
+    text: &str,
+    before: &[Row],
+    rows: &[Row],
+    rewrite: fn(&Row) -> String,
+    keeps_old: bool,
+) -> String {
     let mut lines: Vec<Option<String>> =
         typed::lines(text).into_iter().map(|line| Some(line.to_owned())).collect();
     for (row, _) in rows.iter().zip(before).filter(|(row, old)| row != old) {
         let Some(line) = lines.get_mut(row.line - 1) else { continue };
         let old = line.take().unwrap_or_default();
         let comment = comment_start(&old).map(|start| format!(" {}", &old[start..])).unwrap_or_default();
+        let new = rewrite(row);
         *line = match row.part {
             Part::Text if row.written.is_empty() => None,
-            Part::Text => Some(format!("# {old}")),
-            _ => Some(rewrite(row) + &comment),
+            Part::Text => Some(as_comment(&old)),
+            _ if keeps_old && without_crown(&new) != without_crown(&old) => Some(format!("{new} # {old}")),
+            _ => Some(new + &comment),
         };
     }
     let mut lines: Vec<String> = lines.into_iter().flatten().collect();
@@ -194,14 +218,20 @@ fn has_rows(text: &str, rows: &[Row], before: &[Row]) -> bool {
 }
 
 /// One line for each row. What is not a log stays as a comment, and so do the comments of the old text.
-fn as_plain_lines(old: &str, rows: Vec<Row>) -> String {
-    let comments =
-        typed::lines(old).into_iter().filter_map(|line| Some(line[comment_start(line)?..].to_owned()));
+/// With `keeps_old`, the whole old text does.
+fn as_plain_lines(old: &str, rows: Vec<Row>, keeps_old: bool) -> String {
+    let old = typed::lines(old).into_iter();
     let (used, unused): (Vec<Row>, Vec<Row>) =
         rows.into_iter().partition(|row| matches!(row.part, Part::Log | Part::Indexes));
     let mut lines = vec![plain_lines(used).unwrap_or_else(|nearest| nearest)];
-    lines.extend(unused.iter().filter(|row| !row.written.is_empty()).map(|row| format!("# {}", row.written)));
-    lines.extend(comments);
+    if keeps_old {
+        lines.extend(
+            old.map(|line| if without_comment(line).is_empty() { line.into() } else { as_comment(line) }),
+        );
+    } else {
+        lines.extend(unused.iter().filter(|row| !row.written.is_empty()).map(|row| as_comment(&row.written)));
+        lines.extend(old.filter_map(|line| Some(line[comment_start(line)?..].to_owned())));
+    }
     lines.join("\n")
 }
 

@@ -1,19 +1,22 @@
 //! Says what each column of a grid is, and writes each line again with only its name, its term and its entries.
 
+use std::ops::Range;
+
 use recraft_protocol::types::Term;
 use recraft_words::t;
 
-use super::grid::{Line, Separator, is_label, is_name, numbers_in};
+use super::grid::{Line, Separator, can_name_empty_log, is_label, is_name, numbers_in};
+use super::markup::without_markup;
 use super::name::Shape;
 use super::reading::Reading;
 use super::row_reader::one_line_for_each_node;
 use super::words::{
-    is_number, looks_like_term, means_empty, means_index, means_log, means_node, means_role, means_term,
-    words,
+    is_number, looks_like_term, means, means_empty, means_index, means_log, means_node, means_role,
+    means_state, means_term, words,
 };
 use super::{NODES_MAX, Unreadable};
 
-/// A line of titles with single blanks between them has at most so many. A longer one is a sentence.
+/// A line of titles with single blanks between them has at most so many, besides those such as `votedFor`. A longer one is a sentence.
 const TITLES_MAX: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,7 +56,7 @@ pub(super) fn arrange(lines: &mut Vec<Line>, readings: &mut Vec<Reading>) -> Res
             return Err(Unreadable::new(header.number, &header.written, one_line_for_each_node(), None));
         }
     }
-    let mut body = body_of(header.as_deref(), below);
+    let mut body = body_of(header.as_deref(), below)?;
     let Some(columns) = columns_of(&titles, !indexes.is_empty(), &body) else { return Ok(()) };
     let mut left_out = Vec::new();
     for (place, _) in columns.iter().enumerate().filter(|(_, column)| **column == Column::LeftOut) {
@@ -77,16 +80,19 @@ fn is_title(cells: &[String], meaning: fn(&str) -> bool) -> bool {
     cells.iter().any(|cell| means(cell, meaning))
 }
 
-/// `Current term` means the same as `currentTerm`.
-fn means(cell: &str, meaning: fn(&str) -> bool) -> bool {
-    meaning(&cell.to_lowercase().replace([' ', '_', ':'], ""))
-}
-
-/// A line without separators has one cell for each word.
+/// A line without separators has one cell for each word. But `Commit index` is one title.
 fn cells_or_words(line: &Line) -> Vec<String> {
     let mut cells = line.cells.clone();
     if line.separator == Separator::Blanks && cells.len() < 2 {
-        cells = line.text.split_whitespace().map(str::to_owned).collect();
+        cells.clear();
+        for word in line.text.split_whitespace() {
+            match cells.last_mut() {
+                Some(last) if means(&format!("{last}{word}"), means_state) => {
+                    *last = format!("{last} {word}");
+                }
+                _ => cells.push(word.into()),
+            }
+        }
     }
     while cells.last().is_some_and(String::is_empty) {
         cells.pop();
@@ -101,7 +107,16 @@ fn index_of(title: &str) -> Option<Term> {
 
 /// The indexes in a line of titles. It has none if it can also be a log: then the other rows decide what it is.
 fn indexes_of(line: &Line) -> Vec<String> {
-    let corner = line.cell(0);
+    let titles = cells_or_words(line);
+    let Some((corner, others)) = titles.split_first() else { return Vec::new() };
+    if line.cells.len() < 2 {
+        // `Server 1 2 3` and `Server 1 2 term 3` can be logs. `Server 1 2 3 term` cannot.
+        let runs = others.chunk_by(|one, next| is_number(one) == is_number(next));
+        let is_known = others.iter().all(|title| is_number(title) || means(title, means_state));
+        if !is_known || !is_title(others, means_state) || runs.filter(|run| is_number(&run[0])).count() > 1 {
+            return Vec::new();
+        }
+    }
     let is_corner = (corner.is_empty() && line.separator != Separator::Blanks)
         || means(corner, means_node)
         || means(corner, means_index);
@@ -110,7 +125,7 @@ fn indexes_of(line: &Line) -> Vec<String> {
     if !(is_corner || is_heading) || has_role {
         return Vec::new();
     }
-    let indexes: Vec<Term> = line.cells.iter().filter_map(|title| index_of(title)).collect();
+    let indexes: Vec<Term> = titles.iter().filter_map(|title| index_of(title)).collect();
     let counts = indexes.windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]));
     if counts && indexes.len() > 1 { indexes.iter().map(Term::to_string).collect() } else { Vec::new() }
 }
@@ -124,29 +139,22 @@ fn has_titles(line: &Line) -> bool {
     }
     let names_log = is_title(&titles, means_log) || is_title(&titles, means_index);
     if line.cells.len() < 2 {
-        return titles.len() <= TITLES_MAX && names_log && is_title(&titles, means_term);
+        let others = titles.iter().filter(|title| !means(title, means_state)).count();
+        return others < TITLES_MAX.min(titles.len()) && names_log;
     }
     line.separator.is_certain() || names_log || is_title(&titles, means_node)
 }
 
 /// The lines that have the columns of this header. Each gets one cell for each column.
-fn body_of<'a>(header: Option<&Line>, below: &'a mut [Line]) -> Vec<&'a mut Line> {
+fn body_of<'a>(header: Option<&Line>, below: &'a mut [Line]) -> Result<Vec<&'a mut Line>, Unreadable> {
     let Some(header) = header else {
-        return below.iter_mut().filter(|line| line.separator.is_certain()).collect();
+        return Ok(below.iter_mut().filter(|line| line.separator.is_certain()).collect());
     };
     let titles = cells_or_words(header);
     let mut body = Vec::new();
     for line in below {
         if header.separator == Separator::Blanks {
-            line.cells = line
-                .text
-                .split("  ")
-                .filter(|cell| !cell.is_empty())
-                .map(|cell| cell.trim().into())
-                .collect();
-            if line.cells.len() < titles.len() && indexes_of(header).is_empty() {
-                line.cells = line.text.split_whitespace().map(str::to_owned).collect();
-            }
+            line.cells = cells_between_blanks(header, &titles, line)?;
         } else if line.separator != header.separator {
             continue;
         }
@@ -166,7 +174,66 @@ fn body_of<'a>(header: Option<&Line>, below: &'a mut [Line]) -> Vec<&'a mut Line
         }
         body.push(line);
     }
-    body
+    Ok(body)
+}
+
+/// Blanks do not show an empty cell, so a short line needs more than the order of its cells.
+fn cells_between_blanks(header: &Line, titles: &[String], line: &Line) -> Result<Vec<String>, Unreadable> {
+    let mut cells: Vec<String> =
+        line.text.split("  ").filter(|cell| !cell.is_empty()).map(|cell| cell.trim().into()).collect();
+    if cells.len() >= titles.len() || (cells.len() < 2 && is_label(&line.text)) {
+        return Ok(cells);
+    }
+    if let Some(aligned) = aligned_cells(header, line, &cells) {
+        return Ok(aligned);
+    }
+    let is_of_entries =
+        |title: &String| index_of(title).is_some() || words(title).iter().any(|word| word.means(means_log));
+    let has_only_entries = titles[1..].iter().all(|title| index_of(title).is_some());
+    if has_only_entries {
+        return Ok(cells);
+    }
+    cells = line.text.split_whitespace().map(str::to_owned).collect();
+    let has_later_column = titles.iter().any(is_of_entries) && !titles.last().is_some_and(is_of_entries);
+    if has_later_column && cells.len() < titles.len() && numbers_in(&line.text) > 0 {
+        let what =
+            t!("The lab cannot tell which cell of this line is empty. Write a dash in each empty cell.");
+        return Err(Unreadable::new(line.number, &line.written, what.into(), None));
+    }
+    Ok(cells)
+}
+
+/// One cell for each title. `None` unless each of these cells stands below exactly one title, and alone.
+fn aligned_cells(header: &Line, line: &Line, cells: &[String]) -> Option<Vec<String>> {
+    let titles = spans(header, &header.cells)?;
+    let mut aligned = Vec::new();
+    for (cell, span) in cells.iter().zip(spans(line, cells)?) {
+        let is_above = |title: &Range<usize>| title.start < span.end && span.start < title.end;
+        let place = titles.iter().position(is_above)?;
+        if place < aligned.len() || titles.get(place + 1).is_some_and(is_above) {
+            return None;
+        }
+        aligned.resize(place, String::new());
+        aligned.push(cell.clone());
+    }
+    // A single cell can be a whole row with single blanks.
+    if cells.len() > 1 { Some(aligned) } else { None }
+}
+
+/// Where each cell stands in its line, in characters.
+fn spans(line: &Line, cells: &[String]) -> Option<Vec<Range<usize>>> {
+    let text = without_markup(&line.written);
+    let mut rest = text.as_str();
+    let mut end = 0;
+    let mut spans = Vec::new();
+    for cell in cells {
+        let (gap, after) = rest.split_once(cell.as_str())?;
+        let start = end + gap.chars().count();
+        end = start + cell.chars().count();
+        spans.push(start..end);
+        rest = after;
+    }
+    Some(spans)
 }
 
 /// `None` if nothing shows which columns have the entries. Then all of them can.
@@ -245,7 +312,8 @@ fn text_of(line: &Line, columns: &[Column]) -> String {
     let name = label.concat();
     let has_no_entries = entries.iter().all(|&cell| cell == "-");
     // A title can stand in the first cell of a line.
-    if has_no_entries && marks.is_empty() && !is_name(&name) && !is_number(&name) {
+    let is_node = can_name_empty_log(&name) || is_number(&name) || !columns.contains(&Column::Names);
+    if has_no_entries && marks.is_empty() && !is_node {
         return name;
     }
     let entries = if has_no_entries { "-".to_owned() } else { entries.join(" ") };

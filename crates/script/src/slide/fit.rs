@@ -9,6 +9,7 @@ use recraft_words::t;
 use super::name::Shape;
 use super::reading::{Place, Reading};
 use super::row::{Part, Row};
+use super::words::{means, means_state};
 use super::{NODES_MAX, Unreadable, shortened};
 
 /// Without any names, a first row that counts from 1 has the indexes if it has at least so many numbers.
@@ -27,8 +28,15 @@ pub(super) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
     let family = family(rows);
     let has_plain_log =
         rows.iter().any(|row| row.part == Part::Log && !row.shape().is_words() && !only_has_role(row));
+    let has_words_with_colons =
+        rows.iter().filter(|row| row.shape() == Shape::Word && row.has_colon).count() > 1;
     for row in rows.iter_mut().filter(|row| row.part == Part::Log && !row.says_log) {
         let is_stranger = match &family {
+            _ if is_meant_as_log(row, family.as_ref()) => false,
+            // `Question 3` looks like `bob: 3`, but for the colon.
+            Some(Shape::Word) if has_words_with_colons && row.shape() == Shape::Word => {
+                !row.has_colon && row.stage.log.len() == 1
+            }
             Some(family) => !fits(row, family),
             None => has_plain_log && row.shape().is_words(),
         };
@@ -52,11 +60,29 @@ fn part_by_itself(row: &Row) -> Part {
         if row.stage.log.is_empty() { Part::Text } else { Part::Indexes }
     } else if !row.commands.is_empty() {
         Part::Text
-    } else if row.has_log() || row.shape().is_counted() || has_wrong_entries {
+    } else if row.has_log() || row.shape().is_counted() || has_wrong_entries || is_misspelled_empty(row) {
         Part::Log
     } else {
         Part::Text
     }
+}
+
+/// `emtpy` has nearly the letters of `empty`.
+fn is_misspelled_empty(row: &Row) -> bool {
+    let word = row.name.to_lowercase();
+    let shared = "empty".chars().filter(|&letter| word.contains(letter)).count();
+    !row.has_log() && word.starts_with('e') && word.len() <= 6 && shared >= 4
+}
+
+/// Whether the row is written as only a log is. It stays even if it does not fit: with a note, or with its error.
+fn is_meant_as_log(row: &Row, family: Option<&Shape>) -> bool {
+    let is_empty_log = row.is_bare() && row.has_ended && row.stage.log.is_empty();
+    let is_free_name = |shape: &Shape| matches!(shape, Shape::Word | Shape::Phrase);
+    let is_among_free_names = is_free_name(&row.shape()) && family.is_some_and(is_free_name);
+    let has_name = row.shape().is_counted() || (is_among_free_names && !means(&row.name, means_state));
+    // `Question 3: 10 points` is a heading, but `3: 1 x 2` has a typo.
+    let has_entries = row.has_log() && (row.flaw.is_none() || row.stage.log.len() > 1);
+    is_empty_log || is_misspelled_empty(row) || (has_name && row.has_colon && has_entries)
 }
 
 /// A slide can repeat its indexes above each log.
@@ -186,7 +212,11 @@ fn is_below_logs(row: &Row, logs: &[&Row]) -> bool {
 
 fn readings(rows: &[Row], family: Option<&Shape>, is_guess: bool) -> Vec<Reading> {
     let logs = || rows.iter().filter(|row| row.part == Part::Log);
-    let has_indexes = rows.iter().any(|row| row.part == Part::Indexes);
+    let indexes = rows.iter().filter(|row| row.part == Part::Indexes).map(|row| row.stage.log.len()).max();
+    // A single index only says where the logs begin.
+    let first_longer = rows.iter().position(|row| {
+        row.part == Part::Log && indexes.is_some_and(|count| count > 1 && row.stage.log.len() > count)
+    });
     // Without a family, a row must look like each of the others.
     let shapes: Vec<Shape> = match family {
         Some(family) => vec![family.clone()],
@@ -201,8 +231,8 @@ fn readings(rows: &[Row], family: Option<&Shape>, is_guess: bool) -> Vec<Reading
     let mut text_lines = Vec::new();
     let mut is_first_log = true;
     for (place, row) in rows.iter().enumerate() {
-        let at = Place { line: row.line, row: place };
-        let counts_up = !has_indexes && row.counts_up() && row.stage.log.len() > 1;
+        let at = Place { line: row.line, row: place, passes_indexes: first_longer == Some(place) };
+        let counts_up = indexes.is_none() && row.counts_up() && row.stage.log.len() > 1;
         match row.part {
             Part::Indexes if readings.iter().any(|it| matches!(it, Reading::Indexes { .. })) => {}
             Part::Indexes => readings.push(Reading::Indexes { at, is_guess }),
@@ -212,12 +242,12 @@ fn readings(rows: &[Row], family: Option<&Shape>, is_guess: bool) -> Vec<Reading
             }
             Part::LeftOut | Part::Text if text_lines.last() == Some(&row.line) => {}
             Part::LeftOut | Part::Text => text_lines.push(row.line),
-            Part::Log if is_alone => {}
+            Part::Log if is_alone && !at.passes_indexes => {}
             Part::Log => {
                 let fits = shapes.iter().all(|shape| fits(row, shape)) && !could_be_heading(row, family);
                 let is_named_node = family.is_some_and(Shape::is_counted) && fits;
                 let counts_up = counts_up && (is_first_log || !fits) && !is_named_node;
-                if counts_up || !fits {
+                if counts_up || !fits || at.passes_indexes {
                     readings.push(Reading::Log { at, counts_up, fits });
                 }
                 is_first_log = false;
@@ -230,10 +260,15 @@ fn readings(rows: &[Row], family: Option<&Shape>, is_guess: bool) -> Vec<Reading
     readings
 }
 
-/// `commit: 2` looks like `alice: 1`, and `Leader: 2` can name the leader among numbered nodes.
+/// `commit: 2` looks like `alice: 1`, and so does a title in a table. Among numbered nodes, `Leader: 2` and `Down: 2, 3` can name some.
 fn could_be_heading(row: &Row, family: Option<&Shape>) -> bool {
-    let names_node = only_has_role(row) && row.has_label && family.is_some_and(Shape::is_counted);
-    row.stage.log.len() == 1 && (row.shape().is_words() || names_node)
+    let has_role = (only_has_role(row) && row.has_label) || row.shape() == Shape::Follower;
+    let names_nodes = has_role && family.is_some_and(Shape::is_counted);
+    match &row.stage.log[..] {
+        [] => row.has_blank_cells && !row.shape().is_counted(),
+        [_] => row.shape().is_words() || names_nodes,
+        log => names_nodes && !row.stage.leads && log.is_sorted_by(|one, next| one.term < next.term),
+    }
 }
 
 /// The line of the log that this row can continue.

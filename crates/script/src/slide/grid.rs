@@ -5,7 +5,7 @@ use crate::typed;
 use super::markup::{ESCAPED_BAR, is_rule, without_markup};
 use super::name::Shape;
 use super::reading::Reading;
-use super::words::{is_number, looks_like_term, means_empty, words};
+use super::words::{is_number, looks_like_term, means, means_empty, means_log, means_state, words};
 use super::{packed, plain};
 
 /// What stands between the cells of a line.
@@ -47,6 +47,11 @@ impl Line {
         Self { number, written, text, cells: Vec::new(), separator: Separator::Blanks, is_heading: false }
     }
 
+    /// Whether it has further cells, and all of them are empty.
+    pub(super) fn has_only_first_cell(&self) -> bool {
+        self.cells.len() > 1 && self.cells[1..].iter().all(String::is_empty)
+    }
+
     pub(super) fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
     }
@@ -77,8 +82,12 @@ pub(super) fn lines(text: &str, readings: &mut Vec<Reading>) -> Vec<Line> {
     }
     remove_margin(&mut lines, Separator::Border);
     remove_margin(&mut lines, Separator::Tab);
-    for line in &mut lines {
-        if line.separator.is_certain() || line.cells.iter().skip(1).all(String::is_empty) {
+    let has_names = lines.iter().any(|line| line.separator == Separator::Border && is_label(line.cell(0)));
+    for (place, line) in lines.iter_mut().enumerate() {
+        // Among rows with names, or as the first row, a row of empty cells is only space.
+        if place > 0 && !has_names && line.has_only_first_cell() && line.cell(0).is_empty() {
+            line.text = "-".into();
+        } else if line.separator.is_certain() || line.cells.iter().skip(1).all(String::is_empty) {
             line.text = joined(line);
         }
     }
@@ -199,6 +208,13 @@ pub(super) fn is_name(text: &str) -> bool {
     is_label(text) && Shape::of(text.trim().trim_end_matches(':')).is_counted()
 }
 
+/// Whether this text, alone in its row, can be a node: `S3`, `carol` or `Mary Ann`. A longer one is a title.
+pub(super) fn can_name_empty_log(text: &str) -> bool {
+    let words = words(text);
+    let is_title = means(text, means_state) || words.iter().any(|word| word.means(means_log));
+    is_name(text) || (is_label(text) && words.len() <= 2 && !is_title)
+}
+
 /// Whether this cell begins with a word, and has no entries. In `Node 1`, the number belongs to the word.
 pub(super) fn is_label(cell: &str) -> bool {
     let words = words(cell);
@@ -218,8 +234,8 @@ fn joined(line: &Line) -> String {
     if line.cells.len() < 2 {
         return line.text.replace('|', if line.separator == Separator::Border { " " } else { "|" });
     }
-    if line.cells[1..].iter().all(String::is_empty) {
-        return if is_name(first) { format!("{first}: -") } else { first.to_owned() };
+    if line.has_only_first_cell() {
+        return if can_name_empty_log(first) { format!("{first}: -") } else { first.to_owned() };
     }
     let mut text = first.to_owned();
     if is_label(first) && !looks_like_term(first) {

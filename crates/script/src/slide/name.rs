@@ -15,7 +15,7 @@ pub(super) enum Shape {
     Terms,
     /// `S1` and `Server 2` have the text before their number.
     Numbered(String),
-    /// `(a)` and `Node B` have the text before their letter.
+    /// `(a)`, `Node B` and `IV` have the text before their letter.
     Lettered(String),
     /// `alice`
     Word,
@@ -25,7 +25,7 @@ pub(super) enum Shape {
 
 impl Shape {
     pub(super) fn of(name: &str) -> Self {
-        let key = |stem: &str| stem.to_lowercase().replace(' ', "");
+        let key = |stem: &str| stem.to_lowercase().replace([' ', '('], "");
         let stem = name.trim_end_matches(char::is_numeric);
         let has_capital_inside =
             name.contains(char::is_lowercase) && name.chars().skip(1).any(char::is_uppercase);
@@ -33,7 +33,7 @@ impl Shape {
             Self::Unnamed
         } else if stem.len() < name.len() {
             Self::Numbered(key(stem))
-        } else if let Some(stem) = before_letter(name) {
+        } else if let Some(stem) = before_roman_numeral(name).or_else(|| before_letter(name)) {
             Self::Lettered(key(stem))
         } else if name.contains([' ', '_']) || has_capital_inside {
             Self::Phrase
@@ -57,6 +57,12 @@ fn before_letter(name: &str) -> Option<&str> {
     let stem = name.trim_end_matches(')').strip_suffix(|c: char| c.is_ascii_alphabetic())?;
     let is_inside_word = stem.ends_with(|c: char| c.is_lowercase() || c.is_uppercase() || c.is_numeric());
     if is_inside_word { None } else { Some(stem) }
+}
+
+fn before_roman_numeral(name: &str) -> Option<&str> {
+    let numeral = name.rsplit(' ').next()?;
+    let consists_of = |letters: &str| numeral.chars().all(|c| letters.contains(c));
+    if consists_of("IVX") || consists_of("ivx") { name.strip_suffix(numeral) } else { None }
 }
 
 /// The name that these words give. A number alone would look like a term in a sentence, so `3` becomes `n3`.

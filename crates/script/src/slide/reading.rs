@@ -16,6 +16,8 @@ pub struct Place {
     /// Counted from 1.
     pub line: usize,
     pub(super) row: usize,
+    /// Whether it goes on after the last index. Its last numbers can then belong to another column.
+    pub(super) passes_indexes: bool,
 }
 
 /// Something that the lab has decided about a text.
@@ -26,7 +28,7 @@ pub enum Reading {
         at: Place,
         is_guess: bool,
     },
-    /// This row is a log, although it counts up, or although it does not fit the others.
+    /// This row is a log, although it counts up, does not fit the others, or is longer than the indexes.
     Log {
         at: Place,
         counts_up: bool,
@@ -86,6 +88,10 @@ impl Reading {
     pub fn words(&self) -> String {
         match self {
             Self::Indexes { at, .. } => t!("Line {line} is read as the indexes.", line = at.line),
+            Self::Log { at, .. } if at.passes_indexes => t!(
+                "Line {line} has more numbers than there are indexes. The lab reads all of them as entries.",
+                line = at.line
+            ),
             Self::Log { at, .. } => t!("Line {line} is read as a log.", line = at.line),
             Self::LeftOut { at, text, .. } => {
                 t!("Line {line} is left out: “{text}” does not fit the other rows.", line = at.line, text)
@@ -143,7 +149,7 @@ impl Reading {
     pub fn changes(&self) -> Vec<Change> {
         let mut changes = Vec::new();
         match *self {
-            Self::Indexes { at, .. } => changes.push(Change::AsLog(at)),
+            Self::Indexes { at, is_guess: true } => changes.push(Change::AsLog(at)),
             Self::Log { at, counts_up, fits } => {
                 if counts_up {
                     changes.push(Change::AsIndexes(at));

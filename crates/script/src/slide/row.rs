@@ -45,6 +45,8 @@ pub(super) struct Row {
     pub(super) says_index: bool,
     /// Whether a dash or “empty” has said that no more entries follow.
     pub(super) has_ended: bool,
+    /// Whether its log is empty only because its cells are.
+    pub(super) has_blank_cells: bool,
     pub(super) is_down: bool,
     /// Its term is 0, unless the row says “term 8”.
     pub(super) stage: NodeStage,

@@ -10,17 +10,26 @@ use super::grid::Line;
 use super::name::{self, Shape};
 use super::row::{Digits, Row, hole};
 use super::words::{
-    Word, is_number, looks_like_term, means_down, means_empty, means_follower, means_index, means_leader,
-    means_log, means_node, means_term, words,
+    Word, is_number, is_preposition, looks_like_term, means_down, means_empty, means_follower, means_index,
+    means_leader, means_log, means_node, means_role, means_term, words,
 };
 use super::{TERM_MAX, shortened};
 
 /// `None` for a line without words.
 pub(super) fn read(line: &Line) -> Option<Row> {
     let text = with_dashes_in_gaps(&line.text).replace("[]", " - ").replace("[ ]", " - ");
-    let words = words(&text);
-    if words.is_empty() {
+    let all_words = words(&text);
+    if all_words.is_empty() {
         return None;
+    }
+    let mut words = Vec::new();
+    let mut remarks = Vec::new();
+    for phrase in all_words.chunk_by(|word, next| word.is_enclosed && next.preceded_by.is_none()) {
+        if has_doubtful_role(phrase) {
+            remarks.extend(phrase.iter().map(|word| word.text.to_owned()));
+        } else {
+            words.extend_from_slice(phrase);
+        }
     }
     let row = Row { line: line.number, written: line.written.clone(), ..Row::default() };
     let mut reader = Reader { row, rest: &words, name: Vec::new(), name_has_ended: false };
@@ -37,7 +46,19 @@ pub(super) fn read(line: &Line) -> Option<Row> {
     }
     let mut row = reader.row;
     row.name = name::of_words(&reader.name);
+    row.remarks.append(&mut remarks);
+    row.has_blank_cells = row.stage.log.is_empty() && line.has_only_first_cell();
     Some(row)
+}
+
+/// In `(former leader)` and `(not down)`, a word that the lab does not know can turn the role into its opposite.
+fn has_doubtful_role(phrase: &[Word<'_>]) -> bool {
+    let is_known = |word: &str| {
+        let says_now = matches!(word, "new" | "current" | "nuevo" | "actual" | "新");
+        let is_of_term = means_term(word) || is_preposition(word) || word == "的";
+        says_now || is_of_term || means_role(word) || Shape::of(word).is_counted()
+    };
+    phrase.iter().any(|word| word.means(means_role)) && !phrase.iter().all(|word| word.means(is_known))
 }
 
 pub(super) fn one_line_for_each_node() -> String {
@@ -87,7 +108,7 @@ impl Reader<'_> {
                 return Ok(());
             }
             _ if word.is_command() => return self.add_commands(word),
-            "for" | "of" | "in" | "de" | "del" if self.row.stage.leads || self.row.says_index => {}
+            text if is_preposition(text) && (self.row.stage.leads || self.row.says_index) => {}
             "的" => {}
             "s" if self.is_possessive(word) => {}
             "id" | "name" if word.ends_name() => {}

@@ -160,10 +160,15 @@ impl Sheet {
                 // Two nodes cannot have the same name.
                 _ => &row.name,
             };
+            let mut has_logs = false;
             for row in group {
                 row.move_number_to_name(stem);
+                has_logs |= row.has_log();
             }
-            self.note(Reading::NumbersAreNames);
+            // `Question 1` and `Question 2` are no nodes.
+            if has_logs {
+                self.note(Reading::NumbersAreNames);
+            }
         }
         Ok(())
     }

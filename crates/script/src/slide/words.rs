@@ -89,9 +89,22 @@ fn after_arrow<'a>(word: &str, rest: &'a str) -> Option<&'a str> {
 
 /// The Chinese word with which a text begins, if it has a meaning in a line. No space needs to stand around it.
 fn chinese_word(text: &str) -> Option<&'static str> {
-    ["任期", "领导人", "领导者", "跟随者", "追随者", "已宕机", "宕机", "已崩溃", "崩溃", "的"]
-        .into_iter()
-        .find(|word| text.starts_with(word))
+    [
+        "任期",
+        "当前任期",
+        "领导人",
+        "领导者",
+        "跟随者",
+        "追随者",
+        "候选人",
+        "已宕机",
+        "宕机",
+        "已崩溃",
+        "崩溃",
+        "的",
+    ]
+    .into_iter()
+    .find(|word| text.starts_with(word))
 }
 
 /// In “2 (leader)” and “2 (term 3)”, the brackets are not the value of the entry.
@@ -118,8 +131,10 @@ pub(super) fn means_leader(word: &str) -> bool {
     matches!(word, "leader" | "líder" | "lider" | "领导人" | "领导者")
 }
 
+/// A candidate starts as a follower, too.
 pub(super) fn means_follower(word: &str) -> bool {
     matches!(word, "follower" | "followers" | "seguidor" | "seguidores" | "跟随者" | "追随者")
+        || matches!(word, "candidate" | "candidato" | "候选人")
 }
 
 /// Whether the word says what a node is now. It is not a name.
@@ -136,7 +151,23 @@ pub(super) fn means_log(word: &str) -> bool {
 }
 
 pub(super) fn means_term(word: &str) -> bool {
-    matches!(word, "term" | "terms" | "currentterm" | "mandato" | "任期")
+    matches!(word, "term" | "terms" | "currentterm" | "mandato" | "término" | "任期" | "当前任期")
+}
+
+/// Whether the word names something that a node has besides its log.
+pub(super) fn means_state(word: &str) -> bool {
+    let is_index = matches!(word, "commit" | "commitindex" | "lastapplied" | "nextindex" | "matchindex");
+    is_index || means_term(word) || matches!(word, "vote" | "votedfor" | "role" | "state")
+}
+
+/// `Current term` means the same as `currentTerm`.
+pub(super) fn means(cell: &str, meaning: fn(&str) -> bool) -> bool {
+    meaning(&cell.to_lowercase().replace([' ', '_', ':'], ""))
+}
+
+/// The small words in “leader for term 8”.
+pub(super) fn is_preposition(word: &str) -> bool {
+    matches!(word, "for" | "of" | "in" | "de" | "del")
 }
 
 pub(super) fn means_down(word: &str) -> bool {

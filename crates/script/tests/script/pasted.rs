@@ -144,14 +144,35 @@ fn a_click_keeps_as_much_of_the_text_as_it_can() {
     let table = "| Server | 1 | 2 |\n|---|---|---|\n| S1 | 1 | 1 | # old\n| S2 | 1 | |\n| votes | 1 | 1 |";
     assert_eq!(Change::Crown(Some(NodeId(1))).applied_to(table), table.replace("| # old", "| leader # old"));
     let click = |text: &str, nth: usize| changes(&Slide::read(text).expect(text))[nth].applied_to(text);
-    let taken_in = click(table, 1);
+    let taken_in = click(table, 0);
     assert_eq!(taken_in, table.replace("| votes | 1 | 1 |", "votes log: 1 1"));
-    assert_eq!(click(&taken_in, 1), table.replace("| votes | 1 | 1 |", "# votes log: 1 1"));
+    assert_eq!(click(&taken_in, 0), table.replace("| votes | 1 | 1 |", "# votes log: 1 1"));
     let columns = "Quiz 2\nS1\tS2 # old\n1\t1\n2";
     assert_eq!(
         Change::Crown(Some(NodeId(2))).applied_to(columns),
         "S1: 1\nS2: 1 leader\n# Quiz 2\n# 2\n# old"
     );
+}
+
+#[test]
+fn a_click_keeps_a_column_that_is_left_out_as_a_comment() {
+    let votes = "Server,Log,votedFor\nS1,1 1 2,S1\nS2,1 1,S1\nS3,1,S2";
+    let crowned = Change::Crown(Some(NodeId(2))).applied_to(votes);
+    assert_eq!(crowned, votes.replace("S2,1 1,S1", "S2: 1 1 leader # S2,1 1,S1"));
+
+    let table = "| Server | 1 | 2 | commitIndex |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | 1 |";
+    let readings = Slide::read(table).expect(table).readings;
+    let [_, Reading::Indexes { at, .. }] = readings[..] else { panic!("{readings:?}") };
+    let taken_in = Change::AsLog(at).applied_to(table);
+    assert!(table.lines().all(|line| taken_in.contains(line)), "{taken_in}");
+    assert!(logs_of(&taken_in).ends_with(": 1 2 / S1: 1 1 / S2: 1"), "{taken_in}");
+    assert_eq!(left_out(&Slide::read(&taken_in).expect(&taken_in)), "", "{taken_in}");
+}
+
+#[test]
+fn numbered_headings_are_not_called_nodes() {
+    let slide = Slide::read("Question 1\n1 1 2\n1 1\n1\nQuestion 2").expect("it can be read");
+    assert_eq!(slide.readings, [Reading::NoLogs(vec![1, 5])]);
 }
 
 #[test]

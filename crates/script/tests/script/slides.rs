@@ -87,7 +87,14 @@ fn the_reading_of_a_first_row_that_counts_up_is_named_and_can_be_switched() {
             let expected =
                 if is_log { ("Line 1 is read as a log.", 2) } else { ("Line 1 is read as the indexes.", 1) };
             assert_eq!((slide.readings[0].words().as_str(), slide.nodes()), expected, "{text}");
-            text = slide.readings[0].changes()[0].applied_to(&text);
+            let changes = slide.readings[0].changes();
+            let change = if let Reading::Indexes { at, is_guess: false } = slide.readings[0] {
+                assert_eq!(changes, [], "only a guess has a button: {text}");
+                Change::AsLog(at)
+            } else {
+                changes[0].clone()
+            };
+            text = change.applied_to(&text);
             is_log = !is_log;
         }
     }
