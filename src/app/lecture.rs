@@ -121,6 +121,7 @@ impl App {
         self.waits_for_library = None;
         self.sharing.forget_coming();
         self.page.activities.stop_returning();
+        self.page.awaits_run = false;
         self.page.activities.await_arrival(Arrival::default());
         self.page.session.pause();
         self.page.notice = None;

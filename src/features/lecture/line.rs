@@ -24,7 +24,7 @@ pub fn bullet_of(line: &str) -> Option<&str> {
     if words.starts_with(char::is_whitespace) { Some(words.trim_start()) } else { None }
 }
 
-/// The addresses of the lab in a line: in links, or else as words. Each has the words before it as its title, and the last one
+/// The addresses of the lab in a line: in links, and as words. Each has the words before it as its title, and the last one
 /// also has those after it.
 pub fn links_in(line: &str) -> Vec<Linked> {
     let mut links: Vec<Linked> = Vec::new();
@@ -32,10 +32,9 @@ pub fn links_in(line: &str) -> Vec<Linked> {
     let mut rest = line;
     while let Some((before, after)) = rest.split_once("](") {
         let end = closing_bracket(after).unwrap_or(after.len());
-        words += &match before.rsplit_once('[') {
-            Some((lead, inside)) => format!("{lead}{inside}"),
-            None => before.to_owned(),
-        };
+        let (lead, inside) = before.rsplit_once('[').unwrap_or(("", before));
+        take_words(lead, &mut words, &mut links);
+        words += inside;
         // In Markdown, a tip in quotation marks can follow the address.
         let target = after[..end].split(" \"").next().unwrap_or_default();
         if let Some(address) = address_of(target) {
@@ -43,13 +42,7 @@ pub fn links_in(line: &str) -> Vec<Linked> {
         }
         rest = after.get(end + 1..).unwrap_or_default();
     }
-    for word in rest.split_inclusive(char::is_whitespace) {
-        // An address can stand at the end of a sentence.
-        match address_of(word.trim_end().trim_end_matches(['.', ',', ';', '。'])) {
-            Some(address) => links.push(Linked { title: std::mem::take(&mut words), address }),
-            None => words += word,
-        }
-    }
+    take_words(rest, &mut words, &mut links);
     if let Some(last) = links.last_mut() {
         last.title += &words;
     }
@@ -58,6 +51,17 @@ pub fn links_in(line: &str) -> Vec<Linked> {
             link.title.trim_matches(|sign: char| sign.is_whitespace() || ":,-–".contains(sign)).into();
     }
     links
+}
+
+/// Each word of this text is an address, or belongs to the `title` of the next one.
+fn take_words(text: &str, title: &mut String, links: &mut Vec<Linked>) {
+    for word in text.split_inclusive(char::is_whitespace) {
+        // An address can stand at the end of a sentence.
+        match address_of(word.trim_end().trim_end_matches(['.', ',', ';', '。'])) {
+            Some(address) => links.push(Linked { title: std::mem::take(title), address }),
+            None => *title += word,
+        }
+    }
 }
 
 /// Where the bracket closes that has opened before this text. Names such as `(a)` have brackets, too.
@@ -83,7 +87,7 @@ fn address_of(written: &str) -> Option<String> {
         // It can mean no other site. So a typing mistake in it gets a message.
         place.contains('=')
     } else {
-        !whole.starts_with('`') && names_something(place)
+        !whole.contains('`') && names_something(place)
     };
     if is_ours { Some(place.into()) } else { None }
 }

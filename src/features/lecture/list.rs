@@ -125,10 +125,23 @@ pub fn too_long() -> String {
 /// How many lines at the beginning are the settings of a site generator, between two lines of dashes.
 fn front_matter(lines: &[&str]) -> usize {
     let [first, second, later @ ..] = lines else { return 0 };
-    if first.trim() != "---" || !second.contains(':') {
+    if first.trim() != "---" || !second.contains(':') || second.starts_with('#') {
         return 0;
     }
     later.iter().position(|line| line.trim() == "---").map_or(0, |end| end + 3)
+}
+
+/// Whether the line begins or ends a block of code. Code within one line has its end in the same line.
+fn is_fence(line: &str) -> bool {
+    line.starts_with(FENCE) && !line.trim_start_matches('`').contains('`')
+}
+
+/// The two parts of a line.
+#[derive(Default)]
+struct Parts {
+    visible: String,
+    /// The comments, with their signs.
+    hidden: String,
 }
 
 #[derive(Default)]
@@ -141,7 +154,7 @@ struct Reader {
 impl Reader {
     fn read_line(&mut self, written: &str) {
         let source = written.trim_end();
-        if !self.is_in_comment && source.trim_start().starts_with(FENCE) {
+        if !self.is_in_comment && is_fence(source.trim_start()) {
             self.is_in_code = !self.is_in_code;
             self.begin_text();
             return self.keep(source);
@@ -150,7 +163,7 @@ impl Reader {
             self.add_block(Block::Line(source.into()));
             return self.keep(source);
         }
-        let visible = self.without_comments(source);
+        let Parts { visible, hidden } = self.parts_of(source);
         let line = visible.trim();
         let is_rule = line.len() >= 3 && line.chars().all(|sign| "-=*_".contains(sign));
         if source.is_empty() || is_rule {
@@ -178,24 +191,24 @@ impl Reader {
                 self.lecture
                     .moments
                     .extend(several.iter().map(|link| Moment::of_address(&link.title, &link.address)));
-                if let Some(comment) = source.find(COMMENT_BEGINS) {
-                    self.keep(&source[comment..]);
+                if !hidden.is_empty() {
+                    self.keep(&hidden);
                 }
             }
         }
     }
 
     /// A comment is a note of the lecturer, and can have the answer. So the room must not see it.
-    fn without_comments(&mut self, line: &str) -> String {
-        let mut visible = String::new();
+    fn parts_of(&mut self, line: &str) -> Parts {
+        let mut parts = Parts::default();
         let mut rest = line;
         loop {
             let sign = if self.is_in_comment { COMMENT_ENDS } else { COMMENT_BEGINS };
             let found = rest.split_once(sign);
-            if !self.is_in_comment {
-                visible += found.map_or(rest, |(before, _)| before);
-            }
-            let Some((_, after)) = found else { return visible };
+            let part = if self.is_in_comment { &mut parts.hidden } else { &mut parts.visible };
+            *part += found.map_or(rest, |(before, _)| before);
+            let Some((_, after)) = found else { return parts };
+            parts.hidden += sign;
             self.is_in_comment = !self.is_in_comment;
             rest = after;
         }
@@ -277,6 +290,7 @@ mod tests {
             ("Votes: https://lab.example/#r=AQ", "Votes", "#r=AQ"),
             ("\t<https://lab.example/?practice=03-a-7>", "", "?practice=03-a-7"),
             ("#logs=1+1/1", "", "#logs=1+1/1"),
+            ("?lesson=a (see [it](https://x.example/a.pdf))", "(see it)", "?lesson=a"),
             ("[Votes](?lesson=a\\&last=3 \"A tip\")", "Votes", "?lesson=a&last=3"),
             ("Open https://lab.example/?lesson=a.", "Open", "?lesson=a"),
             ("See [it](https://x.example/a.pdf) in [the lab](?lesson=a)", "See it in the lab", "?lesson=a"),
@@ -294,6 +308,7 @@ mod tests {
             "- [The paper](https://raft.github.io/raft.pdf)",
             "Homework: `https://lab.example/?lesson=02-a`",
             "Is x = 1? Why?",
+            "(`https://lab.example/?lesson=02-a`)",
             "#1 rule",
             "a](",
         ] {
@@ -322,6 +337,19 @@ mod tests {
             "{written}"
         );
         assert_eq!(Lecture::read(&written), Ok(lecture));
+    }
+
+    #[test]
+    fn no_moment_is_lost_or_doubled() {
+        for text in [
+            "[A](?lesson=a) <!-- 5 min -->, then [B](?lesson=b)",
+            "```x = 1```\n?lesson=a",
+            "---\n# Week 3: votes\n?lesson=a\n---",
+        ] {
+            let lecture = Lecture::read(text).unwrap();
+            assert_eq!(lecture.moments.len(), 2, "{text}");
+            assert_eq!(Lecture::read(&lecture.text()), Ok(lecture));
+        }
     }
 
     #[test]

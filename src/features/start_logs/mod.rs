@@ -174,6 +174,7 @@ impl StartLogs {
                 draft.change(&change);
                 // Otherwise, the browser's own Undo would mix the old text with the new one.
                 replace_text(FIELD, &draft.text);
+                select_in(FIELD, u32::MAX, u32::MAX);
                 self.store();
                 // The button can go away with its note.
                 page.places.focus(FIELD);

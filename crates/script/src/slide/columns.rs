@@ -140,7 +140,9 @@ fn has_titles(line: &Line) -> bool {
     let names_log = is_title(&titles, means_log) || is_title(&titles, means_index);
     if line.cells.len() < 2 {
         let others = titles.iter().filter(|title| !means(title, means_state)).count();
-        return others < TITLES_MAX.min(titles.len()) && names_log;
+        // A heading such as `Initial log state` has no title for the names or the terms.
+        let names_more = is_title(&titles, means_node) || is_title(&titles, means_term);
+        return others < TITLES_MAX.min(titles.len()) && names_log && names_more;
     }
     line.separator.is_certain() || names_log || is_title(&titles, means_node)
 }
@@ -162,6 +164,15 @@ fn body_of<'a>(header: Option<&Line>, below: &'a mut [Line]) -> Result<Vec<&'a m
         let begins_with_entries = !is_label(first) && numbers_in(first) > 0 && !is_number(first);
         if line.cells.len() < 2 || (begins_with_entries && !header.separator.is_certain()) {
             continue;
+        }
+        // Slides often name only the leader's role, and a number is no role.
+        let is_for_roles =
+            |title: &String| ["role", "state"].iter().any(|own| title.eq_ignore_ascii_case(own));
+        if !header.separator.is_certain()
+            && titles.last().is_some_and(is_for_roles)
+            && line.cells.last().is_some_and(|last| is_number(last))
+        {
+            line.cells.push(String::new());
         }
         // Without borders, the entries of a log look like cells of their own.
         if !header.separator.is_certain()

@@ -82,7 +82,7 @@ pub(super) fn lines(text: &str, readings: &mut Vec<Reading>) -> Vec<Line> {
     }
     remove_margin(&mut lines, Separator::Border);
     remove_margin(&mut lines, Separator::Tab);
-    let has_names = lines.iter().any(|line| line.separator == Separator::Border && is_label(line.cell(0)));
+    let has_names = lines.iter().any(|line| line.separator != Separator::Blanks && is_label(line.cell(0)));
     for (place, line) in lines.iter_mut().enumerate() {
         // Among rows with names, or as the first row, a row of empty cells is only space.
         if place > 0 && !has_names && line.has_only_first_cell() && line.cell(0).is_empty() {
