@@ -166,7 +166,7 @@ import { partsOf } from "./element/link.js";
         this.#start.textContent = this.#words.loading;
         this.#request({ type: "play" }).catch(() => {});
       });
-      root.append(frame, this.#before, this.#start, this.#waits, this.#problem, this.#warnings);
+      root.append(frame, this.#before, this.#start, this.#problem, this.#warnings, this.#waits);
       this.#ready = new Promise((resolve) => (this.#isReady = resolve));
     }
 
