@@ -358,6 +358,6 @@ fn a_lecture_neither_shows_nor_loses_an_answer_of_a_quiz() {
         page.press(key::ESCAPE)?;
         crate::lessons::choose(page, 0)?;
         page.find("#lesson-next")?.click()?;
-        wait_until(page, "localStorage.getItem('recraft-work')")
+        wait_until(page, "localStorage.getItem('recraft-work')?.length > 0")
     });
 }
