@@ -344,7 +344,7 @@ impl App {
         let place = showing.place;
         let is_on_detour = showing.is_on_detour();
         match showing.shows {
-            // One more press would skip a moment that nobody has seen.
+            // One more press would skip a moment that the room has not seen.
             Shows::Opening(_) | Shows::Interrupted => return,
             Shows::Stage => match self.step_on(self.steps_of_moment(), showing.trail.began_us) {
                 Stepped::Inside => return,
@@ -416,7 +416,7 @@ impl App {
             "escape" | "p" if is_covered => self.present(false),
             "?" | "search" => return false,
             "g" | "u" | "s" if has_logs => return false,
-            // The other keys would change a run that nobody sees.
+            // The other keys would change a run that the room does not see.
             _ => return is_covered,
         }
         true

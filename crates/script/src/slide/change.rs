@@ -174,7 +174,7 @@ fn as_comment(line: &str) -> String {
     if comment_start(&comment).is_some() { comment } else { format!("#{comment}") }
 }
 
-/// With `keeps_old`, a line that is written anew has the old one as its comment.
+/// With `keeps_old`, a line that is written again has the old one as its comment.
 fn with_changed_lines(
     text: &str,
     before: &[Row],

@@ -140,7 +140,7 @@ impl Rounds {
         let Some(candidate) = self.some_candidate() else { return };
         self.leader = candidate;
         self.steps.push(Step::Elect(candidate));
-        // The entries of a new leader often reach nobody. Otherwise, it has some round trips.
+        // The entries of a new leader often reach no node. Otherwise, it has some round trips.
         if self.rng.percent(55) {
             self.steps.push(Step::Wait(2 * self.rng.between(1, 4)));
         }
