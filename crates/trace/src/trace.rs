@@ -11,6 +11,7 @@ use crate::event::{Cluster, Event, Line, Message, MessageId, Node, What};
 use crate::gap::{Gap, Timers};
 use crate::read::{Format, Found, Notice, Record, Records, Unread};
 use crate::state::{Edit, NodeState};
+use crate::timeline::Timeline;
 use crate::wire::Picture;
 
 /// The messages with the same number that have not been received yet, and the last one that has.
@@ -68,6 +69,8 @@ pub struct Trace {
     pub notices: Vec<Notice>,
     pub lines_ignored: usize,
     pub unread: Unread,
+    /// One for each Raft group. Only the log of a server has them, and only if its lines have times.
+    pub timelines: Vec<Timeline>,
     nodes: Vec<Arc<str>>,
     /// The names of the nodes with their machines, or with their ids.
     full_names: Vec<Arc<str>>,
