@@ -46,6 +46,9 @@ impl NodeState {
     /// If a node names all its entries (`logs_all`), messages cannot add anything to its log.
     pub(crate) fn apply(&mut self, at: usize, event: &Event, messages: &[Message], logs_all: bool) -> Edit {
         let mut edit = Edit::default();
+        if event.facts.has_guessed_author {
+            return edit;
+        }
         if event.facts.fresh {
             *self = Self::default();
         }

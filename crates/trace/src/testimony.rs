@@ -3,24 +3,16 @@
 
 use std::collections::BTreeMap;
 
-use crate::event::{Cluster, Node, Role, Term};
+use crate::event::{Cluster, Ground, Node, Role, Term};
 use crate::reign::are_far_apart;
 use crate::trace::Trace;
-
-/// How sure it is that a node leads. The weakest comes first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Strength {
-    Guess,
-    Follower,
-    Own,
-}
 
 /// An event says that a node leads.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Claim {
     pub(crate) leader: Node,
     pub(crate) term: Option<Term>,
-    pub(crate) strength: Strength,
+    pub(crate) ground: Ground,
 }
 
 /// What the whole log says about leaders.
@@ -33,7 +25,7 @@ pub(crate) struct Testimony {
 }
 
 struct Strongest {
-    strength: Strength,
+    ground: Ground,
     leaders: BTreeMap<Node, usize>,
 }
 
@@ -48,27 +40,30 @@ impl Testimony {
         for (at, event) in trace.events().iter().enumerate() {
             let first_event = *first_events[event.node.place()].get_or_insert(at);
             let facts = &event.facts;
-            let (leader, strength) = match facts.leader {
-                _ if facts.role == Some(Role::Leader) => (event.node, Strength::Own),
-                Some(leader) if facts.is_guessed => (leader, Strength::Guess),
-                Some(leader) => (leader, Strength::Follower),
+            let (leader, ground) = match facts.leader {
+                _ if facts.role == Some(Role::Leader) => (event.node, Ground::Own),
+                Some(leader) => (leader, event.ground(leader).min(Ground::Belief)),
                 None => continue,
             };
-            if strength == Strength::Own {
+            if ground == Ground::Own {
                 testimony.speakers.insert(leader, first_event);
             }
             let Some(term) = facts.term else { continue };
             let key = (facts.cluster.or(trace.first_cluster(event.node)), term);
-            let known =
-                testimony.terms.entry(key).or_insert(Strongest { strength, leaders: BTreeMap::new() });
-            if strength > known.strength {
-                *known = Strongest { strength, leaders: BTreeMap::new() };
+            let known = testimony.terms.entry(key).or_insert(Strongest { ground, leaders: BTreeMap::new() });
+            if ground > known.ground {
+                *known = Strongest { ground, leaders: BTreeMap::new() };
             }
-            if strength == known.strength {
+            if ground == known.ground {
                 known.leaders.entry(leader).or_insert(at);
             }
         }
         testimony
+    }
+
+    /// Whether this node says at some time that it leads.
+    pub(crate) fn has_spoken(&self, node: Node) -> bool {
+        self.speakers.contains_key(&node)
     }
 
     /// Whether a stronger line says something else, or says the same in a moment. `is_present` means that the claim is
@@ -81,7 +76,7 @@ impl Testimony {
         claim: Claim,
         is_present: bool,
     ) -> bool {
-        if claim.strength == Strength::Own {
+        if claim.ground == Ground::Own {
             return false;
         }
         let Some(term) = claim.term else {
@@ -90,7 +85,7 @@ impl Testimony {
             return !is_present && is_logged && trace.has_later_event(claim.leader, at);
         };
         let Some(known) = self.terms.get(&(cluster, term)) else { return false };
-        if known.strength <= claim.strength {
+        if known.ground <= claim.ground {
             return false;
         }
         match known.leaders.get(&claim.leader) {

@@ -7,11 +7,11 @@ use crate::change::Change;
 use crate::clock::{clock, shown};
 use crate::crowns::Crowns;
 use crate::elections::{Election, Leadership};
-use crate::event::{Cluster, Event, Line, Message, MessageId, Node, What};
+use crate::event::{Cluster, Event, Ground, Line, Message, MessageId, Node, What};
 use crate::gap::{Gap, Timers};
 use crate::read::{Format, Found, Notice, Record, Records, Unread};
 use crate::state::{Edit, NodeState};
-use crate::timeline::Timeline;
+use crate::timeline::{Presence, Timeline};
 use crate::wire::Picture;
 
 /// The messages with the same number that have not been received yet, and the last one that has.
@@ -71,6 +71,8 @@ pub struct Trace {
     pub unread: Unread,
     /// One for each Raft group. Only the log of a server has them, and only if its lines have times.
     pub timelines: Vec<Timeline>,
+    /// Only the analysis needs this, so a restored trace does not have it.
+    pub(crate) presence: Presence,
     nodes: Vec<Arc<str>>,
     /// The names of the nodes with their machines, or with their ids.
     full_names: Vec<Arc<str>>,
@@ -187,11 +189,14 @@ impl Trace {
     /// The time of day of an event, written as in its line. The logs of all servers use one clock and one time zone for this.
     #[must_use]
     pub fn clock(&self, event: usize, line: &str) -> Option<String> {
-        let written = clock(line)?;
-        Some(match (self.time_us(event), self.zone_us) {
-            (Some(time_us), Some(zone_us)) => shown(time_us.saturating_add(zone_us), written),
-            _ => written.to_owned(),
-        })
+        let written = clock(line);
+        match (self.time_us(event), self.zone_us) {
+            // In JSON, the time can come after a long sentence.
+            (Some(time_us), Some(zone_us)) => {
+                Some(shown(time_us.saturating_add(zone_us), written.unwrap_or("00:00:00.000")))
+            }
+            _ => written.map(ToOwned::to_owned),
+        }
     }
 
     #[must_use]
@@ -307,6 +312,8 @@ impl Trace {
         for (node, name) in &records.labels {
             self.nodes[node.place()] = name.clone();
         }
+        self.presence = std::mem::take(&mut records.presence);
+        self.presence.has_lease = records.settings.has_lease;
         self.clusters.clone_from(&records.clusters.list);
         self.make_room();
         self.same.resize_with(records.messages.list.len(), Same::default);
@@ -387,7 +394,9 @@ impl Trace {
             self.now.flights.push(message);
         }
         let state = &mut self.now.nodes[node.place()];
-        if let (What::Restarted, Some(true), Some(after)) = (&event.what, state.up, state.event) {
+        if let (What::Restarted, Some(true), Some(after)) = (&event.what, state.up, state.event)
+            && event.ground(node) == Ground::Own
+        {
             self.silences.push(Silence { node, after, until: place });
         }
         let before = state.without_entries();

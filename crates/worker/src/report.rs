@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use recraft_sim::code::{Reader, Unreadable, write_number};
 use recraft_trace::event::{
-    Cause, Cluster, Config, Connection, Entry, Event, Facts, Kind, Line, Message, MessageId, Node, NodeSet,
-    Operation, Position, Request, Response, Role, Term, Vote, What,
+    Cause, Cluster, Config, Connection, Entry, Event, Facts, Kind, Line, Message, MessageId, Miss, Node,
+    NodeSet, Operation, Position, Request, Response, Role, Term, Vote, What,
 };
 use recraft_trace::read::{Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
@@ -166,8 +166,9 @@ records! {
     Facts {
         fresh, is_guessed, cluster, role, term, vote, leader, has_lost_majority, has_lost_leader, old_leader,
         cause, connection, rivals_in, has_reset_timer, log, last, on_disk, commit, commit_before, snapshot, config,
-        cut,
+        cut, has_guessed_author, miss,
     }
+    Miss { peer, is_refused, is_late, for_ms }
     Message {
         from, to, kind, term, previous, entries, last, commit, ok, matched, until, request, is_unclear, own, sent, received, lost,
     }
@@ -229,7 +230,7 @@ choices! {
     }
     Notice {
         0 Skipped(name), 1 ArrivalUnknown, 2 ClocksDiffer, 3 Torn(lines), 4 OnlyLeader, 5 NotUnderstood(lines, line),
-        6 UnusedPhrase(phrase), 7 FullWidth(sign),
+        6 UnusedPhrase(phrase), 7 FullWidth(sign), 8 Merged(name),
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }
     Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable }

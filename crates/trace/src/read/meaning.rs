@@ -57,6 +57,8 @@ named! {
         GetsRefusal = "gets refusal",
         /// The node has heard from a leader, so it ignores a candidate.
         HasLeader = "has leader",
+        /// The node names a leader, because its timer has not run out yet. This leader can have failed since.
+        RemembersLeader = "remembers leader",
         /// The node no longer has a leader.
         LosesLeader = "loses leader",
         /// The node was leader until now, because a majority does not respond.
@@ -77,6 +79,20 @@ named! {
         HasId = "has id",
         /// The line contains timers. The election timeout is random, between this value and its double.
         HasTimers = "has timers",
+        /// The same in `HashiCorp`'s library, where all timers follow from the lease of the leader.
+        HasLease = "has lease",
+        /// The line contains the address at which the other servers reach this one.
+        Listens = "listens",
+        /// The line contains the name and the address of a server.
+        FindsServer = "finds server",
+        /// The leader lists the members, because they change.
+        ChangesMembers = "changes members",
+        /// The line contains the addresses of the first members.
+        HasPeers = "has peers",
+        /// See [`Miss`](crate::event::Miss).
+        MissesPeer = "misses peer",
+        /// The same in a periodic check.
+        MissedPeer = "missed peer",
         /// See [`Connection`](crate::event::Connection).
         GetsConnection = "gets connection",
         LosesConnection = "loses connection",
@@ -84,6 +100,33 @@ named! {
         LeaderClosesConnection = "leader closes connection",
         /// The line has words about leaders, but is usual in a healthy cluster. It is no event.
         Usual = "usual",
+    }
+}
+
+impl Meaning {
+    pub(super) const fn is_miss(self) -> bool {
+        matches!(self, Self::MissesPeer | Self::MissedPeer)
+    }
+
+    /// Whether the line says only how the writer gets on with another server.
+    pub(super) const fn is_about_connection(self) -> bool {
+        self.is_miss()
+            || matches!(self, Self::GetsConnection | Self::LosesConnection | Self::PeerClosesConnection)
+    }
+
+    /// Whether the line says who a server is, or how it is set up. Such a line is no event.
+    pub(super) const fn is_about_setup(self) -> bool {
+        matches!(
+            self,
+            Self::HasName
+                | Self::HasId
+                | Self::HasTimers
+                | Self::HasLease
+                | Self::Listens
+                | Self::FindsServer
+                | Self::ChangesMembers
+                | Self::HasPeers
+        )
     }
 }
 

@@ -95,6 +95,7 @@ impl Phrases {
                 values: Values::default(),
                 has_id: false,
                 is_whole: false,
+                is_watchful: false,
                 mark: None,
             })
         };

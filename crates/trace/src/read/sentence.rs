@@ -8,7 +8,7 @@
 use std::fmt;
 use std::sync::OnceLock;
 
-use crate::read::meaning::{Interpretation, named};
+use crate::read::meaning::{Interpretation, Meaning, named};
 
 named! {
     /// What a sentence leaves open.
@@ -28,6 +28,11 @@ named! {
         OldTerm = "old term",
         /// The other node of a message.
         Peer = "peer",
+        /// How long the peer has not responded.
+        Silence = "silence",
+        /// The same if the writer complains as soon as its lease has passed. Or the lease itself, in a line with the timers.
+        Lease = "lease",
+        Address = "address",
         /// The node for which the writer has voted.
         Vote = "vote",
         /// The Raft group, if a program is in several.
@@ -144,6 +149,8 @@ pub(super) struct Program {
     facts: Vec<Vec<Part>>,
     /// See [`Said::mark`].
     mark: Option<String>,
+    /// See [`Said::is_watchful`].
+    is_watchful: bool,
 }
 
 /// A line that fits a sentence.
@@ -157,6 +164,8 @@ pub(super) struct Said<'a> {
     pub(super) is_whole: bool,
     /// What all lines about Raft contain, if this program also has other leaders.
     pub(super) mark: Option<&'static str>,
+    /// Whether this program logs each start, and complains about a member that is missing.
+    pub(super) is_watchful: bool,
 }
 
 impl<'a> Said<'a> {
@@ -343,6 +352,9 @@ impl Program {
                 _ => program.sentences.extend(sentence(line)),
             }
         }
+        let has =
+            |is_it: fn(Meaning) -> bool| program.sentences.iter().any(|it| is_it(it.interpretation.meaning));
+        program.is_watchful = has(|meaning| meaning == Meaning::Starts) && has(Meaning::is_about_connection);
         program
     }
 
@@ -390,6 +402,7 @@ impl Program {
                 has_id,
                 is_whole,
                 mark: None,
+                is_watchful: self.is_watchful,
             })
         })
     }

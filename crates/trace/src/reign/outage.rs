@@ -4,8 +4,8 @@
 //! leader that freezes or is cut off leaves no such line. Then it has failed after its last sign, and before the next
 //! leader missed it.
 
-use super::{Doubt, End, EndKind, IN_FLIGHT_US, Reign, Successor};
-use crate::event::Node;
+use super::{Doubt, End, EndKind, IN_FLIGHT_US, Reign, Successor, are_far_apart};
+use crate::event::{Event, Node, What};
 use crate::gap::{Failure, Gap, GapKind, Length, Onset, OnsetKind};
 use crate::trace::Trace;
 
@@ -29,18 +29,44 @@ impl Reign {
     /// The time without a leader from this leader to the end of the trace.
     pub(crate) fn last_gap(&self, trace: &Trace) -> Option<Gap> {
         if let Some(end) = self.end {
-            return Some(Gap::new(trace, end.event, None, GapKind::Sure));
+            return Some(Gap::new(trace, self.first_sign_of_end(trace, end), None, GapKind::Sure));
         }
         // In a test, a later term alone is usual.
         let counts =
-            |doubt: &&Doubt| !self.cut_off.contains(&doubt.node) && (!doubt.is_only_term || !trace.is_test());
+            |doubt: &&Doubt| !self.is_cut_off(doubt.node) && (!doubt.is_only_term || !trace.is_test());
         let doubt = self.doubts.iter().find(counts)?;
-        if self.is_own
-            && let Some(killed) = self.killed(doubt.node)
-        {
-            return Some(Gap::new(trace, killed, None, GapKind::Sure));
+        if self.is_own {
+            if let Some(killed) = self.killed(doubt.node) {
+                return Some(Gap::new(trace, killed, None, GapKind::Sure));
+            }
+            if let Some(refused) = self.refused {
+                let first = self.doubts_in_silence(trace, refused).first().map(|doubt| doubt.event);
+                return Some(Gap::new(
+                    trace,
+                    first.map_or(refused, |first| first.min(refused)),
+                    None,
+                    GapKind::Sure,
+                ));
+            }
         }
         Some(Gap::new(trace, doubt.event, None, GapKind::Doubtful))
+    }
+
+    fn is_cut_off(&self, node: Node) -> bool {
+        self.cut_off.contains(&node) || self.missed.contains(&node)
+    }
+
+    /// A leader that starts again has stopped before. Usually the others have noticed this.
+    fn first_sign_of_end(&self, trace: &Trace, end: End) -> usize {
+        if !trace.is_excerpt() || end.kind == EndKind::SteppedDown {
+            return end.event;
+        }
+        let first = self.doubts_in_silence(trace, end.event).first().copied();
+        let killed = self.killed(first.map_or(self.leader, |doubt| doubt.node));
+        [killed, self.refused, first.map(|doubt| doubt.event)]
+            .into_iter()
+            .flatten()
+            .fold(end.event, usize::min)
     }
 
     /// The time without a leader from this leader to the next one.
@@ -49,7 +75,7 @@ impl Reign {
         if trace.is_excerpt() && witness != next.node {
             return self.outage_for(trace, witness, next);
         }
-        let doubts = self.doubts_in_silence(trace, next);
+        let doubts = self.doubts_in_silence(trace, next.event);
         let mut outage = self.sure_outage(trace, &doubts, next)?;
         let first_timeout = if self.is_own { self.first_timeout(&doubts) } else { None };
         let kind = self.onset(trace, &doubts, next);
@@ -80,6 +106,7 @@ impl Reign {
             // In the log of a test, the time counts from the first doubt, and not from the fault.
             _ if trace.is_test() => None,
             Some(EndKind::SteppedDown) => Some(OnsetKind::LostMajority),
+            _ if self.refused.is_some() => Some(OnsetKind::Stop),
             _ => Some(OnsetKind::Silence),
         }
     }
@@ -103,6 +130,7 @@ impl Reign {
             first_doubt: first.map(|doubt| doubt.event),
             first_timeout: doubts.iter().find(|doubt| !doubt.is_after_restart).map(|doubt| doubt.event),
         };
+        evidence.first_timeout.take_if(|timeout| self.is_slow_start(trace, *timeout));
         match self.end {
             Some(End { event, kind: EndKind::SteppedDown | EndKind::Crashed }) => {
                 let was_missed = first.is_some_and(|doubt| doubt.event < event);
@@ -114,6 +142,10 @@ impl Reign {
                 evidence.is_timeout = self.has_lost_majority;
                 if evidence.is_timeout && evidence.first_timeout.is_none_or(|timeout| timeout > event) {
                     evidence.first_timeout = Some(event);
+                }
+                if !was_missed && trace.presence.has_lease {
+                    // Such a leader gives up much sooner, and serves reads until then.
+                    return Some(Outage::since(trace, event, next));
                 }
                 if !was_missed && trace.timers.is_none() {
                     // Only timers say how long it has waited. The user can still name them.
@@ -132,7 +164,32 @@ impl Reign {
                 }
             }
         }
+        if let Some(refused) = self.refused
+            && self.end.is_none_or(|end| end.kind == EndKind::Restarted)
+        {
+            // The process is gone. So a node that has just missed it was not merely cut off.
+            match doubts
+                .iter()
+                .find(|doubt| doubt.event < refused && !are_far_apart(trace, doubt.event, refused))
+            {
+                Some(&doubt) if doubt.event < evidence.shown => evidence.show(doubt),
+                None if refused < evidence.shown => {
+                    evidence.shown = refused;
+                    evidence.is_timeout = false;
+                }
+                _ => {}
+            }
+        }
         self.bounded(trace, evidence, next)
+    }
+
+    /// Whether the node of this timeout has started so recently that it can have waited longer than usual.
+    fn is_slow_start(&self, trace: &Trace, timeout: usize) -> bool {
+        let Event { node, time_us: Some(time_us), .. } = trace.events()[timeout] else { return false };
+        let Some(since_us) = time_us.checked_sub(trace.presence.slow_start_us) else { return false };
+        let earlier = trace.events()[..timeout].iter().rev();
+        let mut recent = earlier.take_while(|event| event.time_us.is_none_or(|us| us > since_us));
+        recent.any(|event| event.node == node && event.what == What::Restarted)
     }
 
     /// Only a follower names the next leader, which can have begun long before.
@@ -167,8 +224,8 @@ impl Reign {
 
     /// The doubts that the leader has not outlived. Its last moment does not count, because a frozen leader that wakes up
     /// logs some lines before it learns of a later term.
-    fn doubts_in_silence(&self, trace: &Trace, next: Successor) -> Vec<Doubt> {
-        let end = self.ended_at().unwrap_or(next.event);
+    fn doubts_in_silence(&self, trace: &Trace, until: usize) -> Vec<Doubt> {
+        let end = self.ended_at().unwrap_or(until);
         let is_long_before =
             |line: &&usize| trace.time_between(**line, end).is_some_and(|us| us > IN_FLIGHT_US);
         let last_line = self.lines.iter().rev().find(is_long_before).copied();
@@ -177,7 +234,7 @@ impl Reign {
         let mut later = later.to_vec();
         if self.end.is_some_and(|end| end.kind == EndKind::SteppedDown) {
             // A node that was cut off has asked all the time. Perhaps it is the reason why the leader has stepped down.
-            let mut cut_off = self.cut_off.clone();
+            let mut cut_off = &self.cut_off | &self.missed;
             cut_off.extend(outlived.iter().map(|doubt| doubt.node));
             later.retain(|doubt| !cut_off.contains(&doubt.node));
         }
@@ -204,9 +261,10 @@ impl Reign {
             led_us: None,
             until_us: trace.time_us(next.event)?,
         };
+        let last_sign = self.signs.iter().rev().find(|sign| **sign < evidence.first_event());
+        failure.worked_us = last_sign.and_then(|sign| trace.time_us(*sign));
         // If no line shows that the leader works, the log can begin after the first timeout.
-        if let Some(&last_sign) = self.signs.iter().rev().find(|sign| **sign < evidence.first_event()) {
-            failure.worked_us = trace.time_us(last_sign);
+        if last_sign.is_some() || self.followed.is_some_and(|followed| followed < evidence.first_event()) {
             failure.first_timeout_us = evidence.first_timeout.and_then(|timeout| trace.time_us(timeout));
         }
         if evidence.is_timeout {

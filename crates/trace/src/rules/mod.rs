@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::event::{Cluster, Config, Entry, Event, Kind, Node, Role, Term, What};
+use crate::event::{Cluster, Config, Entry, Event, Ground, Kind, Node, Role, Term, What};
 use crate::state::{Edit, NodeState};
 use crate::trace::Trace;
 
@@ -328,7 +328,10 @@ impl Checker {
     }
 
     fn broken_at(&mut self, rule: Rule, what: String, earlier: &[usize], at: usize, trace: &Trace) {
-        let is_guessed = |event: usize| trace.events()[event].facts.is_guessed;
+        let is_guessed = |event: usize| {
+            let event = &trace.events()[event];
+            event.ground(event.node) == Ground::Guess
+        };
         let is_guess = is_guessed(at) || earlier.iter().any(|&event| is_guessed(event));
         let outcome = &self.outcomes[rule as usize];
         if matches!(outcome, Outcome::Broken(_)) || (is_guess && matches!(outcome, Outcome::Suspected(_))) {

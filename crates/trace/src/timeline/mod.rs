@@ -1,6 +1,77 @@
 //! Who was down when: the members of a real cluster over clock time.
+//!
+//! A member's own lines show when it ran ([`lives`]). The others show when they missed it ([`complaints`]), and the story
+//! shows who led ([`leaders`]). [`bar`] paints these over each other, the most certain last. What none of them shows stays
+//! unknown. [`majority`] then counts the voters that were missing.
+
+mod bar;
+mod complaints;
+mod group;
+mod leaders;
+mod lives;
+mod majority;
+mod span;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::event::{Cluster, Node};
+use crate::trace::Trace;
+
+use group::Group;
+pub use span::Span;
+pub(crate) use span::joined;
+
+/// A server has run all the time between two lines that are so close.
+pub(crate) const CLOSE_US: u64 = 1_000_000;
+
+/// What the log of a server shows besides its events.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Presence {
+    /// When each node has written lines of any kind, in order.
+    pub(crate) lines: BTreeMap<Node, Vec<Span>>,
+    pub(crate) member_lists: Vec<MemberList>,
+    /// Whether the program logs each start, and complains about a member that is missing. Then a quiet log is a good sign.
+    pub(crate) is_watchful: bool,
+    /// Whether a leader without a majority steps down long before a follower times out.
+    pub(crate) has_lease: bool,
+    /// For so long after its start, a node can have longer timers.
+    pub(crate) slow_start_us: u64,
+}
+
+/// The members, as one line names them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct MemberList {
+    pub(crate) time_us: u64,
+    pub(crate) voters: BTreeSet<Node>,
+    pub(crate) learners: BTreeSet<Node>,
+    /// Whether the members change now. Otherwise, a node starts with this list, which can be old.
+    pub(crate) is_change: bool,
+}
+
+/// One timeline for each Raft group, if the trace is the log of a server and has times.
+pub(crate) fn of(trace: &Trace) -> Vec<Timeline> {
+    Group::all(trace).iter().filter_map(Timeline::of).collect()
+}
+
+impl Timeline {
+    fn of(group: &Group<'_>) -> Option<Self> {
+        let lives = lives::of(group);
+        let leaders = leaders::Leaders::of(group)?;
+        let complaints = complaints::Complaints::of(group, &lives);
+        let lists = majority::Lists::of(group);
+        let sources =
+            bar::Sources { group, lives: &lives, leaders: &leaders, complaints: &complaints, lists: &lists };
+        let bars: Vec<Bar> = group.members.iter().map(|node| sources.bar(*node)).collect();
+        let without_majority = majority::missing(&bars, &lists, &leaders);
+        Some(Self {
+            cluster: group.cluster,
+            span: group.span,
+            bars,
+            without_leader: leaders.without_leader,
+            without_majority,
+        })
+    }
+}
 
 /// The members of one Raft group, from the first line of the log to the last one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,20 +83,6 @@ pub struct Timeline {
     /// In the order of time, like the next list.
     pub without_leader: Vec<WithoutLeader>,
     pub without_majority: Vec<WithoutMajority>,
-}
-
-/// The time between two moments, on the clock of [`Event::time_us`](crate::event::Event::time_us).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Span {
-    pub from_us: u64,
-    pub until_us: u64,
-}
-
-impl Span {
-    #[must_use]
-    pub const fn length_us(self) -> u64 {
-        self.until_us.saturating_sub(self.from_us)
-    }
 }
 
 /// What one member did.
@@ -51,7 +108,7 @@ pub enum Status {
     Leads,
     /// It runs and is not the leader. It follows one, waits for one, or asks for votes.
     Follows,
-    /// Its process does not run.
+    /// It does not run, or has not started Raft yet.
     Down,
     /// Other members get no response from it. It can be frozen, cut off or down.
     Silent,

@@ -6,6 +6,7 @@ use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 
 use crate::event::{Cause, Connection, Event, Kind, Node, What};
+use crate::timeline::Status;
 use crate::trace::Trace;
 
 /// A node that works responds within this time.
@@ -79,6 +80,9 @@ impl Evidence {
             self.crashed.insert(node);
             return;
         }
+        if !event.is_sign_of_life() {
+            return;
+        }
         self.crashed.remove(&node);
         self.heard.insert(node, at);
         if event.what == What::Restarted {
@@ -97,6 +101,11 @@ impl Evidence {
     /// `is_recent` means that the event is after the last change of the leader.
     fn observe_complaint(&mut self, at: usize, event: &Event, is_recent: bool, has_time_left: bool) {
         let link = |peer| Link { node: event.node, peer };
+        if let Some(miss) = event.facts.miss
+            && !miss.is_late
+        {
+            self.connected.remove(&link(miss.peer));
+        }
         match (event.facts.connection, event.facts.cause) {
             (Some(Connection::Opened(peer)), _) => {
                 self.connected.insert(link(peer));
@@ -169,6 +178,13 @@ impl Members {
         for link in &evidence.asked {
             if !cut_off.contains(&link.node) && !is_heard(&link.peer) {
                 silent.insert(link.peer);
+            }
+        }
+        // A complaint that is no longer repeated is over.
+        for bar in trace.timelines.iter().flat_map(|timeline| &timeline.bars) {
+            if bar.stretches.last().is_some_and(|last| matches!(last.status, Status::Leads | Status::Follows))
+            {
+                silent.remove(&bar.node);
             }
         }
         let among = |nodes: &BTreeSet<Node>| Vec::from_iter(all.intersection(nodes).copied());

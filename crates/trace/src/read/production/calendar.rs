@@ -3,23 +3,53 @@
 use crate::clock::{clock, zone_us};
 use crate::read::Records;
 
+use super::envelope::Envelope;
 use super::{Production, time};
 
 impl Production {
     /// The time of a line. Some tools write their own time without a year before the time of the program.
-    pub(super) fn time(&self, text: &str, field: Option<&str>, line: &str, out: &mut Records) -> Option<u64> {
+    pub(super) fn time(
+        &self,
+        text: &str,
+        field: Option<&str>,
+        line: &str,
+        undated: &mut Undated,
+    ) -> Option<u64> {
         let dated = field.and_then(time::dated).or_else(|| time::dated(text)).or_else(|| time::dated(line));
         if dated.is_some() || self.is_dated {
             return dated;
         }
         let texts = [field.unwrap_or_default(), text, line];
-        texts.into_iter().find_map(|text| out.undated.read(|year| time::undated(text, year)))
+        texts.into_iter().find_map(|text| undated.read(|year| time::undated(text, year)))
+    }
+
+    /// The time of a line that is no known sentence. It can be anything, also a table with dates. So its time must stand
+    /// where servers write it.
+    pub(super) fn time_of_other_line(
+        &self,
+        line: &str,
+        envelope: Envelope<'_>,
+        undated: &mut Undated,
+    ) -> Option<u64> {
+        const WORDS_BEFORE: usize = 2;
+        let in_json = ["\"@timestamp\":", "\"@timestamp\\\":"].iter().find_map(|name| line.split_once(name));
+        let dated = match in_json {
+            Some((_, rest)) => time::dated_within(rest, 0),
+            None => time::dated_within(envelope.content.trim_start(), WORDS_BEFORE),
+        };
+        let dated = dated.or_else(|| time::dated_within(line, 0));
+        if dated.is_some() || self.is_dated {
+            return dated;
+        }
+        undated.read(|year| time::undated(line, year))
     }
 }
 
 /// Notes the time zone of the latest line, and how exact the times are.
 pub(super) fn note_clock(line: &str, out: &mut Records) {
     let Some(time_us) = out.time_us else { return };
+    // In this JSON, the sentence and its fields can be long, and can contain other times.
+    let line = line.split_once("@timestamp").map_or(line, |(_, rest)| rest);
     let Some(written) = clock(line) else { return };
     let has_fraction = written.contains(['.', ',']);
     out.has_whole_seconds |= !has_fraction && time_us.is_multiple_of(1_000_000);

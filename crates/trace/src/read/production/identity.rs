@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::event::{Cluster, Node, Role, Term};
+use crate::read::production::survey::ProgramId;
 use crate::read::{Record, Records};
 
 /// Followers name a new leader within this time, before or after its own line.
@@ -26,7 +27,7 @@ pub(in crate::read) struct Nickname {
 #[derive(Clone, Debug, Default)]
 pub(in crate::read) struct Identities {
     /// The name of each program that does not write it.
-    pub(super) programs: BTreeMap<String, String>,
+    pub(super) programs: BTreeMap<ProgramId, String>,
     /// The usual name for each nickname.
     pub(super) nicknames: BTreeMap<String, String>,
     /// Whether another nickname can mean a server that the log knows by its usual name.
@@ -34,14 +35,16 @@ pub(in crate::read) struct Identities {
 }
 
 /// How often an unknown server and a name have appeared together.
-type Counts<'a> = BTreeMap<(&'a str, &'a str), usize>;
+type Counts<'a, Server> = BTreeMap<(Server, &'a str), usize>;
 
 impl Identities {
     /// The events must still be in the order in which they were read.
     pub(in crate::read) fn of(out: &Records) -> Self {
-        let nicknames = winners(&nicknames(out));
-        let has_unclear_nicknames = has_unclear_nicknames(out, &nicknames);
-        Self { programs: winners(&programs(out)), nicknames, has_unclear_nicknames }
+        let mut known = BTreeMap::new();
+        known
+            .extend(winners(&nicknames(out)).into_iter().map(|(nickname, name)| (nickname.to_owned(), name)));
+        let has_unclear_nicknames = has_unclear_nicknames(out, &known);
+        Self { programs: winners(&programs(out)), nicknames: known, has_unclear_nicknames }
     }
 
     pub(in crate::read) fn is_empty(&self) -> bool {
@@ -91,7 +94,7 @@ impl Leaders {
     }
 }
 
-fn programs(out: &Records) -> Counts<'_> {
+fn programs(out: &Records) -> Counts<'_, ProgramId> {
     let mut counts = Counts::new();
     if out.nameless.is_empty() {
         return counts;
@@ -105,7 +108,7 @@ fn programs(out: &Records) -> Counts<'_> {
         let role = &mut roles[record.node.place()];
         *role = record.facts.role.or(*role);
         let program = out.nameless.get(&record.node);
-        if program.is_none() {
+        if program.is_none() && !record.facts.has_guessed_author {
             writers.insert(server(out, record.node));
         }
         let Some(leader) = record.facts.leader else { continue };
@@ -115,20 +118,20 @@ fn programs(out: &Records) -> Counts<'_> {
         let name = server(out, leader);
         let meant = leaders.meant_by(record);
         if let Some(meant) = meant.and_then(|meant| out.nameless.get(&meant)) {
-            *counts.entry((meant, name)).or_default() += 1;
+            *counts.entry((*meant, name)).or_default() += 1;
         }
         if let Some(program) = program
             && meant != Some(record.node)
             && *role != Some(Role::Leader)
         {
-            followed.insert((program.as_str(), name));
+            followed.insert((*program, name));
         }
     }
     counts.retain(|pair, _| !followed.contains(pair) && !writers.contains(pair.1));
     counts
 }
 
-fn nicknames(out: &Records) -> Counts<'_> {
+fn nicknames(out: &Records) -> Counts<'_, &str> {
     let mut counts = Counts::new();
     let mut nicknames: BTreeMap<u64, &str> = BTreeMap::new();
     nicknames.extend(out.nicknames.iter().map(|nickname| (nickname.time_us, nickname.name.as_str())));
@@ -143,7 +146,7 @@ fn nicknames(out: &Records) -> Counts<'_> {
             && let Some((_, nickname)) = nicknames.range(..time_us).next_back()
             && !out.nameless.contains_key(&old)
         {
-            *counts.entry((nickname, server(out, old))).or_default() += 1;
+            *counts.entry((*nickname, server(out, old))).or_default() += 1;
         }
         let leader =
             if record.facts.role == Some(Role::Leader) { Some(record.node) } else { record.facts.leader };
@@ -154,7 +157,7 @@ fn nicknames(out: &Records) -> Counts<'_> {
         }
         let mut next = nicknames.range(time_us.saturating_sub(EARLY_US)..=time_us.saturating_add(RECENT_US));
         if let Some((_, nickname)) = next.next() {
-            *counts.entry((nickname, name)).or_default() += 1;
+            *counts.entry((*nickname, name)).or_default() += 1;
         }
     }
     counts
@@ -173,9 +176,9 @@ fn has_unclear_nicknames(out: &Records, known: &BTreeMap<String, String>) -> boo
 }
 
 /// The pairs that have appeared more often than each other pair with the same server or the same name.
-fn winners(counts: &Counts<'_>) -> BTreeMap<String, String> {
+fn winners<Server: Copy + Ord>(counts: &Counts<'_, Server>) -> BTreeMap<Server, String> {
     /// The highest count, and how many pairs have it.
-    fn note<'a>(best: &mut BTreeMap<&'a str, (usize, usize)>, key: &'a str, count: usize) {
+    fn note<Key: Ord>(best: &mut BTreeMap<Key, (usize, usize)>, key: Key, count: usize) {
         let (highest, pairs) = best.entry(key).or_default();
         if count > *highest {
             *highest = count;
@@ -192,8 +195,8 @@ fn winners(counts: &Counts<'_>) -> BTreeMap<String, String> {
     }
     let mut winners = BTreeMap::new();
     for (&(server, name), &count) in counts {
-        if of_servers[server] == (count, 1) && of_names[name] == (count, 1) {
-            winners.insert(server.to_owned(), name.to_owned());
+        if of_servers[&server] == (count, 1) && of_names[name] == (count, 1) {
+            winners.insert(server, name.to_owned());
         }
     }
     winners

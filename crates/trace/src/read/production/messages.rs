@@ -54,6 +54,12 @@ impl Production {
                 out.message(true, Message::new(Kind::TimeoutNow, Some(me), Some(next), None));
             }
             (Meaning::TakesOver, Some(old)) => {
+                // Only the leader of the present term can ask for this.
+                if term.is_some() {
+                    let facts = out.push(me, Found::Other(What::Changed));
+                    facts.term = term;
+                    facts.leader = Some(old);
+                }
                 out.message(false, Message::new(Kind::TimeoutNow, Some(old), Some(me), None));
             }
             _ => return false,

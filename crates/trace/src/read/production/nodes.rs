@@ -2,18 +2,32 @@
 
 use std::sync::Arc;
 
+use recraft_words::t;
+
 use crate::event::{Cause, Node, Role};
-use crate::read::Records;
 use crate::read::meaning::Meaning;
 use crate::read::sentence::{Hole, Said};
+use crate::read::{Notice, Records};
 
-use super::{Production, is_about_connection, machine, survey};
+use super::Production;
+use super::connections::is_note;
+use super::envelope::Envelope;
+use super::survey::ProgramId;
 
 /// The node that wrote a line.
+#[derive(Clone, Copy)]
 pub(super) struct Writer {
     pub(super) node: Node,
     /// Whether it has the name by which other nodes know it.
     pub(super) is_named: bool,
+    /// See [`Facts::has_guessed_author`](crate::event::Facts::has_guessed_author).
+    pub(super) is_guessed: bool,
+}
+
+impl Writer {
+    const fn sure(node: Node, is_named: bool) -> Self {
+        Self { node, is_named, is_guessed: false }
+    }
 }
 
 impl Production {
@@ -42,55 +56,94 @@ impl Production {
         machine
     }
 
-    /// `None` if no other line of this program is about Raft.
+    /// `None` if no other line of this program is about Raft, or if the line needs an author and does not show it.
     pub(super) fn writer(
         &mut self,
         said: &Said<'_>,
-        text: &str,
+        program: ProgramId,
         line: &str,
         out: &mut Records,
     ) -> Option<Writer> {
-        let program = survey::program(text, line, out.line.file);
-        let place = self.names.number(&program);
-        self.programs.resize(self.names.list.len(), None);
         let logged_name = said.values.get(Hole::Me);
         let name = logged_name.filter(|name| out.survey.is_name(name)).map(ToOwned::to_owned);
-        let found = match (name, self.programs[place]) {
+        if name.is_none() && out.survey.is_mixed(program) {
+            return self.guess_writer(said, out);
+        }
+        let found = match (name, self.programs.get(&program).copied()) {
             (Some(name), last) => {
                 if let Some(stranger) = self.stranger.take_if(|stranger| Some(*stranger) == last)
                     && out.find(&name).is_none()
                 {
                     out.nodes.rename(stranger.place(), &name);
                 }
-                Writer { node: node(&name, out), is_named: true }
+                Writer::sure(node(&name, out), true)
             }
             // A leader does not wait for its own heartbeats. So the file continues with the log of another server.
             (None, Some(last))
                 if said.values.get(Hole::OldLeader) == Some(&out.nodes.list[last.place()])
                     && self.memory(last).role == Some(Role::Leader) =>
             {
-                let node = out.node(&program);
+                let node = out.node(t!("another server"));
                 self.stranger = Some(node);
-                Writer { node, is_named: false }
+                Writer::sure(node, false)
             }
             // Lines without a name belong to the last node of the program.
             (None, Some(last)) if logged_name.is_none() && said.values.get(Hole::Group).is_none() => {
-                Writer { node: last, is_named: out.survey.name_of(&program).is_some() }
+                Writer::sure(last, out.survey.name_of(program).is_some())
             }
-            _ => match out.survey.name_of(&program).map(ToOwned::to_owned) {
-                Some(name) => Writer { node: node(&name, out), is_named: true },
-                None if makes_a_node(said) => {
-                    let node = out.node(&program);
+            _ => match out.survey.name_of(program).map(ToOwned::to_owned) {
+                Some(name) => Writer::sure(node(&name, out), true),
+                None if makes_a_node(said)
+                    || (out.survey.is_writer(program) && !out.survey.has_groups(program)) =>
+                {
+                    let placeholder = out.survey.placeholder(program).to_owned();
+                    let node = out.node(&placeholder);
                     out.nameless.insert(node, program);
-                    Writer { node, is_named: false }
+                    Writer::sure(node, false)
                 }
-                // If nothing names another machine, the line belongs to the last node that wrote.
-                None if machine::machine(line).is_empty() => Writer { node: self.writer?, is_named: false },
-                None => return None,
+                None if !Envelope::of(line).machine.is_empty() => return None,
+                // The line has no prefix, although others have one: `-- Reboot --`
+                None => match self.writers {
+                    [Some(only), None] => Writer::sure(only, false),
+                    [None, _] => return None,
+                    _ => return self.guess_writer(said, out),
+                },
             },
         };
-        self.programs[place] = Some(found.node);
+        self.programs.insert(program, found.node);
+        self.writers =
+            [Some(found.node), self.writers.into_iter().flatten().find(|other| *other != found.node)];
+        out.writers.entry(program).or_default().insert(found.node);
         Some(found)
+    }
+
+    /// A complaint is worth something without its author. Any other line would give a role or a term to the wrong node.
+    fn guess_writer(&mut self, said: &Said<'_>, out: &mut Records) -> Option<Writer> {
+        let meaning = said.interpretation.meaning;
+        if meaning == Meaning::Starts {
+            self.unclaimed_start = Some(Start { time_us: out.time_us });
+        }
+        if !is_note(meaning) && !meaning.is_about_setup() {
+            out.notice(Notice::Merged(out.file_name.clone()));
+            return None;
+        }
+        let peer = said.values.get(Hole::Peer).and_then(|name| out.find(out.survey.usual_name(name)));
+        let node = self.writers.into_iter().flatten().find(|node| Some(*node) != peer)?;
+        Some(Writer { node, is_named: true, is_guessed: true })
+    }
+}
+
+/// A server has started, and the line does not show which one.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Start {
+    time_us: Option<u64>,
+}
+
+impl Start {
+    /// Whether a node that says now that it is a follower is perhaps this server.
+    pub(super) fn is_recent(self, now_us: Option<u64>) -> bool {
+        const RECENT_US: u64 = 1_000_000;
+        self.time_us.zip(now_us).is_none_or(|(then, now)| then.abs_diff(now) <= RECENT_US)
     }
 }
 
@@ -99,8 +152,8 @@ pub(super) fn makes_a_node(said: &Said<'_>) -> bool {
     match said.interpretation.meaning {
         Meaning::Nothing | Meaning::Stops => said.interpretation.cause == Some(Cause::LostLog),
         Meaning::RecentElection => said.values.get(Hole::Leader).is_some(),
-        Meaning::HasName | Meaning::HasId | Meaning::HasTimers | Meaning::Usual => false,
-        meaning => !is_about_connection(meaning),
+        Meaning::Usual => false,
+        meaning => !meaning.is_about_connection() && !meaning.is_about_setup(),
     }
 }
 
@@ -118,11 +171,15 @@ pub(super) fn node(name: &str, out: &mut Records) -> Node {
 
 /// The node with this name. `None` if it can be a server that the trace knows by another name, or without one. It would
 /// look like another node.
-pub(super) fn peer(name: &str, me: Node, is_named: bool, out: &mut Records) -> Option<Node> {
-    let has_address = out.nodes.list[me.place()].contains(':');
-    let address = out.survey.address_of(name).filter(|address| has_address && out.survey.is_name(address));
-    let name = out.survey.usual_name(address.unwrap_or(name)).to_owned();
-    if is_named && has_address == name.contains(':') && !out.survey.has_unnamed_writer() {
+pub(super) fn peer(name: &str, writer: Writer, out: &mut Records) -> Option<Node> {
+    if !out.survey.is_name(name) {
+        return None;
+    }
+    let has_address = out.nodes.list[writer.node.place()].contains(':');
+    let is_known = out.survey.is_of_writer(name) && !out.survey.has_many_groups();
+    let name = out.survey.usual_name(name).to_owned();
+    let fits = writer.is_named && has_address == name.contains(':') && !out.survey.has_unnamed_writer();
+    if is_known || fits {
         return Some(node(&name, out));
     }
     match &out.scope {

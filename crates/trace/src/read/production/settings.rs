@@ -10,23 +10,36 @@ pub(crate) struct Settings {
     shortest_timeout_us: Option<u64>,
     longest_timeout_us: Option<u64>,
     pub(crate) has_mixed_timers: bool,
+    /// See [`Presence::has_lease`](crate::timeline::Presence::has_lease).
+    pub(crate) has_lease: bool,
     some_have_pre_vote: bool,
     some_lack_pre_vote: bool,
 }
 
 impl Settings {
     pub(super) fn add(&mut self, values: &Values<'_>) {
-        let heartbeat_us = values.get(Hole::Heartbeat).and_then(duration_us);
+        let heartbeat_us = values.get(Hole::Heartbeat).and_then(with_unit_us);
         self.has_mixed_timers |=
             heartbeat_us.zip(self.longest_heartbeat_us).is_some_and(|(new, old)| new != old);
         self.longest_heartbeat_us = self.longest_heartbeat_us.max(heartbeat_us);
-        if let Some(timeout_us) = values.get(Hole::ElectionTimeout).and_then(duration_us) {
+        if let Some(timeout_us) = values.get(Hole::ElectionTimeout).and_then(with_unit_us) {
             self.has_mixed_timers |= self.shortest_timeout_us.is_some_and(|old| old != timeout_us);
             self.shortest_timeout_us = Some(timeout_us.min(self.shortest_timeout_us.unwrap_or(u64::MAX)));
             self.longest_timeout_us = self.longest_timeout_us.max(Some(timeout_us.saturating_mul(2)));
         }
         self.some_have_pre_vote |= values.get(Hole::PreVote) == Some("true");
         self.some_lack_pre_vote |= values.get(Hole::PreVote) == Some("false");
+    }
+
+    /// The timers of Consul, Nomad and Vault. A follower looks at the time of the last heartbeat only every one to two
+    /// timeouts, so it can need three timeouts to miss its leader.
+    pub(super) fn add_lease(&mut self, lease_us: u64) {
+        self.has_lease = true;
+        let timeout_us = lease_us.saturating_mul(2);
+        self.has_mixed_timers |= self.shortest_timeout_us.is_some_and(|old| old != timeout_us);
+        self.longest_heartbeat_us = self.longest_heartbeat_us.max(Some(timeout_us / 10));
+        self.shortest_timeout_us = Some(timeout_us.min(self.shortest_timeout_us.unwrap_or(u64::MAX)));
+        self.longest_timeout_us = self.longest_timeout_us.max(Some(timeout_us.saturating_mul(3)));
     }
 
     pub(crate) const fn pre_vote(&self) -> Option<bool> {
@@ -42,12 +55,20 @@ impl Settings {
     }
 }
 
-/// A duration as Go writes it: `100ms`, `2.5s`
-fn duration_us(text: &str) -> Option<u64> {
-    let (number, unit_us) = match text.strip_suffix("ms") {
-        Some(number) => (number, 1e3),
-        None => (text.strip_suffix('s')?, 1e6),
+/// The flags of etcd count milliseconds, and other programs count ticks. So a bare number says nothing here.
+fn with_unit_us(text: &str) -> Option<u64> {
+    if text.ends_with('s') { duration_us(text) } else { None }
+}
+
+/// A duration as Go writes it: `100ms`, `2.5s`, `1m3s`. A number without a unit counts nanoseconds.
+pub(super) fn duration_us(text: &str) -> Option<u64> {
+    let us = if let Some(ms) = text.strip_suffix("ms") {
+        ms.parse::<f64>().ok()? * 1e3
+    } else if let Some(rest) = text.strip_suffix('s') {
+        let (minutes, seconds) = rest.split_once('m').unwrap_or(("0", rest));
+        (minutes.parse::<f64>().ok()? * 60.0 + seconds.parse::<f64>().ok()?) * 1e6
+    } else {
+        text.parse::<f64>().ok()? / 1e3
     };
-    let us = (number.parse::<f64>().ok()? * unit_us).round();
-    if us >= 1.0 { Some(us as u64) } else { None }
+    if us >= 1.0 { Some(us.round() as u64) } else { None }
 }

@@ -8,7 +8,7 @@ use crate::read::sentence::{Hole, Said, Values};
 use crate::read::{Found, Record, Records};
 
 use super::nodes::{list, node};
-use super::{Production, Subject, is_about_connection};
+use super::{Production, Subject};
 
 impl Production {
     /// Adds the event of a sentence about the state of its writer.
@@ -62,10 +62,18 @@ impl Production {
                 let votes = config.is_none_or(|config| config.voters.contains(&me));
                 facts.role = Some(if votes { Role::Follower } else { Role::Learner });
                 facts.leader = leader.filter(|leader| *leader != me);
+                // Each server begins as a follower. If this was its start, it has not stepped down only now.
+                if leader.is_none() && self.unclaimed_start.is_some_and(|start| start.is_recent(out.time_us))
+                {
+                    what = Found::Other(What::Restarted);
+                    facts.is_guessed = true;
+                }
                 if *meaning == Meaning::Led {
                     facts.old_leader = Some((me, values.number(Hole::OldTerm).map(Term::new)));
                 }
             }
+            Meaning::RemembersLeader if leader == Some(me) => facts.role = Some(Role::Leader),
+            Meaning::RemembersLeader => facts.is_guessed = true,
             Meaning::State if leader == Some(me) => facts.role = Some(Role::Leader),
             Meaning::State if voted == Some(me) => facts.role = Some(Role::Candidate),
             Meaning::GetsEntries => facts.leader = leader.or(peer),
@@ -97,12 +105,6 @@ impl Production {
             Meaning::LeaderClosesConnection => {
                 facts.has_lost_leader = true;
                 facts.connection = Some(Connection::LeaderClosed);
-            }
-            _ if *meaning == Meaning::Nothing || is_about_connection(*meaning) => {
-                what = Found::Other(What::Noted);
-                facts.term = None;
-                facts.last = None;
-                facts.connection = peer.and_then(|peer| connection(*meaning, peer));
             }
             _ => {}
         }
@@ -151,15 +153,6 @@ fn configuration(said: &Said<'_>, out: &mut Records) -> Option<Option<Arc<Config
         return Some(None);
     }
     Some(Some(Arc::new(Config { voters, outgoing, learners, quorum: None })))
-}
-
-const fn connection(meaning: Meaning, peer: Node) -> Option<Connection> {
-    match meaning {
-        Meaning::GetsConnection => Some(Connection::Opened(peer)),
-        Meaning::LosesConnection => Some(Connection::Lost(peer)),
-        Meaning::PeerClosesConnection => Some(Connection::Closed(peer)),
-        _ => None,
-    }
 }
 
 /// Adds the start of a node. The library of etcd logs the configuration and the role of a new node just before.

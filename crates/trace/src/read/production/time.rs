@@ -14,15 +14,32 @@ fn beginning(text: &str) -> &[u8] {
     &text.as_bytes()[..text.len().min(NEAR)]
 }
 
-/// The last full date and time near the beginning of a line.
+/// The date and time of a line. If tools have put their own times before it, this is the last one. A date in the
+/// middle of the sentence does not count.
 pub(in crate::read) fn dated(text: &str) -> Option<u64> {
+    epoch(text).or_else(|| dated_within(text, usize::MAX))
+}
+
+/// The same if at most so many words stand before the first date.
+pub(super) fn dated_within(text: &str, words_max: usize) -> Option<u64> {
+    /// From a date to the next one: its time, and the names of the machine, the program and the stream.
+    const WORDS_BETWEEN: usize = 5;
     let bytes = beginning(text);
-    epoch(text).or_else(|| {
-        (0..bytes.len())
-            .rev()
-            .filter(|&place| !starts_in_number(bytes, place))
-            .find_map(|place| date_and_time(&bytes[place..]))
-    })
+    let mut found = None;
+    let mut words_left = words_max;
+    for place in 0..bytes.len() {
+        if place > 0 && bytes[place - 1].is_ascii_whitespace() && !bytes[place].is_ascii_whitespace() {
+            let Some(fewer) = words_left.checked_sub(1) else { break };
+            words_left = fewer;
+        }
+        if !starts_in_number(bytes, place)
+            && let Some(time_us) = date_and_time(&bytes[place..])
+        {
+            found = Some(time_us);
+            words_left = WORDS_BETWEEN;
+        }
+    }
+    found
 }
 
 /// The last time without a year, as a time in this year.

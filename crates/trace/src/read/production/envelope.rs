@@ -1,0 +1,120 @@
+//! What other tools write before a line of a server: the name of its machine or container, and their own time.
+
+/// A line without what other tools have put before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Envelope<'a> {
+    /// Empty if the line does not name it.
+    pub(super) machine: &'a str,
+    /// The system log has the lines of all programs of a machine, and names each of them. Otherwise this is empty.
+    pub(super) sender: &'a str,
+    pub(super) content: &'a str,
+}
+
+impl<'a> Envelope<'a> {
+    pub(super) fn of(line: &'a str) -> Self {
+        let from = |machine, content| Self { machine, sender: "", content };
+        if let Some((machine, content)) = container(line).or_else(|| pod(line)) {
+            return from(machine, content);
+        }
+        if let Some(envelope) = system_log(line) {
+            return envelope;
+        }
+        match before_time(line) {
+            Some((machine, content)) => from(machine, content),
+            None => from("", line),
+        }
+    }
+}
+
+fn is_name(word: &str) -> bool {
+    word.len() < 64
+        && word.starts_with(|c: char| c.is_ascii_alphabetic())
+        && word.bytes().all(|c| c.is_ascii_alphanumeric() || b"-_.@".contains(&c))
+}
+
+/// Such a word stands where other lines have the name of a machine.
+fn is_level(word: &str) -> bool {
+    const WORDS: [&str; 9] =
+        ["trace", "debug", "info", "notice", "warn", "warning", "error", "stdout", "stderr"];
+    !word.bytes().any(|c| c.is_ascii_lowercase()) || WORDS.contains(&word)
+}
+
+fn first_word(text: &str) -> Option<(&str, &str)> {
+    text.trim_start().split_once(char::is_whitespace)
+}
+
+/// Docker Compose: `etcd-0  | …`
+fn container(line: &str) -> Option<(&str, &str)> {
+    let (name, content) = line.split_once('|')?;
+    let name = name.trim();
+    if is_name(name) { Some((name, content)) } else { None }
+}
+
+/// `kubectl logs --prefix`: `[pod/vault-0/vault] …`. Other tools: `[vault-0] …`
+fn pod(line: &str) -> Option<(&str, &str)> {
+    let (inside, content) = line.strip_prefix('[')?.split_once("] ")?;
+    let name = inside.strip_prefix("pod/").map_or(inside, |pod| pod.split('/').next().unwrap_or(pod));
+    if is_name(name) && !is_level(name) { Some((name, content)) } else { None }
+}
+
+/// `Mar 02 00:19:15 host program[12]: …` or `2026-12-20T07:00:38+0000 host program[12]: …`
+fn system_log(line: &str) -> Option<Envelope<'_>> {
+    let (first, mut rest) = first_word(line)?;
+    if first.len() == 3 && first.bytes().all(|c| c.is_ascii_alphabetic()) {
+        (_, rest) = first_word(rest)?;
+        (_, rest) = first_word(rest)?;
+    } else if first.as_bytes().get(10) != Some(&b'T') {
+        return None;
+    }
+    let (machine, rest) = first_word(rest)?;
+    let (program, content) = first_word(rest)?;
+    let is_program =
+        program.ends_with([':', ']']) && program.starts_with(|c: char| c.is_alphanumeric() || c == '/');
+    if !is_program || !is_name(machine) || is_level(machine) {
+        return None;
+    }
+    let sender = program.split(['[', ':']).next()?;
+    Some(Envelope { machine, sender, content })
+}
+
+/// `stern` and other tools for Kubernetes: `vault-0 vault 2020-01-16T18:06:00.829Z …`
+fn before_time(line: &str) -> Option<(&str, &str)> {
+    let (name, content) = first_word(line)?;
+    let is_time = |word: &str| word.len() >= 19 && word.as_bytes()[4] == b'-' && word.as_bytes()[10] == b'T';
+    if is_name(name) && name.contains('-') && content.split_whitespace().take(2).any(is_time) {
+        Some((name, content))
+    } else {
+        None
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Envelope;
+
+    #[test]
+    fn the_beginning_of_a_line_can_name_the_machine() {
+        for (line, name) in [
+            ("zero1     | I0325 20:01:55.563296      16 log.go:34] 1 became leader", "zero1"),
+            ("[pod/vault-0/vault] 2020-01-16T18:06:00.829Z [INFO]  storage.raft: entering", "vault-0"),
+            ("Apr 24 23:00:02 prod-consul28 consul[12697]: raft: Node at", "prod-consul28"),
+            ("2026-12-20T07:00:38+0000 node1 etcd[9]: 2026-12-20 07:00:38.1 I | raft: a1", "node1"),
+            ("vault-0 vault 2020-01-16T18:06:00.829Z [INFO]  storage.raft: entering", "vault-0"),
+            ("2021-09-11 14:44:52.636867 I | raft: a1 became candidate at term 30", ""),
+            ("[INFO] raft: Node at 10.0.0.1:8300", ""),
+            ("2026-01-01T10:00:01.100000Z  INFO openraft::engine: become leader id=1", ""),
+            ("[7] 2026/03/02 08:32:08.110000 [DBG] RAFT [AAAAAAAA - _meta_] Switching", ""),
+            ("2021-05-13T19:39:22.292Z [INFO]  nomad.raft: entering candidate state", ""),
+            ("2026-12-29T12:06:23.3Z stderr F [8839] 2026/12/29 12:06:23.3 [INF] Starting", ""),
+            ("2026-12-29T12:06:23.3Z a1 [term: 3] received a MsgApp message", ""),
+        ] {
+            assert_eq!(Envelope::of(line).machine, name, "{line}");
+        }
+    }
+
+    #[test]
+    fn the_system_log_names_the_program() {
+        let envelope = Envelope::of("Jan  1 10:00:09 one systemd[1]: Stopped etcd.");
+        assert_eq!(envelope, Envelope { machine: "one", sender: "systemd", content: "Stopped etcd." });
+    }
+}

@@ -1,0 +1,31 @@
+//! Adds to the nodes what the survey knows about their servers, after all events were read.
+
+use crate::read::{Notice, Records};
+use crate::timeline::{CLOSE_US, joined};
+
+/// Shows the name of a server instead of its address.
+pub(in crate::read) fn label(out: &mut Records) {
+    let mut labels = Vec::new();
+    for (usual, label) in out.survey.labels() {
+        labels.extend(out.find(usual).map(|node| (node, label.into())));
+    }
+    for (node, label) in labels {
+        out.label(node, label);
+    }
+}
+
+/// Gives each node the times at which its server has written lines of any kind.
+pub(in crate::read) fn add_signs_of_life(out: &mut Records) {
+    // The times of these lines are not corrected. And a copy for each Raft group would take too much memory.
+    if out.notices.contains(&Notice::ClocksDiffer) || out.survey.has_many_groups() {
+        return;
+    }
+    for (program, nodes) in &out.writers {
+        if let (Some(node), 1) = (nodes.first(), nodes.len()) {
+            out.presence.lines.entry(*node).or_default().extend(out.survey.signs_of_life(*program));
+        }
+    }
+    for lines in out.presence.lines.values_mut() {
+        *lines = joined(lines.iter().copied(), CLOSE_US);
+    }
+}

@@ -1,0 +1,49 @@
+//! Whether the cluster had no leader, or only the members whose logs are there.
+//!
+//! A member that is cut off asks for votes in vain while the leader serves the others. And a member that follows a leader
+//! often logs nothing about it.
+
+use std::collections::BTreeSet;
+
+use super::Reign;
+use crate::event::Node;
+use crate::gap::{Gap, GapKind, Length};
+use crate::trace::Trace;
+
+/// The longest election timeout. If the log does not name it, this is enough for the usual settings of all known programs.
+pub(crate) fn timeout_us(trace: &Trace) -> u64 {
+    const USUAL_MAX_US: u64 = 30_000_000;
+    trace.timers.map_or(USUAL_MAX_US, |timers| timers.longest_timeout_us)
+}
+
+/// A voter that runs and has no leader does not stay quiet for so long.
+pub(crate) fn patience_us(trace: &Trace) -> u64 {
+    timeout_us(trace).saturating_mul(2).max(trace.presence.slow_start_us)
+}
+
+impl Reign {
+    /// Whether this leader can have worked in a time in which the next one asked for votes in vain.
+    pub(crate) fn can_have_served(&self, trace: &Trace, gap: &Gap, winner: Node) -> bool {
+        let has_stopped = self.has_ended() || self.refused.is_some() || self.killed(winner).is_some();
+        if self.is_own || has_stopped || gap.elections == 0 {
+            return false;
+        }
+        let mut doubters = BTreeSet::new();
+        doubters.extend(self.doubts.iter().map(|doubt| doubt.node));
+        let members = trace.nodes().len() / trace.clusters().len().max(1);
+        doubters.len() < 2 || doubters.len() * 2 < members
+    }
+
+    /// The time in which a node has missed this leader, if it has then followed another one without a word.
+    pub(crate) fn time_without(&self, trace: &Trace, node: Node, before: usize) -> Option<Gap> {
+        let mut doubts = self.doubts.iter().filter(|doubt| doubt.node == node && doubt.event < before);
+        let from = if node == self.leader { self.ended_at()? } else { doubts.next()?.event };
+        // The node knew no leader at least until it became a follower.
+        let is_last_role =
+            |at: &usize| trace.events()[*at].node == node && trace.events()[*at].facts.role.is_some();
+        let until = (from..before).rfind(is_last_role).unwrap_or(from);
+        let mut gap = Gap::new(trace, from, Some(until), GapKind::Doubtful);
+        gap.length = gap.length.map(|length| Length { max_us: None, ..length });
+        Some(Gap { term_before: self.term, ..gap })
+    }
+}

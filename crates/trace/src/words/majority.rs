@@ -1,0 +1,103 @@
+//! The cause that an engineer looks for: who was missing, so that there was no majority.
+
+use std::collections::BTreeSet;
+
+use recraft_words::punctuation::{signs, two_sentences};
+use recraft_words::{t, tn};
+
+use crate::event::{Ground, Node, What};
+use crate::gap::{Gap, Length};
+use crate::timeline::{Span, Timeline, WithoutMajority};
+use crate::trace::Trace;
+use crate::words::leaders::length;
+
+/// Why this gap lasted, if too many members were missing in it.
+pub(super) fn in_gap(trace: &Trace, gap: &Gap) -> Option<String> {
+    let timeline = timeline_of(trace, gap)?;
+    let until_us = gap.until.map_or(Some(timeline.span.until_us), |until| trace.time_us(until))?;
+    let span = Span::new(trace.time_us(gap.from)?, until_us);
+    let times = &timeline.without_majority;
+    let later = &times[times.partition_point(|time| time.span.until_us <= span.from_us)..];
+    let during = later.iter().take_while(|time| time.span.from_us < span.until_us);
+    match during.max_by_key(|time| time.span.within(span).length_us()) {
+        Some(time) => Some(cause(trace, time)),
+        None => restarts(trace, timeline, gap),
+    }
+}
+
+fn timeline_of<'a>(trace: &'a Trace, gap: &Gap) -> Option<&'a Timeline> {
+    trace.timelines.iter().find(|timeline| trace.clusters().len() <= 1 || timeline.cluster == gap.cluster)
+}
+
+/// If all members stop at once, none of them can log this. Only their starts show it.
+fn restarts(trace: &Trace, timeline: &Timeline, gap: &Gap) -> Option<String> {
+    gap.onset?;
+    let mut started = BTreeSet::new();
+    for event in &trace.events()[gap.from..gap.until?] {
+        let is_member = timeline.bars.iter().any(|bar| bar.node == event.node);
+        if is_member && event.what == What::Restarted && event.ground(event.node) == Ground::Own {
+            started.insert(event.node);
+        }
+    }
+    if started.len() < 2 || started.len() * 2 < timeline.bars.len() {
+        return None;
+    }
+    Some(t!("{nodes} had stopped, and started again.", nodes = with_and(trace, &Vec::from_iter(started))))
+}
+
+/// The longest time without a majority, and how many there were. `when` names the moment of an event.
+pub(super) fn longest(trace: &Trace, when: &dyn Fn(usize) -> String) -> Option<String> {
+    let [timeline] = &trace.timelines[..] else { return None };
+    let times = &timeline.without_majority;
+    let longest = times.iter().max_by_key(|time| time.span.length_us())?;
+    let is_before = |at: usize| trace.time_us(at).is_none_or(|us| us < longest.span.from_us);
+    let first = (0..trace.events().len()).find(|at| !is_before(*at))?;
+    let time = length(Length { min_us: longest.span.length_us(), max_us: None })?;
+    let lasted = if longest.span.until_us == timeline.span.until_us {
+        t!("This lasts from {moment} until the end of the log.", moment = when(first))
+    } else {
+        t!("This lasted {time}, and the log shows it first at {moment}.", time, moment = when(first))
+    };
+    let said = two_sentences(cause(trace, longest), lasted);
+    if times.len() == 1 {
+        return Some(said);
+    }
+    Some(two_sentences(
+        said,
+        t!("It was the longest of {count} times without a majority.", count = times.len()),
+    ))
+}
+
+fn cause(trace: &Trace, time: &WithoutMajority) -> String {
+    let (down, silent) = (with_and(trace, &time.down), with_and(trace, &time.silent));
+    match (time.down.len(), time.silent.len()) {
+        (count, 0) => tn!(
+            count,
+            "{down} was down, so there was no majority.",
+            "{down} were down, so there was no majority.",
+            down
+        ),
+        (0, count) => tn!(
+            count,
+            "{silent} was silent, so there was no majority.",
+            "{silent} were silent, so there was no majority.",
+            silent
+        ),
+        (down_count, silent_count) => t!(
+            "{down} and {silent}, so there was no majority.",
+            down = tn!(down_count, "{nodes} was down", "{nodes} were down", nodes = down),
+            silent = tn!(silent_count, "{nodes} was silent", "{nodes} were silent", nodes = silent)
+        ),
+    }
+}
+
+/// `m1, m2 and m3`
+fn with_and(trace: &Trace, nodes: &[Node]) -> String {
+    let mut sorted = BTreeSet::new();
+    sorted.extend(nodes.iter().map(|node| trace.name(*node)));
+    let last = sorted.pop_last().unwrap_or_default();
+    if sorted.is_empty() {
+        return last.to_owned();
+    }
+    t!("{others} and {last}", others = Vec::from_iter(sorted).join(signs().list), last)
+}
