@@ -184,7 +184,7 @@ impl App {
         let has_diagram = if self.page.has_run() {
             self.open_tab() == Tab::SpaceTime
         } else {
-            self.page.embedded.is_none()
+            self.page.embedded.is_none() && self.page.log().is_some_and(|shown| shown.shows_events())
         };
         self.diagram.connect(has_diagram, &self.page);
         self.stage.pin(&self.page);

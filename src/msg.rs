@@ -16,7 +16,7 @@ pub use crate::activity::StartAt;
 pub use features::{
     DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, LectureMsg, LessonsMsg, Linked, LogMsg,
     MarksMsg, OutageMsg, Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, ShowingMsg, StageMsg, StartLogsMsg,
-    TeachersMsg, Waits, WhatIfMsg,
+    TeachersMsg, TimelineMsg, Waits, WhatIfMsg,
 };
 pub use places::{Chapter, Dialog, HallView, Tab};
 

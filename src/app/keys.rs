@@ -9,6 +9,7 @@ use crate::app::App;
 use crate::app::clicker::{Stepped, Steps};
 use crate::browser::{KeyPress, focus};
 use crate::features::hall::bar::{WRITE, handle_remote_key};
+use crate::features::log_reader;
 use crate::features::outline::view::first_stop;
 use crate::features::stage::questions::is_fresh_slide;
 use crate::features::you;
@@ -106,8 +107,9 @@ impl App {
                 self.page.places.open((!closes).then_some(Dialog::Help));
             }
             "o" => {
-                if let Some(stop) = first_stop(&self.panels.outline, self.page.watched().selection) {
-                    focus(&stop);
+                let stop = first_stop(&self.panels.outline, self.page.watched().selection);
+                if !stop.is_some_and(|stop| focus(&stop)) {
+                    focus(log_reader::TIMELINE);
                 }
             }
             "p" => self.present(!self.page.places.presenting),

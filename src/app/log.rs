@@ -67,7 +67,6 @@ impl App {
 
     fn log_content(&self, shown: &LogSession) -> Element {
         let on = &self.page.on;
-        let is_embedded = self.page.embedded.is_some();
         let above = fragment()
             .child(self.outline())
             .child(self.page.notice.as_ref().map(|text| notice(text, false, on)));
@@ -76,14 +75,7 @@ impl App {
             .child(div("stage-area").child(stage_to_watch(&self.stage, &self.page, above.into())))
             .child(self.log_transport());
         let diagram = self.log_diagram(shown);
-        el("main").class("main log-main").child(view::log(
-            shown,
-            &self.reader,
-            is_embedded,
-            stage,
-            diagram,
-            on,
-        ))
+        el("main").class("main log-main").child(view::log(shown, &self.reader, &self.page, stage, diagram))
     }
 
     fn log_transport(&self) -> Html {

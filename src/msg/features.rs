@@ -342,6 +342,24 @@ pub enum LogMsg {
     /// Go back to what was on the stage before.
     Close,
     Outage(OutageMsg),
+    Timeline(TimelineMsg),
+}
+
+/// The messages about the timeline of a server's log.
+#[derive(Clone, Debug)]
+pub enum TimelineMsg {
+    Press(Box<recraft_scene::log_timeline::Piece>),
+    Zoom(crate::session::log::Zoom),
+    /// Show the timeline with this place.
+    Group(usize),
+    /// Show or hide the stage, the lines and the space-time diagram.
+    ShowEvents(bool),
+    /// Show this event among the other lines.
+    ShowLine(usize),
+    Copy,
+    /// Whether the browser has allowed it.
+    Copied(bool),
+    Save,
 }
 
 #[derive(Clone, Debug)]

@@ -39,7 +39,7 @@ pub(crate) fn adaptive((width, height): (f32, f32), draw: impl Fn(&mut dyn Brush
 }
 
 /// Only the elements that `draw` draws, without a document.
-fn elements(theme: Theme, draw: impl FnOnce(&mut dyn Brush)) -> String {
+pub(crate) fn elements(theme: Theme, draw: impl FnOnce(&mut dyn Brush)) -> String {
     let mut brush = SvgBrush { out: String::new(), path: String::new(), theme };
     draw(&mut brush);
     brush.out

@@ -88,6 +88,8 @@ pub struct Trace {
     picture: Picture,
     /// Empty until it is needed, because a recording grows by one event after the other.
     leadership: OnceLock<Leadership>,
+    /// What fills it. This is a value, so that a program without readers does not contain the analysis.
+    analyse: Option<fn(&Self) -> Leadership>,
     /// Only for an excerpt.
     crowns: Option<Crowns>,
     /// The state after the last event.
@@ -109,6 +111,12 @@ pub struct ClusterState {
 impl Trace {
     #[must_use]
     pub fn new(format: Format) -> Self {
+        Self { analyse: Some(Leadership::of), ..Self::to_restore(format) }
+    }
+
+    /// An empty trace that gets its events and its leaders from [`Self::restore`]. It cannot find the leaders itself.
+    #[must_use]
+    pub fn to_restore(format: Format) -> Self {
         Self { format, spacing: 256, ..Self::default() }
     }
 
@@ -158,7 +166,7 @@ impl Trace {
 
     #[must_use]
     pub fn leadership(&self) -> &Leadership {
-        self.leadership.get_or_init(|| Leadership::of(self))
+        self.leadership.get_or_init(|| self.analyse.map(|analyse| analyse(self)).unwrap_or_default())
     }
 
     /// The elections, in the order in which they began.
@@ -528,8 +536,20 @@ impl Trace {
     /// until a later one between the same nodes arrives.
     fn is_in_flight(&self, id: MessageId, after: usize) -> bool {
         let message = self.message(id);
-        let end = message.received.or(message.lost).or_else(|| self.overtaken(id));
-        end.is_none_or(|end| end >= after)
+        let end = message.received.or(message.lost);
+        if end.is_none() && self.is_excerpt() && !self.is_just_sent(message, after) {
+            return false;
+        }
+        end.or_else(|| self.overtaken(id)).is_none_or(|end| end >= after)
+    }
+
+    /// A server logs few of the messages that it receives. So a message without such a line has probably arrived soon.
+    fn is_just_sent(&self, message: &Message, after: usize) -> bool {
+        const FLIGHT_US: u64 = 100_000;
+        const FLIGHT_EVENTS: usize = 16;
+        let Some(sent) = message.sent else { return false };
+        let passed_us = self.time_between(sent, after.saturating_sub(1)).unwrap_or(0);
+        after <= sent + FLIGHT_EVENTS && passed_us <= FLIGHT_US
     }
 
     /// The event at which a later message between the same nodes was received.

@@ -15,6 +15,8 @@ mod ask;
 mod exam;
 mod line;
 mod log;
+mod log_files;
+mod log_story;
 mod marking;
 mod report;
 mod serve;
@@ -23,6 +25,8 @@ mod what_if;
 
 pub use ask::{Answer, Flaw, PlayedScenario, Request};
 pub use log::{LogFile, ReadLog, read_log};
+pub use log_files::{LineStarts, LogFiles};
+pub use log_story::{LogStory, PeriodLine};
 pub use marking::{Marked, Marking, Subject};
 pub use recraft_marks::exam::Exam;
 pub use recraft_marks::tally::{Share, Tally};

@@ -3,9 +3,10 @@
 use recraft_sim::code::{Code, Reader, Unreadable, write_number};
 use recraft_sim::code_of_record;
 use recraft_trace::read::phrases;
-use recraft_trace::{Format, Report, Source, open};
+use recraft_trace::{Format, Report, Source, Trace, open};
 
 use crate::ask::Answer;
+use crate::log_story::LogStory;
 use crate::report;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,9 +27,14 @@ pub struct ReadLog {
 }
 
 impl ReadLog {
+    fn of(trace: Trace, files: &[LogFile], with_phrases: bool) -> Self {
+        let report = Report::of(trace);
+        Self { report: report::write(&report, &LogStory::of(&report, files)), with_phrases }
+    }
+
     /// `None` if the bytes are damaged.
     #[must_use]
-    pub fn report(&self) -> Option<Report> {
+    pub fn report(&self) -> Option<(Report, LogStory)> {
         report::read(&self.report)
     }
 }
@@ -62,10 +68,14 @@ pub fn read_log(files: &[LogFile], phrases: &str) -> Answer {
         && files.iter().all(|file| phrases::written(&file.text).is_empty());
     let with =
         |file: &LogFile| LogFile { name: file.name.clone(), text: phrases::write(&file.text, phrases) };
-    let again = needs_help.then(|| read(&files.iter().map(with).collect::<Vec<_>>()).ok()).flatten();
-    let with_phrases = again.is_some();
-    match again.map_or(first, Ok) {
-        Ok(trace) => Answer::LogRead(ReadLog { report: report::write(&Report::of(trace)), with_phrases }),
+    if needs_help {
+        let helped: Vec<LogFile> = files.iter().map(with).collect();
+        if let Ok(trace) = read(&helped) {
+            return Answer::LogRead(ReadLog::of(trace, &helped, true));
+        }
+    }
+    match first {
+        Ok(trace) => Answer::LogRead(ReadLog::of(trace, files, false)),
         Err(unreadable) => Answer::Failed(unreadable.to_string()),
     }
 }

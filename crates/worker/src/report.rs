@@ -9,10 +9,14 @@ use recraft_trace::event::{
 };
 use recraft_trace::read::{Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
+use recraft_trace::timeline::{Bar, Span, Status, Stretch, Timeline, WithoutLeader, WithoutMajority};
+use recraft_trace::words::timeline::Outages;
 use recraft_trace::{
     Election, Failure, Format, Gap, GapKind, Leadership, Length, Onset, OnsetKind, Reason, Report, Sign,
     Timers, Trace,
 };
+
+use crate::log_story::{LogStory, PeriodLine};
 
 /// Like [`recraft_sim::code::Code`], for types of another crate.
 trait Pack: Sized {
@@ -21,16 +25,17 @@ trait Pack: Sized {
     fn unpack(from: &mut Reader<'_>) -> Result<Self, Unreadable>;
 }
 
-pub(crate) fn write(report: &Report) -> Vec<u8> {
+pub(crate) fn write(report: &Report, story: &LogStory) -> Vec<u8> {
     let mut bytes = Vec::new();
     report.pack(&mut bytes);
+    story.pack(&mut bytes);
     bytes
 }
 
 /// `None` if the bytes do not come from [`write`].
-pub(crate) fn read(bytes: &[u8]) -> Option<Report> {
+pub(crate) fn read(bytes: &[u8]) -> Option<(Report, LogStory)> {
     let mut from = Reader::of_own(bytes);
-    let report = Report::unpack(&mut from).ok()?;
+    let report = Pack::unpack(&mut from).ok()?;
     from.end().ok()?;
     Some(report)
 }
@@ -187,6 +192,15 @@ records! {
     Length { min_us, max_us }
     Timers { heartbeat_us, shortest_timeout_us, longest_timeout_us }
     Report { trace, findings }
+    Timeline { cluster, span, bars, without_leader, without_majority }
+    Span { from_us, until_us }
+    Bar { node, has_log, stretches }
+    Stretch { span, status, event }
+    WithoutLeader { gap, certain, possible }
+    WithoutMajority { span, down, silent }
+    LogStory { answer, obstacle, periods, periods_left_out, outages, zone, text }
+    PeriodLine { event, what, why }
+    Outages { without_leader, without_majority }
 }
 
 macro_rules! choices {
@@ -218,6 +232,7 @@ macro_rules! choices {
 
 choices! {
     Role { 0 Follower, 1 PreCandidate, 2 Candidate, 3 Leader, 4 Learner, 5 NotMember }
+    Status { 0 Leads, 1 Follows, 2 Down, 3 Silent, 4 Unknown }
     Vote { 0 NotYet, 1 For(node) }
     Kind {
         0 Vote, 1 VoteResponse, 2 PreVote, 3 PreVoteResponse, 4 Append, 5 AppendResponse, 6 Snapshot, 7 TimeoutNow,
@@ -258,6 +273,7 @@ impl Pack for Trace {
         self.notices.pack(out);
         self.lines_ignored.pack(out);
         self.unread.pack(out);
+        self.timelines.pack(out);
         pack_all(self.nodes(), out);
         pack_all(self.full_names(), out);
         pack_all(self.clusters(), out);
@@ -267,7 +283,7 @@ impl Pack for Trace {
     }
 
     fn unpack(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        let mut trace = Self::new(Pack::unpack(from)?);
+        let mut trace = Self::to_restore(Pack::unpack(from)?);
         for is in [&mut trace.complete, &mut trace.durable, &mut trace.is_damaged, &mut trace.only_messages] {
             *is = Pack::unpack(from)?;
         }
@@ -280,6 +296,7 @@ impl Pack for Trace {
         trace.notices = Pack::unpack(from)?;
         trace.lines_ignored = Pack::unpack(from)?;
         trace.unread = Pack::unpack(from)?;
+        trace.timelines = Pack::unpack(from)?;
         let names = [Pack::unpack(from)?, Pack::unpack(from)?, Pack::unpack(from)?];
         trace.restore(names, Pack::unpack(from)?, Pack::unpack(from)?, Pack::unpack(from)?);
         Ok(trace)
@@ -302,8 +319,11 @@ mod tests {
         ];
         for text in logs {
             let sent = Report::of(open(&[Source { name: "log", text }]).unwrap());
-            let bytes = write(&sent);
-            let arrived = read(&bytes).unwrap();
+            let story = LogStory::of(&sent, &[crate::LogFile { name: "log".into(), text: text.into() }]);
+            let bytes = write(&sent, &story);
+            let (arrived, arrived_story) = read(&bytes).unwrap();
+            assert_eq!(arrived_story, story);
+            assert_eq!(arrived.trace.timelines, sent.trace.timelines);
             assert_eq!(arrived.trace.events(), sent.trace.events());
             assert_eq!(arrived.findings, sent.findings);
             assert_eq!(arrived.trace.leadership(), sent.trace.leadership());

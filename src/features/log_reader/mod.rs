@@ -1,10 +1,11 @@
 //! Opens the log of any Raft cluster, and shows what it proves: the leaders, the first broken rule, and the lines
-//! of the file beside the stage. The page plays a log like a run: see [`crate::session::log`].
+//! of the file beside the stage. The log of a server opens with its timeline. The page plays a log like a run: see [`crate::session::log`].
 
 mod ask;
 mod node;
 mod outage;
 mod phrases;
+mod timeline;
 mod verdict;
 pub mod view;
 
@@ -28,6 +29,7 @@ use crate::work::{Job, News, WorkFailure};
 
 pub use ask::asking;
 use phrases::Writing;
+pub use timeline::TIMELINE;
 
 /// The largest file that is read, in bytes.
 pub const FILE_MAX: u32 = 60_000_000;
@@ -59,6 +61,7 @@ pub struct LogReader {
     /// The event to whose line the list was last scrolled.
     scrolled_to: Option<usize>,
     asking: outage::Asking,
+    timeline: timeline::Handling,
     /// Whether a blank run has taken the place of a log, and only a dialog has said so.
     must_explain_run: bool,
 }
@@ -106,6 +109,7 @@ impl LogReader {
                 }
             }
             LogMsg::Outage(msg) => self.asking.update(msg, page),
+            LogMsg::Timeline(msg) => self.timeline.update(msg, page),
             LogMsg::Stop => self.stop(),
             LogMsg::TryPhrases(text) => self.try_phrases(text, page),
             LogMsg::UsePhrases => self.use_phrases(page),
@@ -183,6 +187,7 @@ impl LogReader {
     pub fn begin_again(&mut self, page: &mut Page) {
         (self.link, self.scrolled_to) = (None, None);
         self.asking.close();
+        self.timeline = timeline::Handling::default();
         self.must_explain_run = page.lost_log().is_some();
         if self.must_explain_run {
             page.places.open(Some(Dialog::Trace));
@@ -208,7 +213,10 @@ impl LogReader {
 
     /// Scrolls to the line of the event. Only when the event has changed, so that the user can read other lines.
     pub fn scroll(&mut self, page: &Page) {
-        let event = page.log().map(LogSession::event);
+        let event = match page.log() {
+            Some(shown) if shown.shows_events() => Some(shown.event()),
+            _ => None,
+        };
         if std::mem::replace(&mut self.scrolled_to, event) != event && event.is_some() {
             show_within(CURRENT);
         }

@@ -5,38 +5,44 @@ use recraft_trace::words::messages::said;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::msg::{LogMsg, Msg};
+use crate::msg::{LogMsg, Msg, TimelineMsg};
+use crate::page::Page;
 use crate::session::log::Log;
 use crate::session::{Action, LogSession, Travel};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::memo::memo;
+use crate::ui::notice::notice;
 use crate::ui::press::{act, press};
 
 use super::node::{choose_node, node_facts};
+use super::timeline::{EVENTS, door_to_events, timeline};
 use super::verdict::{self, heading};
 use super::{CURRENT, LogReader, phrases};
 
 /// The log around its `stage`, with the space-time diagram. An embedded lab shows only the result and the stage.
-pub fn log(
-    shown: &LogSession,
-    reader: &LogReader,
-    is_embedded: bool,
-    stage: Element,
-    diagram: Html,
-    on: &Callback<Msg>,
-) -> Element {
-    let reasons = memo(
-        verdict::reasons,
-        verdict::Props {
-            log: shown.log.clone(),
-            link: reader.link.clone(),
-            incident: shown.log.incident_at(shown.event()),
-            asking: reader.asking.clone(),
-            embedded: is_embedded,
-            on: on.clone(),
-        },
-    );
+pub fn log(shown: &LogSession, reader: &LogReader, page: &Page, stage: Element, diagram: Html) -> Element {
+    let on = &page.on;
+    let is_embedded = page.embedded.is_some();
+    let props = verdict::Props {
+        log: shown.log.clone(),
+        link: reader.link.clone(),
+        incident: shown.log.incident_at(shown.event()),
+        asking: reader.asking.clone(),
+        embedded: is_embedded,
+        on: on.clone(),
+    };
     let log = div("trace").child(heading(&shown.log));
+    if !is_embedded && let Some(view) = shown.timeline_view() {
+        return log
+            .child(verdict::proof(&shown.log, on).map(|proof| div("trace-verdict").child(proof)))
+            .child(notice_without_stage(shown, page))
+            .child(timeline(shown, view, &reader.timeline, page.device.palette(), on))
+            .child(memo(verdict::story, props))
+            .child(door_to_events(shown.shows_events(), on))
+            .child(events(shown, stage, diagram, on))
+            .child(words(shown, reader, on));
+    }
+    let reasons = memo(verdict::reasons, props);
     if is_embedded {
         return log.child(reasons).child(stage);
     }
@@ -53,6 +59,30 @@ pub fn log(
         .child(diagram)
         .child(verdict::rules(&shown.log))
         .child(words(shown, reader, on))
+}
+
+/// The single events below a timeline, if the user has asked for them.
+fn events(shown: &LogSession, stage: Element, diagram: Html, on: &Callback<Msg>) -> Option<Element> {
+    if !shown.shows_events() {
+        return None;
+    }
+    let main = div("trace-main").id(EVENTS).attr("tabindex", "-1");
+    let main = main.child(stage.child(event(shown, on))).child(div("trace-side").child(lines(shown, on)));
+    Some(
+        fragment()
+            .child(main)
+            .child(diagram)
+            .child(verdict::counts(&shown.log))
+            .child(verdict::rules(&shown.log)),
+    )
+}
+
+/// The usual place of a notice is the stage.
+fn notice_without_stage(shown: &LogSession, page: &Page) -> Option<Html> {
+    if shown.shows_events() {
+        return None;
+    }
+    Some(notice(page.notice.as_ref()?, false, &page.on))
 }
 
 /// What the words of a log for people mean. Other formats have no words.
@@ -145,4 +175,9 @@ pub(super) fn own_words(log: &Log, event: usize) -> Option<Element> {
 /// Shows an event.
 pub(super) fn to(on: &Callback<Msg>, event: usize) -> Callback<MouseEvent> {
     act(on, Action::Travel(Travel::ToEvent(event as u64)))
+}
+
+/// The same, and opens the stage if a timeline has taken its place.
+pub(super) fn to_line(on: &Callback<Msg>, event: usize) -> Callback<MouseEvent> {
+    press(on, Msg::Log(LogMsg::Timeline(TimelineMsg::ShowLine(event))))
 }

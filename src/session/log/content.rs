@@ -3,17 +3,15 @@
 use std::fmt;
 
 use recraft_history::MarkKind;
-use recraft_telling::words::lists::duration;
 use recraft_trace::event::{Line, MessageId, Node, Role, What};
 use recraft_trace::incident::{Incident, incidents};
 use recraft_trace::read::phrases;
 use recraft_trace::rules::{Broken, Finding, broken, suspected};
 use recraft_trace::state::NodeState;
-use recraft_trace::words::answer::answer;
 use recraft_trace::{Change, Report, Trace, words};
 use recraft_words::punctuation::with_brackets;
 use recraft_words::t;
-use recraft_worker::{LogFile, ReadLog};
+use recraft_worker::{LineStarts, LogFile, LogFiles, LogStory, ReadLog};
 
 use super::marks::{Stretch, marks, stretches};
 
@@ -24,13 +22,11 @@ pub struct Log {
     pub trace: Trace,
     pub findings: Vec<Finding>,
     pub incidents: Vec<Incident>,
-    /// What somebody who is called at night must know first, in a few sentences.
-    pub answer: Vec<String>,
+    pub story: LogStory,
     marks: Vec<(MarkKind, usize)>,
     stretches: Vec<Stretch>,
     files: Vec<LogFile>,
-    /// Where the lines of each file begin.
-    starts: Vec<Vec<usize>>,
+    starts: LineStarts,
 }
 
 /// Two logs are the same only if they are one value. So the page can compare large logs.
@@ -51,28 +47,26 @@ impl fmt::Debug for Log {
 impl Log {
     /// The log in these files, as the worker has read it. `None` if the worker has sent something else.
     pub fn read(mut files: Vec<LogFile>, read: &ReadLog, phrases: &str) -> Option<Self> {
-        let Report { trace, findings } = read.report()?;
+        let (Report { trace, findings }, story) = read.report()?;
         if read.with_phrases {
             files.iter_mut().for_each(|file| file.text = phrases::write(&file.text, phrases));
         }
-        let starts = |file: &LogFile| {
-            std::iter::once(0).chain(file.text.match_indices('\n').map(|(at, _)| at + 1)).collect()
-        };
         let evidence = broken(&findings).next().or_else(|| suspected(&findings).next());
         let evidence = evidence.map_or(&[][..], |broken| &broken.events);
-        let mut log = Self {
-            answer: Vec::new(),
+        Some(Self {
+            story,
             incidents: incidents(&trace),
             marks: marks(&trace, evidence),
             stretches: stretches(&trace),
-            starts: files.iter().map(starts).collect(),
+            starts: LineStarts::of(&files),
             trace,
             findings,
             files,
-        };
-        let when = |event| log.time(event).unwrap_or_else(|| log.place(event));
-        log.answer = answer(&log.trace, &when);
-        Some(log)
+        })
+    }
+
+    fn lines(&self) -> LogFiles<'_> {
+        LogFiles { files: &self.files, starts: &self.starts }
     }
 
     /// The event that breaks the first rule or seems to, or else the beginning of the first long time without a
@@ -145,27 +139,18 @@ impl Log {
 
     /// The line of an event in words. With several files, it includes the file name.
     pub fn place(&self, event: usize) -> String {
-        let Line { file, number: line } = self.line_of(event);
-        match &self.files[..] {
-            [_] => t!("line {line}", line),
-            files => t!("{file}, line {line}", file = files[file as usize].name, line),
-        }
+        self.lines().place(self.line_of(event))
     }
 
     /// The text of the line `number`, in the file that contains the event.
     pub fn line(&self, event: usize, number: usize) -> &str {
-        let file = self.line_of(event).file as usize;
-        let text = &self.files[file].text;
-        let starts = &self.starts[file];
-        let Some(&from) = starts.get(number.saturating_sub(1)) else { return "" };
-        let to = starts.get(number).copied().unwrap_or(text.len());
-        text[from..to].trim_end()
+        self.lines().text(Line { number: number as u32, ..self.line_of(event) })
     }
 
     pub fn lines_around(&self, event: usize) -> std::ops::Range<usize> {
         let Line { file, number } = self.line_of(event);
         let number = number as usize;
-        let last = self.starts[file as usize].len();
+        let last = self.lines().count_of_lines(file as usize);
         number.saturating_sub(LINES_AROUND).max(1)..(number + LINES_AROUND).min(last + 1)
     }
 
@@ -224,19 +209,7 @@ impl Log {
     /// The time of day of an event. If the log has no time of day, the time since its
     /// beginning.
     pub fn time(&self, event: usize) -> Option<String> {
-        const DAY_US: u64 = 86_400_000_000;
-        let found = self.trace.events().get(event)?;
-        let line = self.line(event, found.line.number as usize);
-        if !self.trace.is_recording()
-            && let Some(clock) = self.trace.clock(event, line)
-        {
-            return Some(clock);
-        }
-        let time_us = found.time_us?;
-        let begin_us = self.trace.events().iter().find_map(|event| event.time_us)?;
-        // A small number already is the time since the beginning.
-        let begin_us = if begin_us < DAY_US { 0 } else { begin_us };
-        Some(duration(time_us.saturating_sub(begin_us)))
+        self.lines().time(&self.trace, event)
     }
 
     /// The event at the other end of a message: where it was sent or received, with the text of a link to it.
@@ -351,7 +324,7 @@ mod tests {
     fn a_time_needs_no_date() {
         let text = "11:42:24 [broker-1] took the crown\nphrase: [{me}] took the crown = leader\n";
         let log = log_of(&[("broker.log", text)]);
-        assert_eq!(log.answer, ["The leader is broker-1, since 11:42:24."]);
+        assert_eq!(log.story.answer, ["The leader is broker-1, since 11:42:24."]);
     }
 
     #[test]

@@ -5,6 +5,7 @@
 
 mod content;
 mod marks;
+mod timeline;
 mod until;
 
 use std::rc::Rc;
@@ -26,6 +27,7 @@ use super::speed::Speed;
 pub use content::log_of;
 pub use content::{Log, role_words};
 pub use marks::Stretch;
+pub use timeline::{TimelineView, Zoom};
 
 /// How long an event takes on the timeline, in microseconds.
 pub const EVENT_US: u64 = 10_000;
@@ -47,6 +49,9 @@ pub struct LogSession {
     window: TimeWindow,
     /// Why the last action failed, if it did.
     complaint: Option<String>,
+    pub zoom: Zoom,
+    /// Whether the stage is on the page. A log with a timeline opens without it.
+    shows_events: bool,
 }
 
 impl LogSession {
@@ -56,7 +61,27 @@ impl LogSession {
         let event = log.first_trouble().unwrap_or_else(|| log.last());
         let window = TimeWindow::with_span(EVENTS.0 * EVENT_US as f64);
         let now_us = event as u64 * EVENT_US;
-        Self { log: Rc::new(log), playback, now_us, node: None, window, complaint: None }
+        let shows_events = log.trace.timelines.is_empty();
+        let log = Rc::new(log);
+        Self {
+            log,
+            playback,
+            now_us,
+            node: None,
+            window,
+            complaint: None,
+            zoom: Zoom::WholeLog,
+            shows_events,
+        }
+    }
+
+    pub const fn shows_events(&self) -> bool {
+        self.shows_events
+    }
+
+    pub fn show_events(&mut self, shows: bool) {
+        self.shows_events = shows;
+        self.playback.pause();
     }
 
     /// The last event that has happened.
@@ -147,6 +172,14 @@ impl LogSession {
     /// Carries out an action that changes the moment, the speed or the selection. A log cannot do anything else.
     pub fn act(&mut self, action: &Action) {
         self.complaint = None;
+        // The keys of the player also work while it is hidden, and the user must see what they do.
+        self.shows_events |= matches!(
+            action,
+            Action::TogglePlay
+                | Action::NextEvent
+                | Action::SkipAhead
+                | Action::Travel(Travel::On(_) | Travel::Back(_))
+        );
         match action {
             Action::TogglePlay if self.playback.is_playing() => self.playback.pause(),
             Action::TogglePlay => {
@@ -166,6 +199,7 @@ impl LogSession {
             Action::Travel(Travel::Head) => self.show(self.log.last()),
             Action::Travel(Travel::ToEvent(event)) | Action::Select(Some(Selection::Event(event))) => {
                 self.show(*event as usize);
+                self.zoom_after_jump();
             }
             Action::Travel(Travel::To(us)) => {
                 self.arrive();

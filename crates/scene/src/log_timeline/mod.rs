@@ -1,0 +1,261 @@
+//! The picture of a server's [timeline](recraft_trace::timeline): one bar for each member over clock time.
+//!
+//! A [`Chart`] says what is where, in shares of the width. The page makes buttons of it, and [`svg`] a document that
+//! explains itself. However long a log is, a row has a limited number of pieces.
+
+mod axis;
+mod svg;
+#[cfg(test)]
+mod tests;
+
+use recraft_trace::Trace;
+use recraft_trace::timeline::{Bar, Span, Status, Timeline};
+use recraft_trace::wall_clock::WallClock;
+use recraft_trace::words::timeline::{self as words, Outages};
+use recraft_words::punctuation::with_colon;
+use recraft_words::t;
+
+use crate::kin::hue_of_first;
+use crate::palette::{Ink, Tone};
+
+pub use axis::Tick;
+pub use svg::{Document, Group, svg};
+
+/// The width has this many columns. Of the pieces that are narrower, each column shows one of each look.
+const COLUMNS: f32 = 300.0;
+
+/// A piece with a smaller share of the width is hard to see and to press.
+const SHORT: f32 = 0.02;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chart {
+    /// The members, and then the times without a leader and without a majority, if the log has any.
+    pub rows: Vec<Row>,
+    pub ticks: Vec<Tick>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    pub name: String,
+    pub remark: Option<&'static str>,
+    pub is_member: bool,
+    /// In the order of time.
+    pub pieces: Vec<Piece>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Piece {
+    pub look: Look,
+    /// Its ends in the picture, from 0 to 1.
+    pub from: f32,
+    pub until: f32,
+    /// Its whole time, also outside the picture.
+    pub span: Span,
+    pub text: String,
+    /// The event whose line shows it.
+    pub event: Option<usize>,
+}
+
+impl Piece {
+    /// Whether it needs a least width, and a place above its neighbours.
+    #[must_use]
+    pub fn is_short(&self) -> bool {
+        self.until - self.from < SHORT
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Look {
+    Member(Status),
+    PerhapsNoLeader,
+    NoLeader,
+    NoMajority,
+}
+
+impl Look {
+    /// Where short pieces overlap, a later look covers an earlier one.
+    pub const ALL: [Self; 8] = [
+        Self::Member(Status::Unknown),
+        Self::Member(Status::Follows),
+        Self::Member(Status::Leads),
+        Self::Member(Status::Silent),
+        Self::Member(Status::Down),
+        Self::PerhapsNoLeader,
+        Self::NoLeader,
+        Self::NoMajority,
+    ];
+
+    /// The looks in the order of the legend.
+    pub const LEGEND: [Self; 8] = [
+        Self::Member(Status::Leads),
+        Self::Member(Status::Follows),
+        Self::Member(Status::Down),
+        Self::Member(Status::Silent),
+        Self::Member(Status::Unknown),
+        Self::NoLeader,
+        Self::PerhapsNoLeader,
+        Self::NoMajority,
+    ];
+
+    /// Its place in [`Self::ALL`].
+    #[must_use]
+    pub fn layer(self) -> usize {
+        Self::ALL.iter().position(|look| *look == self).unwrap_or(0)
+    }
+
+    #[must_use]
+    pub fn ink(self) -> Ink {
+        match self {
+            Self::Member(Status::Leads | Status::Follows) => Ink::cluster(hue_of_first(0), 0, Tone::Solid),
+            Self::Member(Status::Down) => Ink::Text,
+            Self::Member(Status::Silent) => Ink::Muted,
+            Self::Member(Status::Unknown) => Ink::Down,
+            Self::PerhapsNoLeader | Self::NoLeader => Ink::PatienceLine,
+            Self::NoMajority => Ink::PatienceWord,
+        }
+    }
+
+    #[must_use]
+    pub fn words(self) -> String {
+        match self {
+            Self::Member(status) => words::explained(status),
+            Self::PerhapsNoLeader => t!("perhaps no leader").into(),
+            Self::NoLeader => t!("no leader").into(),
+            Self::NoMajority => t!("no majority").into(),
+        }
+    }
+}
+
+impl Chart {
+    /// The part of a timeline within `view`.
+    #[must_use]
+    pub fn of(trace: &Trace, timeline: &Timeline, outages: &Outages, view: Span) -> Self {
+        let layout = Layout { trace, clock: WallClock::of(trace), view };
+        let mut rows: Vec<Row> = timeline.bars.iter().map(|bar| layout.member(bar)).collect();
+        if !timeline.without_leader.is_empty() {
+            rows.push(layout.without_leader(timeline, &outages.without_leader));
+        }
+        if !timeline.without_majority.is_empty() {
+            rows.push(layout.without_majority(timeline, &outages.without_majority));
+        }
+        Self { rows, ticks: axis::ticks(layout.clock, view) }
+    }
+
+    /// The looks that need an explanation: all of members, and those of the outages in the picture.
+    pub fn legend(&self) -> impl Iterator<Item = Look> {
+        let is_used = |look: &Look| self.pieces().any(|piece| piece.look == *look);
+        Look::LEGEND.into_iter().filter(move |look| matches!(look, Look::Member(_)) || is_used(look))
+    }
+
+    pub fn pieces(&self) -> impl Iterator<Item = &Piece> {
+        self.rows.iter().flat_map(|row| &row.pieces)
+    }
+}
+
+/// Where a moment is in a view, from 0 to 1.
+#[must_use]
+pub fn share(view: Span, time_us: u64) -> f32 {
+    let share = time_us.saturating_sub(view.from_us) as f64 / view.length_us().max(1) as f64;
+    share.min(1.0) as f32
+}
+
+/// A view of this time, with what happened shortly before and after it.
+#[must_use]
+pub fn view_around(timeline: &Timeline, span: Span) -> Span {
+    const LEAST_MARGIN_US: u64 = 500_000;
+    let margin_us = (span.length_us() / 2).max(LEAST_MARGIN_US);
+    Span {
+        from_us: span.from_us.saturating_sub(margin_us).max(timeline.span.from_us),
+        until_us: span.until_us.saturating_add(margin_us).min(timeline.span.until_us),
+    }
+}
+
+/// A view of a time without a leader. It includes the time without a majority that belongs to it.
+#[must_use]
+pub fn view_of_outage(timeline: &Timeline, outage: Span) -> Span {
+    let mut span = outage;
+    for time in timeline.without_majority.iter().filter(|time| overlap(time.span, outage)) {
+        span.from_us = span.from_us.min(time.span.from_us);
+        span.until_us = span.until_us.max(time.span.until_us);
+    }
+    view_around(timeline, span)
+}
+
+/// A span without a length counts, too.
+const fn overlap(one: Span, other: Span) -> bool {
+    one.from_us <= other.until_us && other.from_us <= one.until_us
+}
+
+struct Layout<'a> {
+    trace: &'a Trace,
+    clock: WallClock,
+    view: Span,
+}
+
+impl Layout<'_> {
+    fn member(&self, bar: &Bar) -> Row {
+        let mut pieces = Pieces::within(self.view);
+        for stretch in &bar.stretches {
+            let text = || words::stretch(self.trace, self.clock, bar.node, stretch);
+            pieces.add(Look::Member(stretch.status), stretch.span, stretch.event, &text);
+        }
+        let remark = if bar.has_log { None } else { Some(words::without_log()) };
+        Row { name: self.trace.name(bar.node).into(), remark, is_member: true, pieces: pieces.list }
+    }
+
+    fn without_leader(&self, timeline: &Timeline, sentences: &[String]) -> Row {
+        let mut pieces = Pieces::within(self.view);
+        for (time, said) in timeline.without_leader.iter().zip(sentences) {
+            let event = Some(self.trace.gaps()[time.gap].from);
+            let text = || with_colon(self.clock.span(time.possible), said);
+            if time.certain != Some(time.possible) {
+                pieces.add(Look::PerhapsNoLeader, time.possible, event, &text);
+            }
+            if let Some(certain) = time.certain {
+                pieces.add(Look::NoLeader, certain, event, &|| with_colon(self.clock.span(certain), said));
+            }
+        }
+        Row { name: Look::NoLeader.words(), remark: None, is_member: false, pieces: pieces.list }
+    }
+
+    fn without_majority(&self, timeline: &Timeline, sentences: &[String]) -> Row {
+        let mut pieces = Pieces::within(self.view);
+        for (time, said) in timeline.without_majority.iter().zip(sentences) {
+            pieces.add(Look::NoMajority, time.span, None, &|| with_colon(self.clock.span(time.span), said));
+        }
+        Row { name: Look::NoMajority.words(), remark: None, is_member: false, pieces: pieces.list }
+    }
+}
+
+/// The pieces of one row, while it is filled.
+struct Pieces {
+    view: Span,
+    list: Vec<Piece>,
+    /// For each look, the column of its last very narrow piece.
+    taken: [Option<u32>; Look::ALL.len()],
+}
+
+impl Pieces {
+    const fn within(view: Span) -> Self {
+        Self { view, list: Vec::new(), taken: [None; Look::ALL.len()] }
+    }
+
+    fn add(&mut self, look: Look, span: Span, event: Option<usize>, text: &dyn Fn() -> String) {
+        if !overlap(span, self.view) {
+            return;
+        }
+        let from = share(self.view, span.from_us);
+        let until = share(self.view, span.until_us);
+        let only_touches = span.until_us == self.view.from_us || span.from_us == self.view.until_us;
+        if only_touches && span.length_us() > 0 {
+            return;
+        }
+        if (until - from) * COLUMNS < 1.0 {
+            let column = Some((from * COLUMNS) as u32);
+            if std::mem::replace(&mut self.taken[look.layer()], column) == column {
+                return;
+            }
+        }
+        self.list.push(Piece { look, from, until, span, text: text(), event });
+    }
+}

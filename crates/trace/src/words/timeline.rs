@@ -1,0 +1,259 @@
+//! A [timeline](crate::timeline) in words: for its picture, and as a text for a post-mortem.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+
+use recraft_words::punctuation::{signs, with_brackets, with_colon, with_full_stop};
+use recraft_words::{t, tn};
+
+use crate::elections::Election;
+use crate::event::Node;
+use crate::gap::Length;
+use crate::rules::Broken;
+use crate::timeline::{Bar, Span, Status, Stretch, Timeline, WithoutLeader, WithoutMajority};
+use crate::trace::Trace;
+use crate::wall_clock::WallClock;
+use crate::words::leaders::{length, no_leader, no_progress, reason};
+
+/// How many times [`brief`] lists.
+const BRIEF_MAX: usize = 12;
+
+/// The sentences about the outages of a timeline, with their causes. Each list is in the order of the timeline's own list.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Outages {
+    pub without_leader: Vec<String>,
+    pub without_majority: Vec<String>,
+}
+
+/// Something that was true for some time.
+#[derive(Clone, Copy, Debug)]
+pub struct Note<'a> {
+    pub span: Span,
+    pub text: &'a str,
+}
+
+impl Outages {
+    /// One for each of [`Trace::timelines`].
+    #[must_use]
+    pub fn of(trace: &Trace) -> Vec<Self> {
+        let won_at: BTreeMap<usize, &Election> =
+            trace.elections().iter().filter_map(|election| Some((election.leader?.1, election))).collect();
+        let of = |timeline: &Timeline| Self {
+            without_leader: timeline
+                .without_leader
+                .iter()
+                .map(|time| without_leader(trace, time, &won_at))
+                .collect(),
+            without_majority: timeline
+                .without_majority
+                .iter()
+                .map(|time| without_majority(trace, time))
+                .collect(),
+        };
+        trace.timelines.iter().map(of).collect()
+    }
+
+    /// Both kinds together, in the order of time.
+    #[must_use]
+    pub fn notes(&self, timeline: &Timeline) -> Vec<Note<'_>> {
+        let leaders = timeline.without_leader.iter().map(|time| time.possible).zip(&self.without_leader);
+        let mut majorities =
+            timeline.without_majority.iter().map(|time| time.span).zip(&self.without_majority).peekable();
+        let mut notes = Vec::new();
+        for (span, text) in leaders {
+            while let Some((span, text)) = majorities.next_if(|(other, _)| other.from_us < span.from_us) {
+                notes.push(Note { span, text });
+            }
+            notes.push(Note { span, text });
+        }
+        notes.extend(majorities.map(|(span, text)| Note { span, text }));
+        notes
+    }
+}
+
+/// `won_at` has the elections by the event that shows their winner.
+fn without_leader(trace: &Trace, time: &WithoutLeader, won_at: &BTreeMap<usize, &Election>) -> String {
+    let gap = &trace.gaps()[time.gap];
+    let mut said = no_leader(trace, gap);
+    if let Some((old, why)) = gap.until.and_then(|until| won_at.get(&until)?.replaced) {
+        said = with_brackets(said, reason(trace.name(old), why));
+    }
+    said = with_full_stop(&said);
+    if let Some(why) = no_progress(trace, gap) {
+        said = [said, why].join(signs().space);
+    }
+    said
+}
+
+fn without_majority(trace: &Trace, time: &WithoutMajority) -> String {
+    let mut missing = Vec::new();
+    for (status, nodes) in [(Status::Down, &time.down), (Status::Silent, &time.silent)] {
+        if !nodes.is_empty() {
+            missing.push(with_colon(self::status(status), names(trace, nodes)));
+        }
+    }
+    // A member can have been missing before the log shows it.
+    let said = match length(Length { min_us: time.span.length_us(), max_us: None }) {
+        Some(time) => t!("no majority for {time}", time),
+        None => t!("no majority").into(),
+    };
+    with_full_stop(&with_brackets(said, missing.join(signs().semicolon)))
+}
+
+fn names(trace: &Trace, nodes: &[Node]) -> String {
+    nodes.iter().map(|node| trace.name(*node)).collect::<Vec<_>>().join(signs().list)
+}
+
+/// The title of a timeline. It names the Raft group if the log has several.
+#[must_use]
+pub fn title(trace: &Trace, timeline: &Timeline) -> String {
+    let title = t!("Who was down when");
+    match timeline.cluster {
+        Some(cluster) if trace.timelines.len() > 1 => with_colon(title, trace.cluster(cluster)),
+        _ => title.into(),
+    }
+}
+
+/// The date and the times of a span, with the [zone](crate::wall_clock::zone_name).
+#[must_use]
+pub fn period(clock: WallClock, span: Span, zone: Option<&str>) -> String {
+    with_brackets(clock.dated_span(span), zone.unwrap_or(t!("the log names no time zone")))
+}
+
+#[must_use]
+pub fn status(status: Status) -> &'static str {
+    match status {
+        Status::Leads => t!(in "status": "leads"),
+        Status::Follows => t!(in "status": "follows"),
+        Status::Down => t!("down"),
+        Status::Silent => t!(in "status": "silent"),
+        Status::Unknown => t!("unknown"),
+    }
+}
+
+/// A status for a legend. It has an explanation if its word alone can mislead.
+#[must_use]
+pub fn explained(status: Status) -> String {
+    let word = self::status(status);
+    match status {
+        Status::Follows => with_brackets(word, t!("runs, and is not leader")),
+        Status::Silent => with_brackets(word, t!("does not respond to others")),
+        Status::Leads | Status::Down | Status::Unknown => word.into(),
+    }
+}
+
+/// What stands beside the name of a member whose lines are not in the log.
+#[must_use]
+pub fn without_log() -> &'static str {
+    t!("log is missing")
+}
+
+/// The status of a stretch, and its length: `down (12.0 s)`
+fn status_and_length(stretch: &Stretch) -> String {
+    let time = length(Length::exactly(stretch.span.length_us())).unwrap_or_default();
+    with_brackets(status(stretch.status), time)
+}
+
+/// A stretch with its member and its times.
+#[must_use]
+pub fn stretch(trace: &Trace, clock: WallClock, node: Node, stretch: &Stretch) -> String {
+    with_colon(clock.span(stretch.span), of_member(trace, node, stretch))
+}
+
+fn of_member(trace: &Trace, node: Node, stretch: &Stretch) -> String {
+    format!("{} {}", trace.name(node), status_and_length(stretch))
+}
+
+/// The sentences that go with a text or a picture. A broken rule is more important than the answer.
+#[must_use]
+pub fn story(broken: Option<&Broken>, answer: &[String]) -> Vec<String> {
+    broken.map(|broken| &broken.what).into_iter().chain(answer).cloned().collect()
+}
+
+/// What [`text`] needs besides the trace.
+pub struct Sources<'a> {
+    /// See [`story`].
+    pub story: &'a [String],
+    /// One for each timeline.
+    pub outages: &'a [Outages],
+    pub zone: Option<&'a str>,
+    /// Names the line of an event.
+    pub place: &'a dyn Fn(usize) -> String,
+}
+
+/// The story and all timelines of a log, with nothing left out.
+#[must_use]
+pub fn text(trace: &Trace, sources: &Sources<'_>) -> String {
+    let clock = WallClock::of(trace);
+    let mut out = sources.story.join("\n") + "\n";
+    for (timeline, outages) in trace.timelines.iter().zip(sources.outages) {
+        let _ = writeln!(out, "\n{}\n{}", title(trace, timeline), period(clock, timeline.span, sources.zone));
+        let notes = outages.notes(timeline);
+        if !notes.is_empty() {
+            let _ = writeln!(out, "\n{}", t!("Times without a leader or a majority"));
+        }
+        for note in notes {
+            let _ = writeln!(out, "- {}", with_colon(clock.span(note.span), note.text));
+        }
+        for bar in &timeline.bars {
+            write_bar(&mut out, trace, clock, bar, sources.place);
+        }
+    }
+    let _ = writeln!(out, "\n{}", [Status::Follows, Status::Silent].map(explained).join(signs().semicolon));
+    out
+}
+
+fn write_bar(out: &mut String, trace: &Trace, clock: WallClock, bar: &Bar, place: &dyn Fn(usize) -> String) {
+    let name = trace.full_name(bar.node);
+    let _ = writeln!(out, "\n{}", if bar.has_log { name.into() } else { with_colon(name, without_log()) });
+    for stretch in &bar.stretches {
+        let _ = write!(out, "- {}", with_colon(clock.span(stretch.span), status_and_length(stretch)));
+        if let Some(event) = stretch.event {
+            let _ = write!(out, "{}{}", signs().semicolon, place(event));
+        }
+        out.push('\n');
+    }
+}
+
+/// A few lines, however long the log is: the longest times in which members were missing, in the order of time.
+#[must_use]
+pub fn brief(trace: &Trace) -> Vec<String> {
+    let clock = WallClock::of(trace);
+    let mut times: Vec<(Span, String)> = Vec::new();
+    for timeline in &trace.timelines {
+        let in_group = |text: String| match timeline.cluster.map(|cluster| trace.cluster(cluster)) {
+            // The name of a node can contain its group.
+            Some(group) if trace.timelines.len() > 1 && !text.contains(&**group) => with_colon(group, text),
+            _ => text,
+        };
+        for bar in &timeline.bars {
+            let missing = bar
+                .stretches
+                .iter()
+                .filter(|stretch| matches!(stretch.status, Status::Down | Status::Silent));
+            times
+                .extend(missing.map(|stretch| (stretch.span, in_group(of_member(trace, bar.node, stretch)))));
+        }
+        let majorities = timeline.without_majority.iter();
+        times.extend(majorities.map(|time| (time.span, in_group(without_majority(trace, time)))));
+    }
+    if times.is_empty() {
+        return vec![t!("The log does not show that a member was down or silent.").into()];
+    }
+    times.sort_by_key(|(span, _)| Reverse(span.length_us()));
+    let left_out = times.len().saturating_sub(BRIEF_MAX);
+    times.truncate(BRIEF_MAX);
+    times.sort_by_key(|(span, _)| span.from_us);
+    let mut lines: Vec<String> =
+        times.iter().map(|(span, text)| with_colon(clock.span(*span), text)).collect();
+    if left_out > 0 {
+        lines.push(shorter_left_out(left_out));
+    }
+    lines
+}
+
+#[must_use]
+pub fn shorter_left_out(count: usize) -> String {
+    tn!(count, "{count} shorter time is not listed.", "{count} shorter times are not listed.")
+}
