@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use super::Reign;
+use super::{Reign, Successor, are_far_apart};
 use crate::event::Node;
 use crate::gap::{Gap, GapKind, Length};
 use crate::trace::Trace;
@@ -32,6 +32,13 @@ impl Reign {
         doubters.extend(self.doubts.iter().map(|doubt| doubt.node));
         let members = trace.nodes().len() / trace.clusters().len().max(1);
         doubters.len() < 2 || doubters.len() * 2 < members
+    }
+
+    /// The event at which another leader than this one has told the next one to take over.
+    pub(crate) fn transfer_by_another(&self, trace: &Trace, next: Successor) -> Option<usize> {
+        let transfer = self.unsigned_transfer?;
+        let is_for_next = transfer.to == next.node && !are_far_apart(trace, transfer.event, next.event);
+        if is_for_next && self.transfer_to(trace, next).is_none() { Some(transfer.event) } else { None }
     }
 
     /// The time in which a node has missed this leader, if it has then followed another one without a word.

@@ -130,6 +130,12 @@ impl Reign {
             first_doubt: first.map(|doubt| doubt.event),
             first_timeout: doubts.iter().find(|doubt| !doubt.is_after_restart).map(|doubt| doubt.event),
         };
+        if let Some(Doubt { event, is_after_restart, .. }) = self.unrefuted
+            && self.end.is_none_or(|end| end.kind != EndKind::SteppedDown)
+        {
+            evidence.first_doubt = Some(event);
+            evidence.first_timeout = if is_after_restart { None } else { Some(event) };
+        }
         evidence.first_timeout.take_if(|timeout| self.is_slow_start(trace, *timeout));
         match self.end {
             Some(End { event, kind: EndKind::SteppedDown | EndKind::Crashed }) => {
@@ -252,6 +258,23 @@ impl Reign {
         Some(Outage { gap, first_event: evidence.first_event() })
     }
 
+    /// The last line of any kind that a leader has written before it was missed. Without timers, nothing else bounds the time.
+    ///
+    /// A new process writes lines before it says that it starts. So these count only if a node that has run all the time has
+    /// missed the leader before this start.
+    fn last_line_us(&self, trace: &Trace, evidence: Evidence) -> Option<u64> {
+        let first = evidence.first_event();
+        let has_run = !self.restarted.contains_key(&trace.events()[first].node);
+        let has_ended_later = self.end.is_none_or(|end| end.kind == EndKind::Restarted && end.event > first);
+        if !self.is_own || trace.timers.is_some() || !has_run || !has_ended_later {
+            return None;
+        }
+        let missed_us = trace.time_us(first)?;
+        let lines = trace.presence.lines.get(&self.leader)?;
+        let earlier = &lines[..lines.partition_point(|line| line.until_us < missed_us)];
+        earlier.last().map(|line| line.until_us)
+    }
+
     /// `None` if the lines have no times.
     fn failure(&self, trace: &Trace, evidence: Evidence, next: Successor) -> Option<Failure> {
         let mut failure = Failure {
@@ -263,6 +286,7 @@ impl Reign {
         };
         let last_sign = self.signs.iter().rev().find(|sign| **sign < evidence.first_event());
         failure.worked_us = last_sign.and_then(|sign| trace.time_us(*sign));
+        failure.worked_us = failure.worked_us.max(self.last_line_us(trace, evidence));
         // If no line shows that the leader works, the log can begin after the first timeout.
         if last_sign.is_some() || self.followed.is_some_and(|followed| followed < evidence.first_event()) {
             failure.first_timeout_us = evidence.first_timeout.and_then(|timeout| trace.time_us(timeout));

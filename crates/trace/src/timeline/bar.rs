@@ -1,23 +1,19 @@
 //! Paints the bar of one member. Each step paints over what the steps before it have shown less certainly.
 
-use std::collections::BTreeMap;
-
+use super::canvas::Canvas;
 use super::complaints::{About, Complaint, Complaints, REPEAT_US};
 use super::group::Group;
 use super::leaders::{Leaders, Office};
 use super::lives::{Life, Lives, Own};
 use super::majority::Lists;
 use super::span::touching;
-use super::{Bar, CLOSE_US, Span, Status, Stretch};
+use super::{Bar, CLOSE_US, Span, Status};
 use crate::event::Node;
-use crate::reign::patience_us;
+use crate::reign::{patience_us, timeout_us};
 
 /// A leader notices within these times that a member has stopped, and that it is silent.
 const STOP_NOTICED_US: u64 = 2_000_000;
 const SILENCE_NOTICED_US: u64 = 6_000_000;
-
-/// The lines of different members about one moment are up to so far apart. A shorter stretch is no status of its own.
-const BLIP_US: u64 = 300_000;
 
 pub(super) struct Sources<'a> {
     pub(super) group: &'a Group<'a>,
@@ -44,13 +40,13 @@ impl Sources<'_> {
         if let Some(own) = own {
             self.paint_running(&mut canvas, node, own);
             self.paint_unknown(&mut canvas, node, own, about);
-            for absence in self.absences(own) {
-                self.paint_quiet(&mut canvas, own, absence);
-            }
         }
         self.paint_silent(&mut canvas, node, about);
-        for absence in own.into_iter().flat_map(|own| self.absences(own)) {
-            paint_down(&mut canvas, about, absence);
+        if let Some(own) = own {
+            for absence in self.absences(own) {
+                self.paint_quiet(&mut canvas, own, absence);
+                self.paint_down(&mut canvas, node, about, absence);
+            }
         }
         for office in self.offices(node) {
             canvas.paint(office.span, Status::Leads, Some(office.event));
@@ -109,20 +105,16 @@ impl Sources<'_> {
                     canvas.paint(line.within(span), Status::Follows, event);
                 }
             }
+            let mut unwatched_from_us = span.from_us;
             for office in self.watchers(span).filter(|office| office.leader != node) {
-                for part in self.lists.times_as_member(node, office.span.within(span)) {
-                    canvas.paint(part, Status::Follows, event);
+                let mut watched = office.span.within(span);
+                // It has not started again in between, so it has also run while there was no leader.
+                if watched.length_us() >= SILENCE_NOTICED_US {
+                    watched.from_us = unwatched_from_us;
+                    unwatched_from_us = watched.until_us;
                 }
-            }
-            // Without a leader, a member that runs is quiet for a moment, too.
-            for pair in touching(&self.leaders.offices, span, |office| office.span).windows(2) {
-                let between = Span::new(pair[0].span.until_us, pair[1].span.from_us);
-                let is_watched = self.watchers(pair[1].span).any(|office| office.event == pair[1].event);
-                if is_watched
-                    && pair[1].span.within(span).length_us() >= SILENCE_NOTICED_US
-                    && self.lists.is_member(node, between.until_us)
-                {
-                    canvas.paint(between.within(span), Status::Follows, event);
+                for part in self.lists.times_as_member(node, watched) {
+                    canvas.paint(part, Status::Follows, event);
                 }
             }
         }
@@ -130,51 +122,74 @@ impl Sources<'_> {
 
     /// The times in which its life and a quiet leader prove nothing.
     fn paint_unknown(&self, canvas: &mut Canvas, node: Node, own: &Own, about: &About) {
-        // It can have been frozen since its last line, until it writes again.
-        let around = |span: Span, before_us: u64, after_us: u64| {
-            let last_us = own.last_line_us(span.from_us).unwrap_or(0);
-            let next_us = own.next_line_us(span.until_us).unwrap_or(u64::MAX);
-            Span::new(
-                last_us.max(span.from_us.saturating_sub(before_us)),
-                next_us.min(span.until_us.saturating_add(after_us)),
-            )
-        };
         for complaint in &about.complaints {
-            let mut span = complaint.span;
-            let is_refused =
-                about.refusals.binary_search_by_key(&complaint.event, |refusal| refusal.event).is_ok();
-            let noticed_us = match (complaint.has_beginning, is_refused) {
-                (true, _) => 0,
-                (false, true) => STOP_NOTICED_US,
-                (false, false) => SILENCE_NOTICED_US,
-            };
-            let is_first = !about.is_missed_at(span.from_us.saturating_sub(1));
-            // A new leader cannot have complained before it was elected.
-            let unwatched = touching(
-                &self.leaders.offices,
-                Span::new(0, span.from_us.saturating_sub(noticed_us)),
-                |it| it.span,
-            )
-            .last();
-            let watched_until_us = unwatched.map_or(0, |office| office.span.until_us);
-            let before_us = if is_first {
-                noticed_us.max(span.from_us.saturating_sub(watched_until_us.saturating_sub(noticed_us)))
-            } else {
-                0
-            };
-            span = around(span, before_us, if complaint.has_end { 0 } else { REPEAT_US });
-            canvas.paint(span, Status::Unknown, None);
+            // It can have been missing since its last line, and until it writes again.
+            let Span { from_us, until_us } = complaint.span;
+            let from_us =
+                self.unnoticed_since_us(about, complaint).max(own.last_line_us(from_us).unwrap_or(0));
+            let ends = [own.next_line_us(until_us), complaint.back_us];
+            let until_us = ends.into_iter().flatten().fold(until_us.saturating_add(REPEAT_US), u64::min);
+            canvas.paint(Span::new(from_us, until_us), Status::Unknown, None);
         }
         for office in self.offices(node) {
-            let end = Span::new(office.span.until_us, office.ended_us.unwrap_or(self.group.span.until_us));
-            for quiet in quiet_times(own, around(end, 0, u64::MAX), 0) {
-                canvas.paint(quiet, Status::Unknown, None);
-            }
+            let end_us = office.end.and_then(|end| self.group.trace.time_us(end)).max(office.ended_us);
+            let back_us = own.next_line_us(end_us.unwrap_or(office.span.until_us)).unwrap_or(u64::MAX);
+            canvas.paint(Span::new(office.span.until_us, back_us), Status::Unknown, None);
         }
         for leaderless in &self.leaders.leaderless {
             for quiet in quiet_times(own, *leaderless, patience_us(self.group.trace)) {
                 canvas.paint(quiet, Status::Unknown, None);
             }
+        }
+    }
+
+    /// Since when a member can have been missing before this complaint.
+    fn unnoticed_since_us(&self, about: &About, complaint: &Complaint) -> u64 {
+        let from_us = complaint.span.from_us;
+        if complaint.has_beginning || about.is_missed_at(from_us.saturating_sub(1)) {
+            return from_us;
+        }
+        let is_refused = about.refusals.binary_search_by_key(&complaint.event, |it| it.event).is_ok();
+        let noticed_us = if is_refused { STOP_NOTICED_US } else { SILENCE_NOTICED_US };
+        // While there is no leader, no member watches the others.
+        let earlier = Span::new(0, from_us.saturating_sub(noticed_us));
+        let last_leader = touching(&self.leaders.offices, earlier, |office| office.span).last();
+        let watched_us = last_leader.map_or(0, |office| office.span.until_us.min(from_us));
+        watched_us.saturating_sub(noticed_us)
+    }
+
+    fn paint_silent(&self, canvas: &mut Canvas, node: Node, about: &About) {
+        let own = self.lives.get(&node);
+        for complaint in about.complaints.iter().filter(|complaint| self.is_credible(node, about, complaint))
+        {
+            let mut span = complaint.span;
+            if let Some(quiet) = own.and_then(|own| self.quiet_after(own, complaint)) {
+                span = span.with(quiet);
+            }
+            canvas.paint(span, Status::Silent, Some(complaint.event));
+        }
+        // The others have lost it as their leader, and it has not noticed this.
+        let Some(own) = own else { return };
+        for office in self.offices(node).filter(|office| office.is_own) {
+            let (Some(ended_us), Some(end)) = (office.ended_us, office.end) else { continue };
+            if self.group.trace.events()[end].node != node {
+                let back_us = own.next_line_us(ended_us).unwrap_or(ended_us);
+                canvas.paint(Span::new(ended_us, back_us), Status::Silent, office.end);
+            }
+        }
+    }
+
+    /// If the leader that misses a member fails, the complaints end. But the member would ask for votes if it ran.
+    fn quiet_after(&self, own: &Own, complaint: &Complaint) -> Option<Span> {
+        let until_us = complaint.span.until_us;
+        let back_us = own.next_line_us(until_us)?.min(complaint.back_us.unwrap_or(u64::MAX));
+        let quiet = Span::new(until_us, back_us);
+        let timeout_us = self.group.trace.timers?.longest_timeout_us;
+        let leaderless = touching(&self.leaders.leaderless, quiet, |it| *it).first()?.within(quiet);
+        if leaderless.length_us() > timeout_us && leaderless.from_us - until_us <= REPEAT_US {
+            Some(Span::new(until_us, leaderless.until_us))
+        } else {
+            None
         }
     }
 
@@ -185,24 +200,57 @@ impl Sources<'_> {
             return;
         }
         for leaderless in touching(&self.leaders.leaderless, span, |it| *it) {
-            for quiet in quiet_times(own, leaderless.within(span), patience_us(self.group.trace)) {
+            // After any other line but those of its start, it has still run.
+            let quiet = quiet_times(own, leaderless.within(span), patience_us(self.group.trace));
+            let is_last = |quiet: &Span| own.lines_in(Span::new(quiet.until_us, span.until_us)).len() <= 1;
+            if let Some(quiet) = quiet.into_iter().find(is_last) {
                 let from_us = quiet.from_us.saturating_add(timers.longest_timeout_us);
-                canvas.paint(Span::new(from_us, span.until_us), Status::Down, Some(start.first_event));
+                return canvas.paint(
+                    Span::new(from_us, span.until_us),
+                    Status::Down,
+                    Some(start.first_event),
+                );
             }
         }
     }
 
-    fn paint_silent(&self, canvas: &mut Canvas, node: Node, about: &About) {
-        for complaint in about.complaints.iter().filter(|complaint| self.is_credible(node, about, complaint))
-        {
-            canvas.paint(complaint.span, Status::Silent, Some(complaint.event));
+    /// It has said that it stops. Or its own log has ended, and its machine says that no program is there.
+    fn paint_down(
+        &self,
+        canvas: &mut Canvas,
+        node: Node,
+        about: &About,
+        Absence { span, before, .. }: Absence,
+    ) {
+        let Some(before) = before else { return };
+        if let Some(stop) = before.stop {
+            return canvas.paint(span, Status::Down, Some(stop));
         }
-        // The others have elected a leader without it, and it has not noticed this.
-        let Some(own) = self.lives.get(&node) else { return };
-        for office in self.offices(node).filter(|office| office.is_own) {
-            let Some(ended_us) = office.ended_us else { continue };
-            let Some(back_us) = own.next_line_us(ended_us) else { continue };
-            canvas.paint(Span::new(ended_us, back_us), Status::Silent, office.end);
+        let mut painted_until_us = 0;
+        for refusal in touching(&about.refusals, span, |refusal| Span::at(refusal.time_us)) {
+            if refusal.time_us < painted_until_us {
+                continue;
+            }
+            // The others try to connect to their leader only after they have missed it.
+            let tried = Span::new(
+                refusal.time_us.saturating_sub(timeout_us(self.group.trace)).max(span.from_us),
+                refusal.time_us,
+            );
+            let last_office =
+                touching(&self.leaders.offices, Span::new(0, refusal.time_us), |office| office.span).last();
+            let from_us = match last_office {
+                Some(&Office { leader, ended_us: Some(ended_us), .. })
+                    if leader == node && tried.distance_us(Span::at(ended_us)) == 0 =>
+                {
+                    ended_us
+                }
+                _ => refusal.time_us,
+            };
+            // Its last messages can arrive after the refusal. If it is reached later, a part of its log is missing.
+            let later =
+                about.reached_us.partition_point(|us| *us <= refusal.time_us.saturating_add(CLOSE_US));
+            painted_until_us = about.reached_us.get(later).map_or(span.until_us, |us| span.until_us.min(*us));
+            canvas.paint(Span::new(from_us, painted_until_us), Status::Down, Some(refusal.event));
         }
     }
 
@@ -224,27 +272,6 @@ impl Sources<'_> {
     }
 }
 
-/// It has said that it stops. Or its own log has ended, and its machine says that no program is there.
-fn paint_down(canvas: &mut Canvas, about: &About, Absence { span, before, after }: Absence) {
-    if let Some(stop) = before.and_then(|life| life.stop) {
-        return canvas.paint(span, Status::Down, Some(stop));
-    }
-    // If its log begins while it runs, a refusal before can be from any earlier stop.
-    if before.is_none() && after.is_some_and(|life| !life.has_start) {
-        return;
-    }
-    let mut painted_until_us = 0;
-    for refusal in touching(&about.refusals, span, |refusal| Span::at(refusal.time_us)) {
-        if refusal.time_us < painted_until_us {
-            continue;
-        }
-        // Its last messages can arrive after the refusal. If it is reached later, a part of its log is missing.
-        let later = about.reached_us.partition_point(|us| *us <= refusal.time_us.saturating_add(CLOSE_US));
-        painted_until_us = about.reached_us.get(later).map_or(span.until_us, |us| span.until_us.min(*us));
-        canvas.paint(Span::new(refusal.time_us, painted_until_us), Status::Down, Some(refusal.event));
-    }
-}
-
 /// The parts of a span in which a member writes nothing for longer than this.
 fn quiet_times(own: &Own, span: Span, longer_than_us: u64) -> Vec<Span> {
     let mut quiet = Vec::new();
@@ -256,65 +283,4 @@ fn quiet_times(own: &Own, span: Span, longer_than_us: u64) -> Vec<Span> {
         from_us = line.until_us;
     }
     quiet
-}
-
-#[derive(Clone, Copy)]
-struct Paint {
-    status: Status,
-    event: Option<usize>,
-}
-
-/// The status from each of these moments on.
-struct Canvas {
-    whole: Span,
-    paints: BTreeMap<u64, Paint>,
-}
-
-impl Canvas {
-    fn new(whole: Span) -> Self {
-        let mut paints = BTreeMap::new();
-        paints.insert(whole.from_us, Paint { status: Status::Unknown, event: None });
-        Self { whole, paints }
-    }
-
-    fn paint(&mut self, span: Span, status: Status, event: Option<usize>) {
-        let span = span.within(self.whole);
-        let Some((_, &after)) = self.paints.range(..=span.until_us).next_back() else { return };
-        if span.length_us() == 0 {
-            return;
-        }
-        while let Some((&covered, _)) = self.paints.range(span.from_us..span.until_us).next() {
-            self.paints.remove(&covered);
-        }
-        self.paints.insert(span.from_us, Paint { status, event });
-        self.paints.insert(span.until_us, after);
-    }
-
-    fn stretches(mut self) -> Vec<Stretch> {
-        self.paints.remove(&self.whole.until_us);
-        let ends = self.paints.keys().skip(1).chain([&self.whole.until_us]);
-        let mut exact = Vec::new();
-        for ((&from_us, &Paint { status, event }), &until_us) in self.paints.iter().zip(ends) {
-            append(&mut exact, Stretch { span: Span::new(from_us, until_us), status, event });
-        }
-        let blip_us = BLIP_US.min(self.whole.length_us() / 50);
-        let mut stretches: Vec<Stretch> = Vec::new();
-        for mut stretch in exact {
-            let is_blip =
-                stretch.span.length_us() < blip_us && !matches!(stretch.status, Status::Leads | Status::Down);
-            let is_news = stretch.span.until_us == self.whole.until_us && stretch.status != Status::Unknown;
-            if let (true, false, Some(last)) = (is_blip, is_news, stretches.last()) {
-                stretch.status = last.status;
-            }
-            append(&mut stretches, stretch);
-        }
-        stretches
-    }
-}
-
-fn append(stretches: &mut Vec<Stretch>, stretch: Stretch) {
-    match stretches.last_mut() {
-        Some(last) if last.status == stretch.status => last.span.until_us = stretch.span.until_us,
-        _ => stretches.push(stretch),
-    }
 }

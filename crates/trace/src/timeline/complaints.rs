@@ -18,9 +18,10 @@ pub(super) struct Complaint {
     pub(super) witness: Option<Node>,
     pub(super) span: Span,
     pub(super) event: usize,
-    /// Whether the log shows the moment at which it began, and at which it ended.
+    /// Whether the log shows the moment at which it began.
     pub(super) has_beginning: bool,
-    pub(super) has_end: bool,
+    /// When the member has started again, or the witness has reached it.
+    pub(super) back_us: Option<u64>,
 }
 
 /// No program listened at the address of a member, or its machine has closed a connection.
@@ -134,7 +135,12 @@ impl Reader<'_> {
                 if let (Kind::Vote | Kind::PreVote, Some(peer)) = (&message.kind, message.to)
                     && self.stays_unanswered(peer, time_us)
                 {
-                    self.complain(link(peer), timed, 0);
+                    // The witness would log a response, so the silence goes on.
+                    let written_us = self.lives.get(&peer).and_then(|own| own.next_line_us(time_us));
+                    let known_us =
+                        self.last_known_us(link(peer), time_us).min(time_us.saturating_add(REPEAT_US));
+                    let span = &mut self.complain(link(peer), timed, 0).complaint.span;
+                    span.until_us = span.until_us.max(written_us.unwrap_or(u64::MAX).min(known_us));
                 }
             }
             _ => {}
@@ -220,7 +226,7 @@ impl Reader<'_> {
             self.close(link, time_us, false);
         }
         let complaint =
-            Complaint { witness: link.witness, span, event: at, has_beginning: false, has_end: false };
+            Complaint { witness: link.witness, span, event: at, has_beginning: false, back_us: None };
         let open = self.open.entry(link).or_insert(Open { complaint, is_held: false });
         open.complaint.has_beginning |= waited_us > 0;
         open.complaint.span = open.complaint.span.with(span);
@@ -248,10 +254,10 @@ impl Reader<'_> {
         self.open.keys().copied().filter(is_it).collect()
     }
 
-    /// The last moment up to this one at which the witness has certainly run.
+    /// Until when the witness has certainly run, in the life that it has at this moment.
     fn last_known_us(&self, link: Link, until_us: u64) -> u64 {
         let own = link.witness.and_then(|witness| self.lives.get(&witness));
-        own.and_then(|own| own.last_event_us(until_us)).unwrap_or(0).min(until_us)
+        own.and_then(|own| own.last_event_us(until_us)).unwrap_or(0)
     }
 
     /// `is_back` means that the peer is there again at this moment.
@@ -260,7 +266,10 @@ impl Reader<'_> {
         if is_held {
             complaint.span.until_us = complaint.span.until_us.max(time_us);
         }
-        complaint.has_end = is_held && is_back;
+        if is_back {
+            complaint.span.until_us = complaint.span.until_us.min(time_us);
+            complaint.back_us = Some(time_us);
+        }
         self.found.0.entry(link.peer).or_default().complaints.push(complaint);
     }
 }

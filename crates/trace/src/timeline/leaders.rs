@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::group::Group;
+use super::lives::Lives;
 use super::{Span, WithoutLeader};
 use crate::elections::Sign;
 use crate::event::{Connection, Ground, Node, Role, What};
@@ -35,7 +36,7 @@ pub(super) struct Leaders {
 
 impl Leaders {
     /// `None` if a line that matters has no time.
-    pub(super) fn of(group: &Group<'_>) -> Option<Self> {
+    pub(super) fn of(group: &Group<'_>, lives: &Lives) -> Option<Self> {
         let trace = group.trace;
         let mut begins = BTreeMap::new();
         for election in trace.elections().iter().filter(|it| group.has(it.cluster) && it.sign != Sign::Past) {
@@ -50,7 +51,12 @@ impl Leaders {
         let mut after = BTreeMap::new();
         for (&(until, place), gap) in &gaps {
             let before = begins.range(..until.min(gap.from.saturating_add(1))).next_back();
-            let time = place_gap(group, place, gap, before.map(|(&event, &(leader, _))| (leader, event)))?;
+            let mut time =
+                place_gap(group, place, gap, before.map(|(&event, &(leader, _))| (leader, event)))?;
+            // A member without a log can have become leader, and not each follower would say so.
+            if gap.until.is_none() && (lives.len() < group.members.len() || lives.len() < 2) {
+                time.certain = None;
+            }
             if let Some((&event, _)) = before {
                 after.entry(event).or_insert(time);
             }

@@ -29,7 +29,9 @@ impl Lists {
         for list in named.into_values().flatten() {
             let is_better =
                 |(_, last): (_, &MemberList)| !last.is_change && list.voters.len() > last.voters.len();
-            if list.is_change || lists.last_key_value().is_none_or(is_better) {
+            // A member that joins has no vote yet, and does not log when it gets one.
+            let is_settled = list.learners.is_empty();
+            if list.is_change || (is_settled && lists.last_key_value().is_none_or(is_better)) {
                 lists.insert(list.time_us, list);
             }
         }

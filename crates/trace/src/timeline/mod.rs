@@ -5,6 +5,7 @@
 //! unknown. [`majority`] then counts the voters that were missing.
 
 mod bar;
+mod canvas;
 mod complaints;
 mod group;
 mod leaders;
@@ -56,7 +57,7 @@ pub(crate) fn of(trace: &Trace) -> Vec<Timeline> {
 impl Timeline {
     fn of(group: &Group<'_>) -> Option<Self> {
         let lives = lives::of(group);
-        let leaders = leaders::Leaders::of(group)?;
+        let leaders = leaders::Leaders::of(group, &lives)?;
         let complaints = complaints::Complaints::of(group, &lives);
         let lists = majority::Lists::of(group);
         let sources =

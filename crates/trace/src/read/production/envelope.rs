@@ -68,6 +68,10 @@ fn system_log(line: &str) -> Option<Envelope<'_>> {
     }
     let (machine, rest) = first_word(rest)?;
     let (program, content) = first_word(rest)?;
+    // Some systems put the level here: `!INFO | scylla[12]: …`
+    if program.starts_with('!') && is_name(machine) {
+        return Some(Envelope { machine, sender: "", content });
+    }
     let is_program =
         program.ends_with([':', ']']) && program.starts_with(|c: char| c.is_alphanumeric() || c == '/');
     if !is_program || !is_name(machine) || is_level(machine) {

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use crate::event::{Config, Connection, Facts, Node, Role, Term, Vote, What};
+use crate::event::{Config, Connection, Facts, Kind, Message, Node, Role, Term, Vote, What};
 use crate::read::meaning::{Interpretation, Meaning};
 use crate::read::sentence::{Hole, Said, Values};
-use crate::read::{Found, Record, Records};
+use crate::read::{Found, Notice, Record, Records};
 
 use super::nodes::{list, node};
 use super::{Production, Subject};
@@ -29,6 +29,7 @@ impl Production {
             ..Facts::default()
         };
         let mut what = Found::Other(What::Changed);
+        self.note_timeout(*meaning, me, out);
         match meaning {
             // A complaint of a leader says that it leads. This is new only if nothing else is known.
             Meaning::Leader if cause.is_some() => {
@@ -119,6 +120,29 @@ impl Production {
         }
         facts.cluster = out.cluster;
         *out.push(me, what) = facts;
+    }
+
+    /// A follower of `HashiCorp`'s library logs each timeout. If it becomes a candidate without one, a leader has told it to.
+    fn note_timeout(&mut self, meaning: Meaning, me: Node, out: &mut Records) {
+        const START_US: u64 = 1_000_000;
+        let is_whole =
+            out.survey.logs_timeouts && !out.notices.iter().any(|it| matches!(it, Notice::Merged(_)));
+        let memory = self.memory(me);
+        match meaning {
+            Meaning::Starts => memory.started_us = out.time_us,
+            Meaning::Follower => memory.has_timed_out = false,
+            Meaning::LosesLeader | Meaning::HasNoLeader => memory.has_timed_out = true,
+            Meaning::PerhapsCandidate if is_whole && memory.role == Some(Role::Follower) => {
+                let is_start = memory
+                    .started_us
+                    .zip(out.time_us)
+                    .is_some_and(|(then, now)| then.abs_diff(now) < START_US);
+                if !memory.has_timed_out && !is_start {
+                    out.message(false, Message::new(Kind::TimeoutNow, None, Some(me), None));
+                }
+            }
+            _ => {}
+        }
     }
 
     /// Adds the start of a node. Only a line with a term also says in which state the node starts.
