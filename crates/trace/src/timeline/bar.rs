@@ -3,9 +3,10 @@
 use super::canvas::Canvas;
 use super::complaints::{About, Complaint, Complaints, REPEAT_US};
 use super::group::Group;
-use super::leaders::{Leaders, Office};
+use super::leaders::Leaders;
 use super::lives::{Life, Lives, Own};
 use super::majority::Lists;
+use super::offices::Office;
 use super::span::touching;
 use super::{Bar, CLOSE_US, Span, Status};
 use crate::event::Node;

@@ -257,7 +257,7 @@ impl Reader<'_> {
     /// Until when the witness has certainly run, in the life that it has at this moment.
     fn last_known_us(&self, link: Link, until_us: u64) -> u64 {
         let own = link.witness.and_then(|witness| self.lives.get(&witness));
-        own.and_then(|own| own.last_event_us(until_us)).unwrap_or(0)
+        own.and_then(|own| own.life_at(until_us)).map_or(0, |life| life.span.until_us)
     }
 
     /// `is_back` means that the peer is there again at this moment.

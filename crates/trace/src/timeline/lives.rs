@@ -82,9 +82,8 @@ impl Own {
         self.lines_in(Span::new(0, until_us)).last().map(|line| line.until_us.min(until_us))
     }
 
-    /// The time of the last event of the life that has begun last before this moment.
-    pub(super) fn last_event_us(&self, time_us: u64) -> Option<u64> {
-        let begun = &self.lives[..self.lives.partition_point(|life| life.span.from_us <= time_us)];
-        begun.last().map(|life| life.span.until_us)
+    /// The life that has begun last before this moment.
+    pub(super) fn life_at(&self, time_us: u64) -> Option<&Life> {
+        self.lives[..self.lives.partition_point(|life| life.span.from_us <= time_us)].last()
     }
 }

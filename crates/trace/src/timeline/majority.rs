@@ -117,13 +117,15 @@ fn missing_at(bars: &[Bar], lists: &Lists, leaders: &Leaders, span: Span) -> Opt
         }
     }
     let others = voters.len() - time.down.len() - time.silent.len();
-    if others * 2 > voters.len() { None } else { Some(time) }
+    // A log that names only two servers is probably from a larger cluster.
+    let has_more_voters = !lists.are_listed && voters.len() < 3;
+    if others * 2 > voters.len() || has_more_voters { None } else { Some(time) }
 }
 
 /// An election in this time proves that there was a majority, so the cluster has other voters than the log shows. Without a
 /// list, only the loss of the leader shows that the missing members were enough.
 fn is_plausible(span: Span, lists: &Lists, leaders: &Leaders) -> bool {
-    let inside = Span::new(span.from_us.saturating_add(CLOSE_US), span.until_us.saturating_sub(CLOSE_US));
+    let inside = Span::new(span.from_us.saturating_add(1), span.until_us.saturating_sub(CLOSE_US));
     let offices = touching(&leaders.offices, span, |office| office.span);
     let has_election =
         offices.iter().any(|it| it.is_own && (inside.from_us..inside.until_us).contains(&it.span.from_us));

@@ -11,6 +11,7 @@ mod group;
 mod leaders;
 mod lives;
 mod majority;
+mod offices;
 mod span;
 
 use std::collections::{BTreeMap, BTreeSet};

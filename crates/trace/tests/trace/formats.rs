@@ -90,7 +90,10 @@ fn consul_can_write_its_log_as_json() {
     ];
     let text = text.join("\n");
     let trace = trace_of(&text);
-    assert_eq!((trace.nodes().len(), election_texts(&trace)), (1, vec!["2: server 1 (server 1)".to_owned()]));
+    assert_eq!(
+        (trace.nodes().len(), election_texts(&trace)),
+        (1, vec!["2: this server (this server)".to_owned()])
+    );
     let two = open(&[Source { name: "a", text: &text }, Source { name: "b", text: &text }]).unwrap();
     assert_eq!(first_broken(&two), Some(Rule::OneLeader));
 }

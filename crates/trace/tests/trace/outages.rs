@@ -162,16 +162,16 @@ fn an_outage_has_a_length_if_the_log_shows_its_beginning_and_otherwise_bounds() 
             .clone()
     };
     let closed = "58.5 failed to read a1 on stream Message (unexpected EOF)";
-    assert_eq!(outage(&[], &[]), "no leader for 10 ms to 59.9 s");
+    assert_eq!(outage(&[], &[]), "no leader for 10 ms to 60.0 s");
     assert_eq!(outage(&TIMERS, &[]), "no leader for 810 ms to 2.0 s");
     let starts = "59 newRaft b2 [peers: [], term: 2, commit: 9, applied: 9, lastindex: 9, lastterm: 2]";
-    assert_eq!(outage(&TIMERS, &[starts]), "no leader for 10 ms to 59.9 s", "its timer has not run before");
+    assert_eq!(outage(&TIMERS, &[starts]), "no leader for 10 ms to 60.0 s", "its timer has not run before");
     assert_eq!(outage(&[], &[closed]), "no leader for 1.5 s");
-    assert_eq!(outage(&[], &[closed, "58.6 peer a1 became active"]), "no leader for 10 ms to 59.9 s");
+    assert_eq!(outage(&[], &[closed, "58.6 peer a1 became active"]), "no leader for 10 ms to 60.0 s");
     let complains = "58.6 peer b2 became inactive";
     assert_eq!(
         outage(&[complains], &[closed]),
-        "no leader for 10 ms to 59.9 s",
+        "no leader for 10 ms to 60.0 s",
         "only the network has failed"
     );
     assert_eq!(outage(&["57 a1 became follower at term 2"], &[]), "no leader for 3.0 s");
@@ -268,7 +268,10 @@ fn one_server_is_one_node() {
     let nodes = |files: &[&[&str]]| read(files).0.nodes().iter().map(ToString::to_string).collect::<Vec<_>>();
     let zeebe = |text: &str| format!("0 RaftServer{{raft-partition-partition-2}} - {text}");
     assert_eq!(nodes(&[&[&zeebe("Transitioning to LEADER"), &zeebe("Found leader 0")]]), ["0"]);
-    assert_eq!(nodes(&[&[&zeebe("Transitioning to FOLLOWER"), &zeebe("Found leader 0")]]), ["server 1", "0"]);
+    assert_eq!(
+        nodes(&[&[&zeebe("Transitioning to FOLLOWER"), &zeebe("Found leader 0")]]),
+        ["this server", "0"]
+    );
     let redpanda = [
         "0 raft - [group_id:1, {kafka/x/0}] vote_stm.cc:264 - becoming the leader term:3",
         "9 raft - [group_id:1, {kafka/x/0}] a.cc:2 - triggering leadership notification with term: 3, new leader: {{id: {4}, revision: {5}}}",

@@ -90,15 +90,19 @@ fn a_leader_that_steps_down_leads_no_more() {
             kafka,
             "[RaftManager id=1] Did not receive fetch request from the majority of the voters within 3000ms.",
         ),
-        ("server 1", "Self is new JetStream cluster metadata leader", "JetStream cluster no metadata leader"),
-        ("server 1", "raft_group0 - gaining leadership", "raft_group0 - losing leadership"),
         (
-            "server 1",
+            "this server",
+            "Self is new JetStream cluster metadata leader",
+            "JetStream cluster no metadata leader",
+        ),
+        ("this server", "raft_group0 - gaining leadership", "raft_group0 - losing leadership"),
+        (
+            "this server",
             "RaftInstance: Server is elected as leader for term 4",
             "RaftInstance: will yield the leadership of this node",
         ),
         (
-            "server 1",
+            "this server",
             &format!("{rabbit}candidate -> leader in term: 3 machine version: 7"),
             &format!("{rabbit}leader saw heartbeat_rpc from {{x,b}} for term 4 abdicates term: 3!"),
         ),
@@ -165,7 +169,10 @@ fn only_a_name_can_be_a_leader() {
             "This log does not show",
         );
     }
-    expect(&["raft: rejecting vote request since we have a leader: [::1]:8300"], "The leader is [::1]:8300,");
+    expect(
+        &["raft: rejecting vote request since we have a leader: [::1]:8300"],
+        "The leader is probably [::1]:8300.",
+    );
     expect(
         &["INFO x - 10.0.0.1:9872@group-1: changes role from CANDIDATE to LEADER at term 2 for x"],
         "The leader is 10.0.0.1:9872,",
@@ -206,7 +213,7 @@ fn one_paste_can_continue_with_another_server() {
         "raft: election won: term=3 tally=2",
         "raft: entering leader state: leader=\"Node at 10.0.0.2:8300 [Leader]\"",
     ];
-    expect(&lines[..3], "The leader is server 1, since line 3. The leader changed 1 time.");
+    expect(&lines[..3], "The leader is another server, since line 3. The leader changed 1 time.");
     expect(&lines, "The leader is 10.0.0.2:8300, since line 3. The leader changed 1 time.");
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use recraft_trace::event::{Cluster, Node, Role};
 use recraft_trace::read::Unreadable;
+use recraft_trace::timeline::{Span, Status, Timeline};
 use recraft_trace::words::leaders::{Period, periods};
 use recraft_trace::{Election, Gap, GapKind, Sign, Source, Trace};
 
@@ -26,6 +27,7 @@ pub(crate) fn open(sources: &[Source<'_>]) -> Result<Trace, Unreadable> {
         story.stage_agrees(&trace, cluster);
     }
     list_is_in_order(&trace);
+    trace.timelines.iter().for_each(timeline_agrees);
     Ok(trace)
 }
 
@@ -92,6 +94,25 @@ impl Story<'_> {
                 assert_eq!(others.filter(|node| is_crowned(*node)).count(), 0, "a second crown at {event}");
             }
         }
+    }
+}
+
+/// The bars have no holes, and at most one member leads at a time. None leads while there is certainly no leader.
+fn timeline_agrees(timeline: &Timeline) {
+    let mut exclusive: Vec<Span> = timeline.without_leader.iter().filter_map(|time| time.certain).collect();
+    for bar in &timeline.bars {
+        let mut from_us = timeline.span.from_us;
+        for stretch in &bar.stretches {
+            assert!(stretch.span.from_us == from_us && stretch.span.length_us() > 0, "{bar:?}");
+            from_us = stretch.span.until_us;
+        }
+        assert_eq!(from_us, timeline.span.until_us, "{bar:?}");
+        exclusive.extend(bar.stretches.iter().filter(|it| it.status == Status::Leads).map(|it| it.span));
+    }
+    exclusive.retain(|span| span.length_us() > 0);
+    exclusive.sort();
+    for pair in exclusive.windows(2) {
+        assert!(pair[0].until_us <= pair[1].from_us, "they overlap: {pair:?} in {timeline:?}");
     }
 }
 

@@ -84,7 +84,7 @@ fn the_line_that_ends_the_time_of_a_leader_names_it() {
 2026-01-01 10:00:00.1 I | raft: raft.node: a1 lost leader b2 at term 9
 ";
     let doubt = "another node asks for votes, and the log does not show whether the leader still works";
-    assert_eq!(story(&[lost]), ["b2 leads", doubt]);
+    assert_eq!(story(&[lost]), ["b2 leads until here", doubt]);
     let between = "\
 2026-01-01 10:00:00.1 I | raft: raft.node: a1 elected leader b2 at term 2
 2026-01-01 12:00:00.1 I | raft: raft.node: a1 lost leader c3 at term 9
@@ -92,7 +92,7 @@ fn the_line_that_ends_the_time_of_a_leader_names_it() {
 ";
     assert_eq!(
         story(&[between]),
-        ["b2 leads term 2", "c3 leads", "a1 had no leader for 1.0 s", "b2 leads term 9"]
+        ["b2 leads term 2", "c3 leads until here", "a1 had no leader for 1.0 s", "b2 leads term 9"]
     );
 }
 
@@ -189,7 +189,8 @@ fn phrases_add_to_the_sentences_of_a_known_program() {
     for phrase in ["lost the crown = follower", "{me} lost the ... = follower"] {
         let told = format!("{log}phrase: {phrase}\n");
         assert_eq!(story(&[&told]), ["a1 leads term 2", end], "{phrase}");
-        assert_eq!(story(&[log, &format!("phrase: {phrase}\n{log}")])[1], end, "it counts for all files");
+        let other = format!("phrase: {phrase}\n2026-01-01T10:00:00Z b2 became follower at term 2\n");
+        assert_eq!(story(&[log, &other])[1], end, "it counts for all files");
     }
 }
 
@@ -201,7 +202,11 @@ Apr 24 23:22:24 two consul[2]: raft: Node at 10.0.0.2:8300 [Candidate] entering 
 Apr 24 23:22:24 three consul[3]: raft: Rejecting vote request from 10.0.0.2:8300 since we have a leader: 10.0.0.1:8300
 Apr 24 23:22:26 two consul[2]: raft: Node at 10.0.0.2:8300 [Candidate] entering Candidate state in term 23
 ";
-    assert_eq!(story(&[log]), ["10.0.0.1:8300 leads term 21"]);
+    // Until its own timer runs out, a follower says the same about a leader that was killed.
+    let doubt = "another node asks for votes, and the log does not show whether the leader still works";
+    assert_eq!(story(&[log]), ["10.0.0.1:8300 leads term 21", doubt]);
+    let later = "Apr 24 23:23:24 three consul[3]: raft: Rejecting vote request from 10.0.0.2:8300 since we have a leader: 10.0.0.1:8300\n";
+    assert_eq!(story(&[&format!("{log}{later}")]), ["10.0.0.1:8300 leads term 21"]);
     let pre_vote = r#"
 2026-01-01T10:00:00.5Z [INFO]  agent.server.raft: entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader-address=10.0.0.2:8300
 2026-01-01T10:09:20.0Z [INFO]  agent.server.raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=5
@@ -367,11 +372,11 @@ fn other_programs_log_their_leaders_too() {
     for (log, leader) in [
         (
             "2026-01-01 10:00:00.1+00:00 [notice] <0.1.0> queue 'x' in vhost '/': candidate -> leader in term: 3 machine version: 7\n",
-            "server 1 leads term 3",
+            "this server leads term 3",
         ),
         (
             "INFO  2026-01-01 00:54:53,562 [shard 0:rs  ] raft - [group_id:4, {kafka/x/0}] vote_stm.cc:443 - became the leader term: 1\n",
-            "server 1 leads term 1",
+            "this server leads term 1",
         ),
         (
             "2026.01.01 10:00:00.1 <Information> RaftInstance: [VOTE INIT] my id 5, my role candidate, term 2, log idx 3\n2026.01.01 10:00:00.2 <Information> RaftInstance: [BECOME LEADER] appended new config at 5\n",
@@ -379,7 +384,7 @@ fn other_programs_log_their_leaders_too() {
         ),
         (
             "[1] 2026/01/01 17:02:55.861398 [INF] Self is new JetStream cluster metadata leader\n",
-            "server 1 leads",
+            "this server leads",
         ),
     ] {
         assert_eq!(story(&[log]), [leader], "{log}");

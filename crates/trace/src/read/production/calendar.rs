@@ -6,6 +6,9 @@ use crate::read::Records;
 use super::envelope::Envelope;
 use super::{Production, time};
 
+/// A server writes its time after at most so many words.
+const WORDS_BEFORE: usize = 2;
+
 impl Production {
     /// The time of a line. Some tools write their own time without a year before the time of the program.
     pub(super) fn time(
@@ -15,7 +18,12 @@ impl Production {
         line: &str,
         undated: &mut Undated,
     ) -> Option<u64> {
-        let dated = field.and_then(time::dated).or_else(|| time::dated(text)).or_else(|| time::dated(line));
+        // The server's own time counts, and not the one that a tool has put around it.
+        let own = if field.is_some() { time::dated_within(text.trim_start(), WORDS_BEFORE) } else { None };
+        let dated = own
+            .or_else(|| field.and_then(time::dated))
+            .or_else(|| time::dated(text))
+            .or_else(|| time::dated(line));
         if dated.is_some() || self.is_dated {
             return dated;
         }
@@ -31,7 +39,6 @@ impl Production {
         envelope: Envelope<'_>,
         undated: &mut Undated,
     ) -> Option<u64> {
-        const WORDS_BEFORE: usize = 2;
         let in_json = ["\"@timestamp\":", "\"@timestamp\\\":"].iter().find_map(|name| line.split_once(name));
         let dated = match in_json {
             Some((_, rest)) => time::dated_within(rest, 0),

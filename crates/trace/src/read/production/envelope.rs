@@ -1,5 +1,7 @@
 //! What other tools write before a line of a server: the name of its machine or container, and their own time.
 
+use super::text::field;
+
 /// A line without what other tools have put before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Envelope<'a> {
@@ -11,6 +13,19 @@ pub(super) struct Envelope<'a> {
 }
 
 impl<'a> Envelope<'a> {
+    /// A prefix can also be inside of JSON. `text` is the line without its JSON.
+    pub(super) fn around(text: &'a str, line: &'a str) -> Self {
+        let outer = Self::of(line);
+        if !outer.machine.is_empty() || !line.starts_with('{') {
+            return outer;
+        }
+        // A tool that collects logs can name the machine in a field.
+        let inner = Self::of(text);
+        let in_field = field(text, "_HOSTNAME=").or_else(|| field(text, "host="));
+        let sender = field(text, "SYSLOG_IDENTIFIER=").unwrap_or(inner.sender);
+        Self { machine: in_field.unwrap_or(inner.machine), sender, content: line }
+    }
+
     pub(super) fn of(line: &'a str) -> Self {
         let from = |machine, content| Self { machine, sender: "", content };
         if let Some((machine, content)) = container(line).or_else(|| pod(line)) {
@@ -68,9 +83,11 @@ fn system_log(line: &str) -> Option<Envelope<'_>> {
     }
     let (machine, rest) = first_word(rest)?;
     let (program, content) = first_word(rest)?;
-    // Some systems put the level here: `!INFO | scylla[12]: …`
-    if program.starts_with('!') && is_name(machine) {
-        return Some(Envelope { machine, sender: "", content });
+    // Some tools name no program. Then the level or the time of the server follows: `!INFO | …`, `[INFO] …`, `2026/…`
+    let is_id = machine.bytes().all(|c| c.is_ascii_hexdigit());
+    let begins_line = program.starts_with(|c: char| c.is_ascii_digit() || "![{".contains(c));
+    if begins_line && is_name(machine) && !is_level(machine) && !is_id && first.len() > 3 {
+        return Some(Envelope { machine, sender: "", content: rest });
     }
     let is_program =
         program.ends_with([':', ']']) && program.starts_with(|c: char| c.is_alphanumeric() || c == '/');
@@ -104,6 +121,7 @@ mod tests {
             ("Apr 24 23:00:02 prod-consul28 consul[12697]: raft: Node at", "prod-consul28"),
             ("2026-12-20T07:00:38+0000 node1 etcd[9]: 2026-12-20 07:00:38.1 I | raft: a1", "node1"),
             ("vault-0 vault 2020-01-16T18:06:00.829Z [INFO]  storage.raft: entering", "vault-0"),
+            ("2026-12-20T07:00:38.1Z node1 [INFO]  raft: entering", "node1"),
             ("2021-09-11 14:44:52.636867 I | raft: a1 became candidate at term 30", ""),
             ("[INFO] raft: Node at 10.0.0.1:8300", ""),
             ("2026-01-01T10:00:01.100000Z  INFO openraft::engine: become leader id=1", ""),

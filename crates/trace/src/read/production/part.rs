@@ -29,8 +29,12 @@ pub(super) struct Part {
     /// Whether it waits for a leader while it is leader or candidate itself.
     has_two_roles: bool,
     role: Option<Role>,
-    /// Whether it has started, and has not found a server since.
-    is_starting: bool,
+    /// How many of its starts still wait for the first server that is found.
+    starts: usize,
+    /// The first server that it has found after each start. Nearly always, a server finds itself first.
+    found_first: BTreeSet<String>,
+    /// The servers that it has lost as its leader, or has reached. It is none of them.
+    others: BTreeSet<String>,
     /// From its first to its last line about Raft.
     pub(super) span: Option<Span>,
     last_us: Option<u64>,
@@ -82,14 +86,17 @@ impl Part {
                 self.span = Some(self.span.map_or(line, |span| span.with(line)));
             }
         }
-        let mut name = values.get(Hole::Me);
+        let name = values.get(Hole::Me);
         match meaning {
             Meaning::Starts => {
-                self.is_starting = true;
+                self.starts += 1;
                 self.role = None;
             }
-            // The first server that it finds is itself.
-            Meaning::FindsServer if std::mem::take(&mut self.is_starting) => name = values.get(Hole::Address),
+            Meaning::FindsServer if self.starts > 0 => {
+                self.starts -= 1;
+                self.found_first.extend(values.get(Hole::Address).map(ToOwned::to_owned));
+            }
+            Meaning::GetsConnection => self.others.extend(values.get(Hole::Peer).map(ToOwned::to_owned)),
             Meaning::MissesPeer | Meaning::MissedPeer => {
                 self.missed.extend(values.get(Hole::Peer).map(ToOwned::to_owned))
             }
@@ -98,6 +105,7 @@ impl Part {
             Meaning::Follower | Meaning::Led | Meaning::LosesMajority | Meaning::Stops => self.role = None,
             Meaning::LosesLeader if values.get(Hole::OldLeader).is_some() => {
                 self.has_two_roles |= self.role.is_some();
+                self.others.extend(values.get(Hole::OldLeader).map(ToOwned::to_owned));
             }
             _ => {}
         }
@@ -134,8 +142,39 @@ pub(super) fn are_mixed<'a>(parts: &[&'a Part], usual: &dyn Fn(&'a str) -> &'a s
     if parts.iter().flat_map(|part| &part.missed).any(|missed| own.contains(usual(missed))) {
         return true;
     }
+    if own.is_empty() {
+        let Guesses { possible, refuted } = Guesses::of(parts, usual);
+        if possible.len() > 1 || refuted.len() > 1 {
+            return true;
+        }
+    }
     // Users often leave out lines, so this counts only if no better sign can exist.
     !parts.iter().any(|part| part.has_named_events) && parts.iter().any(|part| part.has_two_roles)
+}
+
+/// The names that a server probably has, if none of its lines names it.
+pub(super) struct Guesses<'a> {
+    pub(super) possible: BTreeSet<&'a str>,
+    /// It speaks of these as of other servers.
+    refuted: BTreeSet<&'a str>,
+}
+
+impl<'a> Guesses<'a> {
+    pub(super) fn of(parts: &[&'a Part], usual: &dyn Fn(&'a str) -> &'a str) -> Self {
+        let mut others = BTreeSet::new();
+        others.extend(
+            parts.iter().flat_map(|part| part.missed.iter().chain(&part.others)).map(|name| usual(name)),
+        );
+        let mut guesses = Self { possible: BTreeSet::new(), refuted: BTreeSet::new() };
+        for name in parts.iter().flat_map(|part| &part.found_first).map(|name| usual(name)) {
+            if others.contains(name) {
+                guesses.refuted.insert(name);
+            } else {
+                guesses.possible.insert(name);
+            }
+        }
+        guesses
+    }
 }
 
 /// Whether two of the parts have lines about Raft from the same time. The parts of one log follow each other.

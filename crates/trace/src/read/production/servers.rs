@@ -9,6 +9,10 @@ pub(in crate::read) fn label(out: &mut Records) {
     for (usual, label) in out.survey.labels() {
         labels.extend(out.find(usual).map(|node| (node, label.into())));
     }
+    // One name among addresses is harder to read than addresses alone.
+    if labels.len() < 2 {
+        return;
+    }
     for (node, label) in labels {
         out.label(node, label);
     }

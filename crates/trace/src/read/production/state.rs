@@ -124,7 +124,6 @@ impl Production {
 
     /// A follower of `HashiCorp`'s library logs each timeout. If it becomes a candidate without one, a leader has told it to.
     fn note_timeout(&mut self, meaning: Meaning, me: Node, out: &mut Records) {
-        const START_US: u64 = 1_000_000;
         let is_whole =
             out.survey.logs_timeouts && !out.notices.iter().any(|it| matches!(it, Notice::Merged(_)));
         let memory = self.memory(me);
@@ -137,7 +136,7 @@ impl Production {
                     .started_us
                     .zip(out.time_us)
                     .is_some_and(|(then, now)| then.abs_diff(now) < START_US);
-                if !memory.has_timed_out && !is_start {
+                if !memory.has_timed_out && !memory.has_just_started(out.time_us) {
                     out.message(false, Message::new(Kind::TimeoutNow, None, Some(me), None));
                 }
             }

@@ -5,9 +5,11 @@
 #[cfg(unix)]
 mod etcd;
 mod faults;
+mod forms;
+mod truth;
 
 use std::io::Read;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use flate2::read::GzDecoder;
 use recraft_trace::read::Notice;
@@ -15,10 +17,13 @@ use recraft_trace::{GapKind, Trace};
 
 use faults::{Fault, Log, judge, read};
 
-fn folder(name: &str) -> (Vec<Log>, Vec<Fault>) {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/real/logs").join(name);
+fn path(kind: &str, name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/real").join(kind).join(name)
+}
+
+fn logs_in(kind: &str, name: &str) -> Vec<Log> {
     let mut logs = Vec::new();
-    for file in std::fs::read_dir(&folder).expect("there is such a folder") {
+    for file in std::fs::read_dir(path(kind, name)).expect("there is such a folder") {
         let path = file.expect("it can be read").path();
         let Some(name) = path.file_name().and_then(|name| name.to_str()?.strip_suffix(".gz")) else {
             continue;
@@ -28,8 +33,12 @@ fn folder(name: &str) -> (Vec<Log>, Vec<Fault>) {
         logs.push(Log { name: name.to_owned(), text });
     }
     logs.sort_by(|one, other| one.name.cmp(&other.name));
-    let faults = std::fs::read_to_string(folder.join("faults.csv")).unwrap();
-    (logs, faults.lines().skip(1).map(Fault::from_row).collect())
+    logs
+}
+
+fn folder(name: &str) -> (Vec<Log>, Vec<Fault>) {
+    let faults = std::fs::read_to_string(path("logs", name).join("faults.csv")).unwrap();
+    (logs_in("logs", name), faults.lines().skip(1).map(Fault::from_row).collect())
 }
 
 const FOLDERS: [&str; 6] = ["etcd-3", "etcd-5", "etcd-3-plain", "nats", "nats-debug", "rabbitmq"];

@@ -1,0 +1,146 @@
+//! When each leader has led, as far as the lines prove it.
+
+use super::group::{Group, Timed};
+use super::lives::Lives;
+use super::{CLOSE_US, Span, WithoutLeader};
+use crate::event::{Connection, Event, Ground, Node, Role, What};
+use crate::reign::timeout_us;
+
+/// A time in which one member leads.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Office {
+    pub(super) leader: Node,
+    pub(super) event: usize,
+    pub(super) span: Span,
+    /// Whether the leader itself says so.
+    pub(super) is_own: bool,
+    /// From this moment on, it certainly does not work as leader. `None` if the log does not show this.
+    pub(super) ended_us: Option<u64>,
+    /// The event that shows this.
+    pub(super) end: Option<usize>,
+}
+
+/// The events from the first sign of one leader to that of the next one.
+#[derive(Clone, Copy)]
+pub(super) struct Era<'a> {
+    pub(super) group: &'a Group<'a>,
+    pub(super) lives: &'a Lives,
+    pub(super) leader: Node,
+    /// Never empty.
+    pub(super) events: &'a [Timed<'a>],
+    pub(super) next: Option<Timed<'a>>,
+}
+
+impl Era<'_> {
+    /// `gap` is the time without a leader at its end. `measured_us` is the earliest moment at which the story lets it begin.
+    pub(super) fn offices(&self, gap: Option<&WithoutLeader>, measured_us: Option<u64>) -> Vec<Office> {
+        let trace = self.group.trace;
+        let first = self.events[0];
+        let shown = gap.map(|gap| trace.gaps()[gap.gap].from);
+        let is_own =
+            first.event.facts.role == Some(Role::Leader) && first.event.ground(self.leader) == Ground::Own;
+        let mut office = Office {
+            leader: self.leader,
+            event: first.at,
+            span: Span::at(first.time_us),
+            is_own,
+            ended_us: self.next.map(|next| next.time_us),
+            end: self.next.map(|next| next.at),
+        };
+        if let Some(certain) = gap.and_then(|gap| gap.certain) {
+            office.ended_us = Some(certain.from_us);
+            office.end = shown;
+        }
+        let mut spans =
+            if is_own { vec![self.own_span(shown, measured_us)] } else { self.believed_spans(shown) };
+        if spans.is_empty() {
+            spans.push(office.span);
+        }
+        let limit =
+            Span::new(first.time_us, measured_us.or(office.ended_us).unwrap_or(u64::MAX).max(first.time_us));
+        spans.into_iter().map(|span| Office { span: span.within(limit), ..office }).collect()
+    }
+
+    /// `shown` is the event that shows the gap.
+    fn own_span(&self, shown: Option<usize>, measured_us: Option<u64>) -> Span {
+        let from_us = self.events[0].time_us;
+        let is_end = |timed: &&Timed<'_>| {
+            Some(timed.at) == shown || (timed.event.node == self.leader && is_leaving(timed.event))
+        };
+        let Some(&end) = self.events[1..].iter().find(is_end).or(self.next.as_ref()) else {
+            return Span::new(from_us, self.group.span.until_us);
+        };
+        let is_own_end = end.event.ground(self.leader) == Ground::Own;
+        let is_alone = self.lives.len() == 1;
+        if let Some(measured_us) = measured_us
+            && Some(end.at) >= shown
+            && !(is_own_end && is_alone)
+        {
+            return Span::new(from_us, measured_us);
+        }
+        let is_sign = |timed: &&Timed<'_>| {
+            timed.event.ground(self.leader) == Ground::Own
+                && timed.time_us.saturating_add(CLOSE_US) < end.time_us
+        };
+        let worked_us = self.events.iter().rfind(is_sign).map_or(from_us, |sign| sign.time_us);
+        let until_us = match end.event.what {
+            What::Restarted if end.event.node == self.leader => worked_us,
+            What::Crashed if is_own_end => end.time_us,
+            // It can have been frozen until now. If other logs were there, they would show that.
+            _ if is_own_end && is_alone => worked_us,
+            _ if is_own_end => end.time_us,
+            _ => self.heard_until_us(end).max(worked_us),
+        };
+        Span::new(from_us, until_us)
+    }
+
+    /// A follower times out soon after its leader has failed. So the leader works from each line that names it, until shortly
+    /// before a follower misses it.
+    fn believed_spans(&self, shown: Option<usize>) -> Vec<Span> {
+        let mut spans = Vec::new();
+        let mut open: Option<Span> = None;
+        for &timed in self.events {
+            let event = timed.event;
+            if event.facts.leader == Some(self.leader) && event.ground(self.leader) != Ground::Guess {
+                let now = Span::at(timed.time_us);
+                open = Some(open.map_or(now, |span| span.with(now)));
+            } else if (Some(timed.at) == shown || is_doubt(event))
+                && let Some(span) = open.take()
+            {
+                spans.push(Span::new(span.from_us, span.until_us.max(self.heard_until_us(timed))));
+            }
+        }
+        let until_us = self.next.map_or(self.group.span.until_us, |next| self.heard_until_us(next));
+        spans.extend(open.map(|span| Span::new(span.from_us, span.until_us.max(until_us))));
+        spans
+    }
+
+    /// Until when the writer of this event has heard from the leader. 0 if the event does not show it.
+    fn heard_until_us(&self, Timed { time_us, event, .. }: Timed<'_>) -> u64 {
+        if matches!(event.facts.connection, Some(Connection::Closed(_) | Connection::LeaderClosed)) {
+            return time_us;
+        }
+        let trace = self.group.trace;
+        let heard_us = time_us.saturating_sub(timeout_us(trace).max(trace.presence.slow_start_us));
+        // A member that has just started does not know what was before.
+        let life = self.lives.get(&event.node).and_then(|own| own.life_at(time_us));
+        let is_new = life.is_none_or(|life| {
+            life.has_start && life.span.from_us > self.events[0].time_us && life.span.from_us >= heard_us
+        });
+        if is_new { 0 } else { heard_us }
+    }
+}
+
+/// Whether a leader is no longer leader after this event of its own.
+fn is_leaving(event: &Event) -> bool {
+    let facts = &event.facts;
+    let follows_another = facts.leader.is_some_and(|leader| leader != event.node) && !facts.is_guessed;
+    is_doubt(event) || follows_another || facts.role.is_some_and(|role| role != Role::Leader)
+}
+
+/// Whether a member has no leader after this event.
+fn is_doubt(event: &Event) -> bool {
+    event.facts.has_lost_leader
+        || matches!(event.what, What::Restarted | What::Crashed)
+        || matches!(event.facts.role, Some(Role::PreCandidate | Role::Candidate))
+}
