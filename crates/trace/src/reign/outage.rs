@@ -272,7 +272,11 @@ impl Reign {
         let missed_us = trace.time_us(first)?;
         let lines = trace.presence.lines.get(&self.leader)?;
         let earlier = &lines[..lines.partition_point(|line| line.until_us < missed_us)];
-        earlier.last().map(|line| line.until_us)
+        let last = earlier.last()?;
+        // A leader that is cut off complains, and does not work.
+        let complaint = self.lines.last().filter(|line| self.signs.last() != Some(line));
+        let complained_us = complaint.and_then(|complaint| trace.time_us(*complaint));
+        if complained_us >= Some(last.from_us) { None } else { Some(last.until_us) }
     }
 
     /// `None` if the lines have no times.

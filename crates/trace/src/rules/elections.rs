@@ -40,7 +40,9 @@ impl Checker {
         if let Some(Vote::For(candidate)) = step.event.facts.vote {
             self.check_vote(candidate, term, step);
         }
-        if step.event.facts.role == Some(Role::Leader) {
+        // In an excerpt, the last term that a node has named can be from another time.
+        let has_term = step.event.facts.term.is_some() || !step.trace.is_excerpt();
+        if step.event.facts.role == Some(Role::Leader) && has_term {
             self.check_leader(term, step);
             if step.same_cluster && step.before.role == Some(Role::Candidate) {
                 self.check_majority(term, step);

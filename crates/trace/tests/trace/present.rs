@@ -214,7 +214,8 @@ fn one_paste_can_continue_with_another_server() {
         "raft: entering leader state: leader=\"Node at 10.0.0.2:8300 [Leader]\"",
     ];
     expect(&lines[..3], "The leader is another server, since line 3. The leader changed 1 time.");
-    expect(&lines, "The leader is 10.0.0.2:8300, since line 3. The leader changed 1 time.");
+    // With two names in the file, a line without a name can be from either server.
+    expect(&lines, "The leader is 10.0.0.2:8300, since line 4. The leader changed 1 time.");
 }
 
 #[test]

@@ -15,7 +15,9 @@ pub(super) struct Envelope<'a> {
 impl<'a> Envelope<'a> {
     /// A prefix can also be inside of JSON. `text` is the line without its JSON.
     pub(super) fn around(text: &'a str, line: &'a str) -> Self {
-        let outer = Self::of(line);
+        // In a table, the line is the last cell.
+        let cell = if line.starts_with('"') { line.rsplit_once("\",\"") } else { None };
+        let outer = Self::of(cell.map_or(line, |(_, last)| last));
         if !outer.machine.is_empty() || !line.starts_with('{') {
             return outer;
         }

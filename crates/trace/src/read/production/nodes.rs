@@ -70,22 +70,13 @@ impl Production {
             return self.guess_writer(said, out);
         }
         let found = match (name, self.programs.get(&program).copied()) {
-            (Some(name), last) => {
-                if let Some(stranger) = self.stranger.take_if(|stranger| Some(*stranger) == last)
-                    && out.find(&name).is_none()
-                {
-                    out.nodes.rename(stranger.place(), &name);
-                }
-                Writer::sure(node(&name, out), true)
-            }
+            (Some(name), _) => Writer::sure(node(&name, out), true),
             // A leader does not wait for its own heartbeats. So the file continues with the log of another server.
             (None, Some(last))
                 if said.values.get(Hole::OldLeader) == Some(&out.nodes.list[last.place()])
                     && self.memory(last).role == Some(Role::Leader) =>
             {
-                let node = out.node(t!("another server"));
-                self.stranger = Some(node);
-                Writer::sure(node, false)
+                Writer::sure(out.node(t!("another server")), false)
             }
             // Lines without a name belong to the last node of the program.
             (None, Some(last)) if logged_name.is_none() && said.values.get(Hole::Group).is_none() => {

@@ -127,16 +127,15 @@ impl Production {
         let is_whole =
             out.survey.logs_timeouts && !out.notices.iter().any(|it| matches!(it, Notice::Merged(_)));
         let memory = self.memory(me);
+        let steps_down = memory.role == Some(Role::Leader) && matches!(meaning, Meaning::Follower | Meaning::Led | Meaning::LosesMajority);
+        if steps_down || meaning == Meaning::Starts {
+            memory.returned_us = out.time_us;
+        }
         match meaning {
-            Meaning::Starts => memory.started_us = out.time_us,
             Meaning::Follower => memory.has_timed_out = false,
             Meaning::LosesLeader | Meaning::HasNoLeader => memory.has_timed_out = true,
             Meaning::PerhapsCandidate if is_whole && memory.role == Some(Role::Follower) => {
-                let is_start = memory
-                    .started_us
-                    .zip(out.time_us)
-                    .is_some_and(|(then, now)| then.abs_diff(now) < START_US);
-                if !memory.has_timed_out && !memory.has_just_started(out.time_us) {
+                if !memory.has_timed_out && !memory.has_just_returned(out.time_us) {
                     out.message(false, Message::new(Kind::TimeoutNow, None, Some(me), None));
                 }
             }
