@@ -2,6 +2,7 @@
 //!
 //! A phrase with holes is a [sentence](super::sentence): `[{me}] leads term {term} = leader`. A phrase without holes fits a
 //! line that contains words with these beginnings, one after the other. `|` separates words that mean the same.
+//! In both kinds, `...` stands for any text.
 
 use recraft_words::full_width::narrowed_outside_quotes;
 
@@ -9,7 +10,7 @@ use crate::read::Source;
 use crate::read::meaning::Interpretation;
 use crate::read::production::text::unwrap;
 use crate::read::sentence::{Program, Said, Values, words_of};
-use crate::read::tokens::{has_phrase, tokens, words};
+use crate::read::tokens::{has_phrase, has_pieces, tokens, words};
 
 pub use crate::read::meaning::meanings;
 
@@ -19,12 +20,26 @@ pub const PREFIX: &str = "phrase:";
 /// How many phrases a log can have. Each line is compared with all of them.
 pub const PHRASES_MAX: usize = 1_000;
 
+/// Stands for any text.
+const GAP: &str = "...";
+
 #[derive(Clone, Debug)]
 struct Phrase {
+    /// Its words with spaces between them, or a [`GAP`].
     text: String,
     /// See [`words_of`].
     words: u128,
     interpretation: Interpretation,
+}
+
+impl Phrase {
+    fn fits(&self, words: &[&str]) -> bool {
+        if self.text.contains(GAP) {
+            has_pieces(words, self.text.split(GAP))
+        } else {
+            has_phrase(words, &self.text)
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -82,7 +97,7 @@ impl Phrases {
     /// What these words of a line mean.
     pub(super) fn interpret(&self, words: &[&str]) -> Option<Interpretation> {
         let all = words.iter().fold(0, |all, word| all | words_of(word));
-        let fits = |phrase: &&Phrase| phrase.words & !all == 0 && has_phrase(words, &phrase.text);
+        let fits = |phrase: &&Phrase| phrase.words & !all == 0 && phrase.fits(words);
         self.phrases.iter().find(fits).map(|phrase| phrase.interpretation)
     }
 
@@ -106,8 +121,12 @@ impl Phrases {
 fn read(line: &str) -> Option<Phrase> {
     let (text, meaning) = line.rsplit_once('=')?;
     let interpretation = Interpretation::named(meaning.trim())?;
-    let text = if text.contains('|') { text.trim().to_owned() } else { words(&tokens(text)).join(" ") };
-    let sure = text.split(' ').filter(|word| !word.contains('|'));
+    let plain = |piece: &str| {
+        if piece.contains('|') { piece.trim().to_owned() } else { words(&tokens(piece)).join(" ") }
+    };
+    let pieces: Vec<String> = text.split(GAP).map(plain).filter(|piece| !piece.is_empty()).collect();
+    let text = pieces.join(GAP);
+    let sure = pieces.iter().flat_map(|piece| piece.split(' ')).filter(|word| !word.contains('|'));
     let words = sure.fold(0, |all, word| all | words_of(word));
     (!text.is_empty()).then_some(Phrase { text, words, interpretation })
 }

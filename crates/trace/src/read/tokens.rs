@@ -83,12 +83,36 @@ pub(crate) fn has_phrase(words: &[&str], phrase: &str) -> bool {
     })
 }
 
-/// Chinese has no spaces, so a whole run of its characters is one word here. A part of a phrase can begin anywhere in it.
+/// The same for a phrase with gaps. Its pieces must come in their order, and any words can be between them.
+pub(crate) fn has_pieces<'a>(words: &[&str], pieces: impl Iterator<Item = &'a str>) -> bool {
+    let mut rest = words.to_vec();
+    for piece in pieces {
+        let length = piece.split(' ').count();
+        let Some(place) = rest.windows(length).position(|words| has_phrase(words, piece)) else {
+            return false;
+        };
+        rest.drain(..place + length - 1);
+        // A run of Chinese characters can also contain the next piece.
+        let run = rest[0];
+        let mut last_parts = piece.rsplit(' ').next().unwrap_or_default().split('|');
+        let end = last_parts.find_map(|part| Some(place_in(run, part)? + part.len())).unwrap_or(run.len());
+        rest[0] = if run.contains(is_wide) { &run[end..] } else { "" };
+    }
+    true
+}
+
 fn fits(word: &str, part: &str) -> bool {
+    place_in(word, part).is_some()
+}
+
+/// Chinese has no spaces, so a whole run of its characters is one word here. A part of a phrase can begin anywhere in it.
+fn place_in(word: &str, part: &str) -> Option<usize> {
     if part.starts_with(is_wide) {
-        word.char_indices().any(|(at, _)| begins(&word[at..], part))
+        word.char_indices().map(|(at, _)| at).find(|at| begins(&word[*at..], part))
+    } else if begins(word, part) {
+        Some(0)
     } else {
-        begins(word, part)
+        None
     }
 }
 

@@ -2,6 +2,7 @@
 
 use recraft_trace::event::{Role, Vote};
 use recraft_trace::read::Notice;
+use recraft_trace::read::phrases::finder;
 use recraft_trace::rules::{Outcome, Rule, check};
 use recraft_trace::{Format, Source, Trace};
 
@@ -189,6 +190,20 @@ fn a_notice_names_a_line_with_unknown_words() {
     assert_eq!(read(&text).notices, expected);
     assert_eq!(read(&format!("{text}phrase: takes leadership = leader")).notices, []);
     assert_eq!(read(vote).notices, []);
+}
+
+#[test]
+fn three_dots_stand_for_any_text_in_a_phrase_without_holes() {
+    let fits = |phrase: &str, line: &str| finder(&format!("{phrase} = leader")).unwrap()(line).is_some();
+    assert!(fits("has won ... election", "S1 has won its third and last election"));
+    assert!(fits("... has won|taken ... election ...", "S1 has taken the election"));
+    assert!(!fits("has won ... election", "election: S1 has won nothing"), "the order counts");
+    assert!(!fits("won ... won", "S1 has won"), "a word counts only once");
+    assert!(fits("赢得...选举", "节点赢得了第三次选举") && !fits("选举...赢得", "节点赢得了第三次选举"));
+
+    let log = "000100 VOTE S1 asks for votes in T2\n000200 LEAD S1 has carried its first ballot in T2\n";
+    assert_eq!(leaders(&read(log)), [""; 0]);
+    assert_eq!(leaders(&read(&format!("{log}phrase: has carried ... ballot = leader"))), ["S1"]);
 }
 
 #[test]
