@@ -9,7 +9,7 @@ use crate::crowns::Crowns;
 use crate::elections::{Election, Leadership};
 use crate::event::{Cluster, Event, Ground, Line, Message, MessageId, Node, What};
 use crate::gap::{Gap, Timers};
-use crate::read::{Format, Found, Notice, Record, Records, Unread};
+use crate::read::{Format, Found, Notice, Record, Records, System, Unread};
 use crate::state::{Edit, NodeState};
 use crate::timeline::{Presence, Timeline};
 use crate::wire::Picture;
@@ -46,6 +46,10 @@ const CHECKPOINTS: usize = 256;
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
     pub format: Format,
+    /// The program that wrote the log, if the log shows it.
+    pub system: Option<System>,
+    /// The nodes that the header of the trace lists. Some of them can be without any event.
+    pub listed: Vec<Node>,
     /// Whether every change of a node's term, vote, log and commit index is in the trace.
     pub complete: bool,
     /// Whether the facts about a node are also on its disk.
@@ -295,6 +299,7 @@ impl Trace {
     /// Adds what a reader has found.
     pub(crate) fn take(&mut self, records: &mut Records) {
         self.complete = records.complete;
+        self.listed = records.listed.iter().copied().collect();
         self.durable = records.durable;
         self.only_messages =
             records.only_messages && matches!(self.format, Format::Common | Format::Maelstrom);

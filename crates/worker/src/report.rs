@@ -13,7 +13,7 @@ use recraft_trace::timeline::{Bar, Span, Status, Stretch, Timeline, WithoutLeade
 use recraft_trace::words::timeline::Outages;
 use recraft_trace::{
     Election, Failure, Format, Gap, GapKind, Leadership, Length, Onset, OnsetKind, Reason, Report, Sign,
-    Timers, Trace,
+    System, Timers, Trace,
 };
 
 use crate::log_story::{LogStory, PeriodLine};
@@ -68,6 +68,8 @@ like! {
     Cluster as u32: |cluster| cluster.0, |number| Some(Cluster(number));
     MessageId as usize: |message| message.0, |number| Some(MessageId(number));
     Rule as usize: |rule| *rule as usize, |number| Rule::ALL.into_iter().find(|rule| *rule as usize == number);
+    System as usize: |system| *system as usize,
+        |number| System::ALL.into_iter().find(|system| *system as usize == number);
     Format as usize: |format| *format as usize,
         |number| Format::ALL.into_iter().find(|format| *format as usize == number);
 }
@@ -264,6 +266,8 @@ impl Pack for Trace {
     fn pack(&self, out: &mut Vec<u8>) {
         self.format.pack(out);
         [self.complete, self.durable, self.is_damaged, self.only_messages].iter().for_each(|is| is.pack(out));
+        self.system.pack(out);
+        self.listed.pack(out);
         self.index_shift.pack(out);
         self.has_whole_seconds.pack(out);
         self.zone_us.pack(out);
@@ -287,6 +291,8 @@ impl Pack for Trace {
         for is in [&mut trace.complete, &mut trace.durable, &mut trace.is_damaged, &mut trace.only_messages] {
             *is = Pack::unpack(from)?;
         }
+        trace.system = Pack::unpack(from)?;
+        trace.listed = Pack::unpack(from)?;
         trace.index_shift = Pack::unpack(from)?;
         trace.has_whole_seconds = Pack::unpack(from)?;
         trace.zone_us = Pack::unpack(from)?;
@@ -315,6 +321,7 @@ mod tests {
             include_str!("../../../docs/sample-trace.jsonl"),
             "2026-01-01T10:00:00.1Z a1 became leader at term 2\n2026-01-01T10:00:05.0Z a1 became follower at term 3\n",
             "2026-01-01T10:00:00.1Z a1 became leader at term 2\n2026-01-01T10:00:05.0Z b2 became candidate at term 3\n2026-01-01T10:00:05.1Z b2 became leader at term 3\n",
+            include_str!("../../trace/tests/samples/consul.log"),
             "000100 VOTE S1 asks for votes in T2\n000200 LEAD S1 becomes leader for T2\n000300 LEAD S2 becomes leader for T2\n",
         ];
         for text in logs {
@@ -326,6 +333,10 @@ mod tests {
             assert_eq!(arrived.trace.timelines, sent.trace.timelines);
             assert_eq!(arrived.trace.events(), sent.trace.events());
             assert_eq!(arrived.findings, sent.findings);
+            assert_eq!(
+                (arrived.trace.system, &arrived.trace.listed),
+                (sent.trace.system, &sent.trace.listed)
+            );
             assert_eq!(arrived.trace.leadership(), sent.trace.leadership());
             assert_eq!(arrived.trace.nodes(), sent.trace.nodes());
             for event in 0..sent.trace.events().len() {

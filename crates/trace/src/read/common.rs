@@ -78,7 +78,8 @@ impl Common {
         out.only_messages = line["only-messages"] == true;
         out.index_shift = line["first-index"].as_i64().map_or(0, |first| first.saturating_sub(1));
         for name in json::items(line.get("nodes")).iter().filter_map(name) {
-            out.node(&name);
+            let node = out.node(&name);
+            out.listed.insert(node);
         }
         Ok(())
     }

@@ -14,5 +14,6 @@ mod real;
 mod runs;
 mod small_logs;
 mod story;
+mod systems;
 mod who_led;
 mod writers;
