@@ -16,6 +16,8 @@ const MEMBERS_MAX: usize = 25;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Incident {
     pub gap: Gap,
+    /// Whether the cluster was still being set up: its first node was alone, or it had never had a leader.
+    is_during_setup: bool,
     /// Whatever the length is. Other timers can change it.
     failover: Result<Failover, Unplayable>,
 }
@@ -56,13 +58,17 @@ pub struct Failover {
     pub onset: Onset,
     pub winner: Node,
     pub length: Length,
-    /// The voters. Without a configuration, these are the nodes that the log has named so far.
+    /// The voters, from the configuration of the winner or else from the header of the trace. Without both, these are the
+    /// nodes that the log has named so far.
     pub members: BTreeSet<Node>,
-    pub has_config: bool,
+    /// Whether a configuration or the header shows that there are no other members.
+    pub has_all_members: bool,
     /// The followers that were down all the time.
     pub down: BTreeSet<Node>,
     /// Whether a member came back in this time, or a follower stopped.
     pub has_more_events: bool,
+    /// Whether so many members were down or silent, for a part of this time, that the others were no majority.
+    pub lacked_majority: bool,
     /// `None` if the log does not show it.
     pub pre_vote: Option<bool>,
     /// How long before the end a follower timed out that has then voted in the election.
@@ -135,10 +141,35 @@ pub fn incidents(trace: &Trace) -> Vec<Incident> {
             }
             None => Err(Unplayable::NoEnd),
         };
-        incidents.push(Incident { gap, failover });
+        let is_during_setup = gap.until.is_some() && known.is_during_setup(&gap);
+        incidents.push(Incident { gap, is_during_setup, failover });
     }
     incidents.sort_by_key(|incident| incident.gap.from);
     incidents
+}
+
+/// The place of the incident that a reader most likely looks for: the longest one of a cluster that was in service. Only
+/// those count for which `counts` is true.
+#[must_use]
+pub fn main_incident(incidents: &[Incident], counts: fn(&Incident) -> bool) -> Option<usize> {
+    let weight = |place: &usize| {
+        let Incident { gap, is_during_setup, .. } = &incidents[*place];
+        (!is_during_setup, gap.kind == GapKind::Sure, gap.length.map(|length| length.min_us))
+    };
+    (0..incidents.len()).filter(|place| counts(&incidents[*place])).max_by_key(weight)
+}
+
+/// Whether a majority was missing at some moment of the time that this gap has certainly lasted.
+fn lacked_majority(trace: &Trace, gap: &Gap) -> bool {
+    let timeline = trace.timelines.iter().find(|timeline| timeline.cluster == gap.cluster);
+    let until_us = gap.until.and_then(|until| trace.time_us(until));
+    let (Some(timeline), Some(until_us), Some(length)) = (timeline, until_us, gap.length) else {
+        return false;
+    };
+    let from_us = until_us.saturating_sub(length.min_us);
+    let times = &timeline.without_majority;
+    let next = times.partition_point(|time| time.span.until_us <= from_us);
+    times.get(next).is_some_and(|time| time.span.from_us < until_us)
 }
 
 /// What the first events of a trace show.
@@ -147,6 +178,10 @@ struct Known {
     events: usize,
     configs: BTreeMap<Node, Option<Arc<Config>>>,
     named: BTreeMap<Option<Cluster>, BTreeSet<Node>>,
+    /// The nodes whose last role is one without a vote.
+    non_voters: BTreeSet<Node>,
+    /// For each cluster, the first event that shows a leader.
+    first_led: BTreeMap<Option<Cluster>, usize>,
     /// The nodes that are down, each with the first event that shows it.
     down: BTreeMap<Node, usize>,
     /// For each node, the last event at which it came back.
@@ -171,7 +206,16 @@ impl Known {
         if let Some(config) = &facts.config {
             self.configs.insert(event.node, config.clone());
         }
-        let named = self.named.entry(facts.cluster.or(trace.first_cluster(event.node))).or_default();
+        let cluster = facts.cluster.or(trace.first_cluster(event.node));
+        match facts.role {
+            Some(Role::Learner | Role::NotMember) => _ = self.non_voters.insert(event.node),
+            Some(_) => _ = self.non_voters.remove(&event.node),
+            None => {}
+        }
+        if facts.role == Some(Role::Leader) || facts.leader.is_some() {
+            self.first_led.entry(cluster).or_insert(at);
+        }
+        let named = self.named.entry(cluster).or_default();
         if facts.role.is_some() || facts.leader.is_some() {
             named.insert(event.node);
         }
@@ -207,6 +251,21 @@ impl Known {
         }
     }
 
+    /// The events before the end of the gap must have been read.
+    fn is_during_setup(&self, gap: &Gap) -> bool {
+        let is_alone = self.named.get(&gap.cluster).is_none_or(|named| named.len() < 2);
+        let had_leader =
+            gap.onset.is_some() || self.first_led.get(&gap.cluster).is_some_and(|at| *at <= gap.from);
+        is_alone || !had_leader
+    }
+
+    /// Whether the header of the trace lists the nodes of this cluster. It does not say to which cluster a node belongs.
+    fn has_header(&self, trace: &Trace, gap: &Gap) -> bool {
+        let named = self.named.get(&gap.cluster).into_iter().flatten();
+        let lists_all = named.take(MEMBERS_MAX + 1).all(|node| trace.listed.binary_search(node).is_ok());
+        !trace.listed.is_empty() && trace.clusters().len() <= 1 && lists_all
+    }
+
     fn missed_for_us(&self, trace: &Trace, gap: &Gap) -> Option<u64> {
         let timeout = gap.onset?.first_timeout?;
         let voted = *self.voted.get(&trace.events()[timeout].node)?;
@@ -239,14 +298,20 @@ impl Known {
             return Err(Unplayable::SameLeader);
         }
         let mut members = BTreeSet::from([onset.leader, winner]);
+        let has_header = self.has_header(trace, gap);
+        let has_all_members = config.is_some() || has_header;
         match config {
             Some(config) => members.extend(&config.voters),
+            None if has_header && trace.listed.len() > MEMBERS_MAX => return Err(Unplayable::TooManyMembers),
+            None if has_header => {
+                members.extend(trace.listed.iter().filter(|node| !self.non_voters.contains(node)));
+            }
             None => members.extend(self.named.get(&gap.cluster).into_iter().flatten().take(MEMBERS_MAX + 1)),
         }
         if members.len() > MEMBERS_MAX {
             return Err(Unplayable::TooManyMembers);
         }
-        if config.is_some() && members.len() < 3 && onset.kind != OnsetKind::Transfer {
+        if has_all_members && members.len() < 3 && onset.kind != OnsetKind::Transfer {
             return Err(Unplayable::TooFewMembers);
         }
         let was_down = |node: &Node| {
@@ -263,7 +328,8 @@ impl Known {
             down: members.iter().copied().filter(was_down).collect(),
             members,
             missed_for_us: self.missed_for_us(trace, gap),
-            has_config: config.is_some(),
+            has_all_members,
+            lacked_majority: lacked_majority(trace, gap),
             pre_vote: if self.with_pre_vote.contains(&winner) { Some(true) } else { trace.pre_vote },
         })
     }

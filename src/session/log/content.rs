@@ -4,7 +4,7 @@ use std::fmt;
 
 use recraft_history::MarkKind;
 use recraft_trace::event::{Line, MessageId, Node, Role, What};
-use recraft_trace::incident::{Incident, incidents};
+use recraft_trace::incident::{Incident, incidents, main_incident};
 use recraft_trace::read::phrases;
 use recraft_trace::rules::{Broken, Finding, broken, suspected};
 use recraft_trace::state::NodeState;
@@ -69,12 +69,18 @@ impl Log {
         LogFiles { files: &self.files, starts: &self.starts }
     }
 
-    /// The event that breaks the first rule or seems to, or else the beginning of the first long time without a
-    /// leader.
+    /// The event that breaks the first rule or seems to, or else the beginning of a long time without a leader: the
+    /// first one of a test, or the main one of a real cluster.
     pub fn first_trouble(&self) -> Option<usize> {
         // A test makes times without a leader on purpose. If it fails, the trouble is at its end.
         let gaps = if self.trace.is_recording() { &[] } else { self.trace.gaps() };
-        let gap = || gaps.iter().find(|gap| gap.is_long()).map(|gap| gap.from);
+        let gap = || {
+            if self.trace.is_test() {
+                return gaps.iter().find(|gap| gap.is_long()).map(|gap| gap.from);
+            }
+            let main = main_incident(&self.incidents, |incident| incident.gap.is_long())?;
+            Some(self.incidents[main].gap.from)
+        };
         self.verdict().or(self.suspicion()).map(Broken::at).or_else(gap)
     }
 

@@ -54,7 +54,7 @@ impl Members {
 
 /// The number of nodes. If a cluster has replaced a failed leader, it has at least three, even if the log names only two.
 pub(super) fn size(failover: &Failover) -> usize {
-    if failover.has_config { failover.members.len() } else { failover.members.len().max(3) }
+    if failover.has_all_members { failover.members.len() } else { failover.members.len().max(3) }
 }
 
 /// The real election had a majority. If it seems to be missing, a member has come back without a line about it.
@@ -109,7 +109,7 @@ fn introduction(text: &mut Text, plan: &Plan<'_>) {
 
 fn cluster(text: &mut Text, plan: &Plan<'_>, members: &Members) {
     let size = size(plan.failover);
-    let origin = if plan.failover.has_config { Origin::Log } else { Origin::Assumed };
+    let origin = if plan.failover.has_all_members { Origin::Log } else { Origin::Assumed };
     text.marked(origin, &format!("nodes {size}"));
 
     let names: Vec<Arc<str>> = members.0.iter().map(|node| plan.trace.name(*node).into()).collect();

@@ -4,6 +4,7 @@ mod courses;
 mod damaged;
 mod formats;
 mod guessed;
+mod incidents;
 mod leaders;
 mod messages;
 mod other_formats;
