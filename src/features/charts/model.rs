@@ -85,7 +85,7 @@ impl Charts {
             whole: meter.so_far(0, meter.now_us()),
             faults: meter.after_faults(commands.iter(), FAULTS_MAX).into_iter().map(fault).collect(),
             range: meter.so_far(from_us, until_us),
-            simulated: simulated(session.world()),
+            simulated: simulated(session.world(), true),
             read: series.now_us() * 100 / history.branch().head().at_us.max(1),
             span_us,
             column_us,

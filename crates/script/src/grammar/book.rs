@@ -14,7 +14,7 @@ use crate::data::StartData;
 use crate::error::ScenarioError;
 use crate::like_etcd::LikeEtcd;
 use crate::model::{
-    Caption, Instruction, Move, NodeName, OBSERVED_MAX, Observed, Order, Present, Scenario, Step,
+    Caption, Instruction, Move, NodeName, OBSERVED_MAX, Observed, Order, Present, RealProgram, Scenario, Step,
 };
 use crate::moves::CHALLENGES_MAX;
 use crate::warning::{self, Warning};
@@ -149,6 +149,8 @@ impl Book {
             Statement::Published(who, us) => self.scenario.published.push((who, us)),
             Statement::Observed(time) => self.take_observed(number, text, time),
             Statement::AlsoObserved(times) => self.take_also_observed(number, text, times),
+            Statement::ObservedIn(program) => self.take_program(number, text, program),
+            Statement::ObservedWithoutMajority => self.scenario.is_observed_without_majority = true,
             Statement::Set { present, like_etcd, orders } => {
                 let step =
                     |order| Step { line: number, instruction: Instruction::Do { order, trying: false } };
@@ -324,6 +326,13 @@ impl Book {
         if self.scenario.observed.replace(time).is_some() {
             let what =
                 t!("an experiment can have only one `observed`; write the other times after `also observed`");
+            self.errors.push(whole_line(number, text, what.into()));
+        }
+    }
+
+    fn take_program(&mut self, number: usize, text: &str, program: RealProgram) {
+        if self.scenario.observed_in.replace(program).is_some() {
+            let what = t!("an experiment can have only one `observed in`; delete one of these lines");
             self.errors.push(whole_line(number, text, what.into()));
         }
     }

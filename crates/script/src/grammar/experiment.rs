@@ -6,7 +6,7 @@ use winnow::stream::{Location, Stream};
 
 use crate::expected::Kind;
 use crate::lex::{Line, Notes, Read, has, has_sign, number, percent, quoted, spanned, time, words, wrong};
-use crate::model::{Instruction, Observed, Quantity};
+use crate::model::{Instruction, Observed, Quantity, RealProgram};
 use crate::source::{RUNS_MAX, SpanKind};
 
 use super::{Statement, conditions, read, repeat};
@@ -54,6 +54,12 @@ pub(super) fn statement(line: &mut Line<'_>) -> Read<Statement> {
         return Ok(Statement::Published(quoted(line)?, time(line)?));
     }
     if has(line, "observed") {
+        if has(line, "in") {
+            return program(line).map(Statement::ObservedIn);
+        }
+        if has(line, "without a majority") {
+            return Ok(Statement::ObservedWithoutMajority);
+        }
         return spanned(line, SpanKind::Observed, observed).map(Statement::Observed);
     }
     if has(line, "also observed") {
@@ -75,6 +81,18 @@ pub(super) fn statement(line: &mut Line<'_>) -> Read<Statement> {
         t!("`vary` needs a line of its own, outside other blocks")
     };
     wrong(line, from, why.into())
+}
+
+/// `"Consul"`, `an unknown program`
+fn program(line: &mut Line<'_>) -> Read<RealProgram> {
+    if has(line, "an unknown program") {
+        return Ok(RealProgram::Unknown);
+    }
+    let name = quoted(line)?;
+    Ok(match name.trim() {
+        "" => RealProgram::Unknown,
+        name => RealProgram::Named(name.to_owned()),
+    })
 }
 
 /// `1.2s`, `800ms to 2s`, `at least 3s`

@@ -8,7 +8,7 @@ use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::NodeStage;
 
 use crate::like_etcd::LikeEtcd;
-use crate::model::{Instruction, NodeName, Observed, Order, Present};
+use crate::model::{Instruction, NodeName, Observed, Order, Present, RealProgram};
 
 use super::drawing::Drawing;
 use super::{challenge, task};
@@ -57,6 +57,8 @@ pub enum Statement {
     Published(String, u64),
     Observed(Observed),
     AlsoObserved(Vec<Observed>),
+    ObservedIn(RealProgram),
+    ObservedWithoutMajority,
     /// Steps. A line such as `after 1s: crash n1` has several.
     Story(Vec<Instruction>),
     Task(task::Line),
@@ -71,10 +73,21 @@ pub enum Statement {
 impl Statement {
     /// All other statements belong to the setup.
     pub(super) const fn can_follow_commands(&self) -> bool {
-        use Statement::{AlsoObserved, Challenge, Observed, Published, Seeds, Story, Task};
+        use Statement::{
+            AlsoObserved, Challenge, Observed, ObservedIn, ObservedWithoutMajority, Published, Seeds, Story,
+            Task,
+        };
         matches!(
             self,
-            Story(_) | Task(_) | Challenge(_) | Seeds(_) | Published(..) | Observed(_) | AlsoObserved(_)
+            Story(_)
+                | Task(_)
+                | Challenge(_)
+                | Seeds(_)
+                | Published(..)
+                | Observed(_)
+                | AlsoObserved(_)
+                | ObservedIn(_)
+                | ObservedWithoutMajority
         )
     }
 }

@@ -44,6 +44,10 @@ pub struct Scenario {
     /// The real outage that an experiment is about, and other real outages of its kind.
     pub observed: Option<Observed>,
     pub also_observed: Vec<Observed>,
+    /// The program that had these outages. `None` without a line `observed in`.
+    pub observed_in: Option<RealProgram>,
+    /// Whether a majority was missing in these outages.
+    pub is_observed_without_majority: bool,
     /// Whether the seed has chosen a part of the setup, or some of the lines.
     pub has_drawn_setup: bool,
     /// What is probably wrong, in the order of the lines.
@@ -75,6 +79,8 @@ impl Scenario {
             published: Vec::new(),
             observed: None,
             also_observed: Vec::new(),
+            observed_in: None,
+            is_observed_without_majority: false,
             has_drawn_setup: false,
             steps: Vec::new(),
             task: None,
@@ -112,6 +118,13 @@ impl Scenario {
 
 /// The most times in the lines `also observed`.
 pub const OBSERVED_MAX: usize = 1_000;
+
+/// The program of a real cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RealProgram {
+    Named(String),
+    Unknown,
+}
 
 /// A time that was measured in a real cluster, or its bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -71,6 +71,22 @@ impl Scenario {
         })
     }
 
+    /// Whether a client sends a request in it.
+    #[must_use]
+    pub fn has_clients(&self) -> bool {
+        use Command::{Load, Request, RequestAt};
+        self.steps.iter().any(|step| {
+            matches!(
+                step.instruction,
+                Instruction::Do {
+                    order: Order::AskAt { .. }
+                        | Order::Plain(Request { .. } | RequestAt { .. } | Load { clients: 1.., .. }),
+                    ..
+                }
+            )
+        })
+    }
+
     /// Whether one of its steps reads the record of events.
     #[must_use]
     pub fn reads_events(&self) -> bool {
@@ -102,7 +118,7 @@ impl<'a> Player<'a> {
     #[must_use]
     pub fn simulated(mut self) -> String {
         while self.window.is_none() && self.step() {}
-        simulated(&self.world)
+        simulated(&self.world, self.scenario.has_clients())
     }
 
     /// The commands that have been given so far.

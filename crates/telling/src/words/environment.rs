@@ -88,7 +88,7 @@ pub(super) fn change_words(change: &Change, names: &NodeNames) -> String {
 
 /// What figures about this world depend on: latency, disks and the patience of clients.
 #[must_use]
-pub fn simulated(world: &World) -> String {
+pub fn simulated(world: &World, has_clients: bool) -> String {
     let names = world.names();
     let around = world.environment();
     let mut parts = vec![t!("messages take {time}", time = span(world.network().latency))];
@@ -120,6 +120,8 @@ pub fn simulated(world: &World) -> String {
             .iter()
             .map(|(node, write)| t!("{time} on {node}", time = span(*write), node = names.of(node))),
     );
-    parts.push(t!("clients try again after {time}", time = span(Delay::exactly(around.patience_us))));
+    if has_clients {
+        parts.push(t!("clients try again after {time}", time = span(Delay::exactly(around.patience_us))));
+    }
     t!("Simulated: {facts}.", facts = parts.join(signs().comma))
 }
