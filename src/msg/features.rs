@@ -10,7 +10,7 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::hand::Pointer;
 use recraft_search::form::Form;
 use recraft_share::Bad;
-use recraft_sim::like::Like;
+use recraft_trace::Timers;
 use recraft_worker::Flaw;
 use yew::AttrValue;
 
@@ -369,7 +369,7 @@ pub enum OutageMsg {
     /// The text in the field of a timer has changed.
     Type { field: usize, text: String },
     /// Fill these fields with the defaults of a program.
-    Like(Like),
+    Defaults(Timers),
 }
 
 #[derive(Clone, Debug)]

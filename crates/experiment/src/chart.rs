@@ -37,7 +37,8 @@ pub struct Chart {
     pub axis: Axis,
     /// How many seeds it shows.
     pub seeds: u32,
-    /// What the figures prove, with one line for each topic. Empty until all runs are finished.
+    /// What the figures prove, with one line for each topic. Empty until all runs are finished. If the lab gives no verdict,
+    /// this says why, from the first moment.
     pub verdict: String,
     /// Why runs did not apply. This does not wait for the other runs.
     pub reasons: Vec<String>,
@@ -285,7 +286,7 @@ impl Chart {
             caption: String::new(),
         };
         chart.caption = caption(design, &chart);
-        if results.is_complete() {
+        if results.is_complete() || design.no_verdict.is_some() {
             chart.verdict = verdict::verdict(design, &chart);
         }
         chart
@@ -385,7 +386,12 @@ impl Chart {
 
 fn caption(design: &Design, chart: &Chart) -> String {
     let mut said = vec![meaning(chart.quantity).to_owned()];
-    said.extend(chart.real.as_ref().map(|real| real.caption.clone()));
+    if let Some(real) = &chart.real {
+        if !design.varied.is_empty() {
+            said.push(t!("The rows differ in this: {varied}.", varied = design.varied.join(signs().comma)));
+        }
+        said.push(real.caption.clone());
+    }
     said.push(design.simulated.clone());
     if !design.varied.is_empty() {
         said.push(t!("These are the settings of the first row.").into());
@@ -394,7 +400,7 @@ fn caption(design: &Design, chart: &Chart) -> String {
     if chart.has_never() && chart.limit_us > design.within_us {
         said.push(t!("It has {time} to recover, from the start of the measurement.", time = chart.limit()));
     }
-    if comparison::has_pairs(design) {
+    if comparison::has_pairs(design) && design.no_verdict.is_none() {
         said.push(t!("A pair is two rows that differ in only one thing.").into());
     }
     said.push(t!("The worst run is no upper limit.").into());

@@ -6,10 +6,12 @@ use recraft_script::model::{ClusterFact, Condition, Instruction, Quantity, Scena
 use recraft_script::player::Player;
 use recraft_script::source::{Source, SpanKind};
 use recraft_sim::code_of_record;
+use recraft_trace::System;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
 use crate::experiment::measure_of;
+use crate::program::{self, Pace};
 use crate::{Experiment, Real};
 
 /// All that a [`Chart`](crate::Chart) needs besides the results.
@@ -33,6 +35,10 @@ pub struct Design {
     /// The sentences that name an earlier edition of the protocol, latency, disks and patience.
     pub simulated: String,
     pub real: Option<Real>,
+    /// Why the chart has no verdict, if the lab does not model the real program.
+    pub no_verdict: Option<String>,
+    /// Whether a client sends requests in some case.
+    pub has_clients: bool,
 }
 
 /// The condition that ends the time of [`Quantity::TimeUntil`].
@@ -87,6 +93,8 @@ pub struct Case {
     pub places: Vec<usize>,
     /// Medians that others have published: who, and the time in microseconds.
     pub published: Vec<(String, u64)>,
+    /// Whether the experiment is about etcd, and etcd cannot have the timers of this case.
+    pub has_impossible_timers: bool,
 }
 
 impl Case {
@@ -100,6 +108,17 @@ impl Design {
     #[must_use]
     pub const fn seed(&self, nth: u32) -> u64 {
         self.first_seed.wrapping_add(nth as u64)
+    }
+
+    /// Whether the runs have this quantity, or the line `measure` asks for it.
+    #[must_use]
+    pub fn measures(&self, quantity: Quantity) -> bool {
+        match quantity {
+            _ if quantity == self.quantity => true,
+            Quantity::TimeUntil => self.until.is_some(),
+            Quantity::LongestGap | Quantity::Latency50 | Quantity::Latency99 => self.has_clients,
+            Quantity::WithoutLeader | Quantity::Elections => true,
+        }
     }
 
     /// The paragraphs that must stay with a chart. Beside real outages, they say what the comparison does not prove.
@@ -135,6 +154,8 @@ impl Experiment {
                 written_labels: written,
                 places: self.outline.places(place),
                 published: scenario.published.clone(),
+                has_impossible_timers: program::system(scenario) == Some(System::Etcd)
+                    && !Pace::of(scenario).is_possible_in_etcd(),
             }
         };
         Design {
@@ -150,6 +171,8 @@ impl Experiment {
             within_us,
             simulated: self.edition_note() + &Player::new(first).simulated(),
             real: Real::of(&self.cases, quantity),
+            no_verdict: self.cases.iter().find_map(program::why_no_verdict),
+            has_clients: self.cases.iter().any(Scenario::has_clients),
         }
     }
 
@@ -181,7 +204,9 @@ code_of_record!(Design {
     until,
     within_us,
     simulated,
-    real
+    real,
+    no_verdict,
+    has_clients
 });
 code_of_record!(Until { written, title });
-code_of_record!(Case { labels, written_labels, places, published });
+code_of_record!(Case { labels, written_labels, places, published, has_impossible_timers });

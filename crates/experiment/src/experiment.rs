@@ -91,7 +91,11 @@ fn forbidden_difference(one: &Scenario, other: &Scenario) -> Option<&'static str
         Some("seed")
     } else if seeds_of(one) != seeds_of(other) {
         Some("seeds")
-    } else if one.observed != other.observed || one.also_observed != other.also_observed {
+    } else if one.observed != other.observed
+        || one.also_observed != other.also_observed
+        || one.observed_in != other.observed_in
+        || one.is_observed_without_majority != other.is_observed_without_majority
+    {
         Some("observed")
     } else {
         None

@@ -61,6 +61,7 @@
 //! - A seed counts only if it and all earlier ones are finished in every case. Bad runs take longer, so the runs that happen
 //!   to be finished would look too good.
 //! - A verdict needs all runs. It calls a median lower only if the two 95 % intervals are apart.
+//! - Outages of a real program get a verdict only if the lab was compared with this program: see `program.rs`.
 //! - There are no means. A run that does not recover has a rank, but no number.
 //! - Only the grammar reads the language. This crate gets the meaning of each line, and the places of its values, from
 //!   [`recraft_script::source`].
@@ -73,6 +74,7 @@ mod experiment;
 pub mod export;
 mod form;
 pub mod outage;
+mod program;
 mod quantity;
 mod real;
 mod results;

@@ -8,7 +8,7 @@ mod text;
 use recraft_script::source::Origin;
 use recraft_sim::like::Like;
 use recraft_trace::incident::{Failover, Incident, Unplayable};
-use recraft_trace::{Length, OnsetKind, Timers, Trace};
+use recraft_trace::{Length, OnsetKind, System, Timers, Trace};
 use recraft_words::t;
 
 const HEARTBEAT_US_MIN: u64 = 1_000;
@@ -90,10 +90,12 @@ const fn can_be_played(timers: Timers) -> bool {
         && timers.longest_timeout_us <= TIMEOUT_US_MAX
 }
 
-/// The default timers of a program.
-#[must_use]
-pub fn timers_like(program: Like) -> Timers {
-    let timing = program.settings(recraft_protocol::settings::Settings::default()).timing;
+/// The timers for a transfer, which does not depend on them.
+fn assumed_timers(trace: &Trace) -> Timers {
+    if let Some(timers) = trace.system.and_then(System::default_timers) {
+        return timers;
+    }
+    let timing = Like::Etcd.settings(recraft_protocol::settings::Settings::default()).timing;
     Timers {
         heartbeat_us: timing.heartbeat_us,
         shortest_timeout_us: timing.election.min_us,
@@ -149,7 +151,7 @@ pub fn from_log(
     let timers = match (logged_timers(trace), answers.timers) {
         (Some(value), _) => Fact { value, origin: Origin::Log },
         (None, Some(value)) if asked.timers => Fact { value, origin: Origin::User },
-        _ => Fact { value: timers_like(Like::Etcd), origin: Origin::Assumed },
+        _ => Fact { value: assumed_timers(trace), origin: Origin::Assumed },
     };
     if !can_be_played(timers.value) {
         return Err(Refusal::BadTimers);
@@ -194,6 +196,7 @@ fn are_alike(trace: &Trace, one: &Failover, other: &Failover) -> bool {
     one.onset.kind == other.onset.kind
         && text::size(one) == text::size(other)
         && one.has_more_events == other.has_more_events
+        && one.lacked_majority == other.lacked_majority
         && one.down.len() == other.down.len()
         && (has_same_settings || one.onset.kind == OnsetKind::Transfer)
 }

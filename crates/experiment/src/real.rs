@@ -12,6 +12,7 @@ use recraft_telling::words::environment::span;
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 
+use crate::program::{self, Pace};
 use crate::quantity::Unit;
 use crate::{Quantiles, Sample, Value};
 
@@ -23,6 +24,8 @@ pub struct Real {
     pub all: Vec<Observed>,
     /// Whether the text marks one of them as assumed.
     pub(crate) is_assumed: bool,
+    /// Whether a majority was missing in them, and the runs play only one fault. The two cannot be compared then.
+    pub(crate) has_other_cause: bool,
     pub(crate) basis: Basis,
     /// The sentences that name the settings of the first row, and known differences from real systems.
     pub(crate) caption: String,
@@ -71,7 +74,8 @@ impl Real {
         all.sort_by_key(|outage| (outage.min_us, outage.max_us));
         let timing = first.setup.settings.timing;
         let mut caption = vec![t!("A single outage never proves a cause.").to_owned()];
-        if cases.iter().any(|case| Basis::of(case, quantity) == Basis::ElectionWithoutPreVote) {
+        let lacks_pre_vote = |case: &Scenario| Basis::of(case, quantity) == Basis::ElectionWithoutPreVote;
+        if program::why_no_verdict(first).is_none() && cases.iter().any(lacks_pre_vote) {
             caption.push(
                 t!("Without Pre-Vote, a real etcd needs a second election much more often than the lab.")
                     .into(),
@@ -81,16 +85,25 @@ impl Real {
             caption
                 .push(t!("In a real cluster, a shorter timeout can also cause needless elections.").into());
         }
+        let nodes: usize = first.setup.clusters.iter().map(|cluster| cluster.members.len()).sum();
+        caption.push(tn!(nodes, "The cluster has {count} node.", "The cluster has {count} nodes."));
         caption.push(t!(
             "The heartbeat is {heartbeat}, and the election timeout is {timeout}.",
             heartbeat = span(Delay::exactly(timing.heartbeat_us)),
             timeout = span(timing.election)
         ));
+        if let Some(system) = program::system(first)
+            && let Some(flags) = Pace::of(first).flags(system)
+        {
+            caption.push(t!("In {program}, this is {flags}.", program = system.name(), flags));
+        }
+        let basis = Basis::of(first, quantity);
         Some(Self {
             own: first.observed,
             all,
             is_assumed: is_assumed(first),
-            basis: Basis::of(first, quantity),
+            has_other_cause: first.is_observed_without_majority && basis != Basis::SeveralFaults,
+            basis,
             caption: caption.join(signs().space),
         })
     }
@@ -148,5 +161,5 @@ pub(crate) fn words(outage: Observed) -> String {
     }
 }
 
-code_of_record!(Real { own, all, is_assumed, basis, caption });
+code_of_record!(Real { own, all, is_assumed, has_other_cause, basis, caption });
 code_of_choice!(Basis { 0 => Election, 1 => ElectionWithoutPreVote, 2 => Transfer, 3 => SeveralFaults, 4 => Other });

@@ -6,7 +6,7 @@ use recraft_telling::words::lists::{all_of, sentence};
 use recraft_words::punctuation::{signs, two_sentences, with_colon, with_full_stop};
 use recraft_words::{NUMBERS, t, tn};
 
-use crate::{Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison, real};
+use crate::{Case, Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison, program, real};
 
 /// At most this many lines are named as reasons why runs did not apply.
 const REASONS_MAX: usize = 3;
@@ -23,6 +23,11 @@ pub(crate) fn verdict(design: &Design, chart: &Chart) -> String {
             "{count} runs violate a safety property."
         ));
     }
+    if let Some(why) = &design.no_verdict {
+        lines.push(why.clone());
+        return lines.join("\n");
+    }
+    lines.extend(impossible_timers(design));
     let runs = chart.seeds;
     lines.extend(in_worst_row(chart, |row| row.had_no_leader, &|row| {
         tn!(
@@ -58,6 +63,20 @@ pub(crate) fn verdict(design: &Design, chart: &Chart) -> String {
 
 pub(crate) fn quoted(label: &str) -> String {
     t!("“{label}”", label)
+}
+
+/// No offer leads to such timers, but the user can type them.
+fn impossible_timers(design: &Design) -> Option<String> {
+    let cases: Vec<&Case> = design.cases.iter().filter(|case| case.has_impossible_timers).collect();
+    let said = match cases.len() {
+        0 => return None,
+        count if count == design.cases.len() => t!("etcd cannot have these timers.").to_owned(),
+        _ => t!(
+            "etcd cannot have the timers of {cases}.",
+            cases = all_of(cases.iter().map(|case| quoted(&case.label())))
+        ),
+    };
+    Some(two_sentences(said, program::rule_of_etcd()))
 }
 
 /// A sentence about a row. The only row of a chart needs no name.

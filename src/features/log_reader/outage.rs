@@ -2,11 +2,8 @@
 //!
 //! The chosen outage follows the moment on the stage. So the list of leaders, the timeline and the menu all choose it.
 
-use recraft_experiment::outage::{
-    Answers, Fault, Questions, Refusal, from_log, rule_for_timers, timers_like,
-};
+use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, rule_for_timers};
 use recraft_script::{time_of, time_text};
-use recraft_sim::like::Like;
 use recraft_trace::Timers;
 use recraft_trace::incident::{Failover, Incident};
 use recraft_trace::words::leaders;
@@ -57,8 +54,7 @@ impl Asking {
         match msg {
             OutageMsg::Play(fault) => self.play(fault, page),
             OutageMsg::Type { field, text } => self.timers[field] = text,
-            OutageMsg::Like(program) => {
-                let timers = timers_like(program);
+            OutageMsg::Defaults(timers) => {
                 self.timers = [timers.heartbeat_us, timers.shortest_timeout_us, timers.longest_timeout_us]
                     .map(time_text);
             }
@@ -201,18 +197,23 @@ fn timers(log: &Log, asking: &Asking, on: &Callback<Msg>) -> Element {
                 .on_key_down(send(on, |event: KeyboardEvent| play_on_enter(&event))),
         )
     });
-    let defaults = Like::ALL.map(|program| {
-        button("link")
-            .id(format!("outage-like-{}", program.name()))
-            .on_click(press(on, message(OutageMsg::Like(program))))
-            .child(t!("Use the defaults of {program}", program = program.name()))
-    });
     el("fieldset")
         .child(el("legend").child(question))
         .child(div("timers").children(fields))
         .child(p("dim small").child(t!("For example: 100ms, 1s and 2s.")))
-        .child(div("row").children(defaults))
+        .child(defaults(log, on))
         .child(p("bad").id("outage-problem").role("alert").child(&asking.problem))
+}
+
+/// The button for the default timers of the program that wrote the log, if the lab knows them.
+fn defaults(log: &Log, on: &Callback<Msg>) -> Option<Element> {
+    let system = log.trace.system?;
+    let timers = system.default_timers()?;
+    let fill = button("link")
+        .id("outage-defaults")
+        .on_click(press(on, message(OutageMsg::Defaults(timers))))
+        .child(t!("Use the defaults of {program}", program = system.name()));
+    Some(div("row").child(fill))
 }
 
 fn play_on_enter(event: &KeyboardEvent) -> Option<Msg> {

@@ -83,11 +83,14 @@ pub struct Played {
 }
 
 impl Played {
-    /// The measure that the user has chosen for the experiment `before` stays, unless the text names another one now.
+    /// The measure that the user has chosen for the experiment `before` stays, unless the text names another one now, or
+    /// no longer has this one.
     pub fn new(form: Rc<Form>, before: Option<&Self>, refused_texts: u32) -> Self {
         let design = &form.design;
         let is_same = |before: &&Self| {
-            before.form.design.quantity == design.quantity && before.form.design.until == design.until
+            before.form.design.quantity == design.quantity
+                && before.form.design.until == design.until
+                && design.measures(before.chart.quantity)
         };
         let quantity = before.filter(is_same).map_or(design.quantity, |before| before.chart.quantity);
         let results = Results::new(design);

@@ -59,9 +59,7 @@ pub fn watched(state: &WhatIf, page: &Page) -> Option<Element> {
 fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
     let design = &played.form.design;
     let chart = &played.chart;
-    let quantities = Quantity::ALL
-        .into_iter()
-        .filter(|&quantity| quantity != Quantity::TimeUntil || design.until.is_some());
+    let quantities = Quantity::ALL.into_iter().filter(|&quantity| design.measures(quantity));
     let tab = |quantity: Quantity| {
         button("button quiet")
             .id(format!("measure-{}", quantity as usize))
@@ -87,7 +85,8 @@ fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
 }
 
 pub(super) fn verdict(state: &WhatIf, played: &Played) -> Element {
-    let verdict = match (played.results.is_complete(), state.job.is_some()) {
+    let is_known = played.results.is_complete() || played.form.design.no_verdict.is_some();
+    let verdict = match (is_known, state.job.is_some()) {
         (true, _) => played.chart.verdict.clone(),
         (false, true) => t!("The runs are being played. A verdict needs all of them.").into(),
         (false, false) => t!("Stopped. A verdict needs all runs.").into(),

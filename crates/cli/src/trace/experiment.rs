@@ -2,11 +2,11 @@
 
 use clap::{Args, ValueEnum};
 use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, rule_for_timers};
-use recraft_script::time_of;
-use recraft_trace::Timers;
-use recraft_trace::incident::{Incident, incidents};
+use recraft_script::{time_of, time_text};
+use recraft_trace::incident::{Incident, incidents, main_incident};
 use recraft_trace::rules::broken;
 use recraft_trace::words::leaders::no_leader;
+use recraft_trace::{System, Timers};
 
 use super::Analysis;
 
@@ -74,14 +74,15 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
     from_log(trace, &all, place, Answers { timers: options.timers, fault }).map_err(|refusal| match refusal {
         Refusal::Unplayable(why) => why.words(),
         Refusal::BadTimers => format!("--timers: {}", rule_for_timers()),
-        Refusal::Unanswered(open) => ask(open),
+        Refusal::Unanswered(open) => ask(open, trace.system),
     })
 }
 
 /// The place of the outage that the user means.
 fn choose(analysis: &Analysis<'_>, all: &[Incident], which: Option<&str>) -> Result<usize, String> {
-    let length_us = |place: &usize| all[*place].failover().ok().map(|failover| failover.length.min_us);
-    let longest = (0..all.len()).max_by_key(length_us).ok_or("the log shows no time without a leader")?;
+    let playable = main_incident(all, |incident| incident.failover().is_ok());
+    let longest =
+        playable.or_else(|| main_incident(all, |_| true)).ok_or("the log shows no time without a leader")?;
     let Some(which) = which else { return Ok(longest) };
     if let Ok(number) = which.parse::<usize>() {
         if !(1..=all.len()).contains(&number) {
@@ -105,13 +106,23 @@ fn choose(analysis: &Analysis<'_>, all: &[Incident], which: Option<&str>) -> Res
     }
 }
 
-fn ask(open: Questions) -> String {
+fn ask_for_timers(system: Option<System>) -> String {
+    let question = "the log names no timers, or different ones; add the heartbeat, and the shortest and longest election timeout";
+    if let Some(system) = system
+        && let Some(timers) = system.default_timers()
+    {
+        let times =
+            [timers.heartbeat_us, timers.shortest_timeout_us, timers.longest_timeout_us].map(time_text);
+        return format!("{question}. For the defaults of {}: --timers {}", system.name(), times.join(","));
+    }
+    format!("{question}. For example: --timers 100ms,1s,2s")
+}
+
+fn ask(open: Questions, system: Option<System>) -> String {
+    let for_timers = ask_for_timers(system);
     let mut lines = Vec::new();
     if open.timers {
-        lines.push(
-            "the log names no timers, or different ones; add the heartbeat, and the shortest and longest election \
-             timeout. For the defaults of etcd: --timers 100ms,1s,2s",
-        );
+        lines.push(for_timers.as_str());
     }
     if open.faults == [Fault::CutOff] {
         lines.push(

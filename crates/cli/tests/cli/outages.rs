@@ -64,6 +64,7 @@ fn killed_leaders_are_usual_and_all_facts_name_their_origin() {
             "set latency 200us to 1ms  # assumed",
             "crash n5  # from the log",
             "observed 1.187s  # from the log",
+            "observed in \"etcd\"  # from the log",
             // The freeze and the transfer in this log are of other kinds.
             "also observed 1.063s  # from the log",
         ],
@@ -129,6 +130,31 @@ fn the_timers_of_the_user_make_the_bounds_narrower() {
             "set heartbeat 1s  # from you",
             "observed 2.001265s to 9.001265s  # from you",
         ],
+    );
+}
+
+#[test]
+fn the_logs_of_other_programs_get_no_verdict() {
+    let nats = logs("nats-debug");
+    assert!(refusal(&nats, "--outage 1 --fault crash").contains("defaults of NATS: --timers 1s,4s,9s"));
+    let trace = [file("no-verdict", FOLLOWER_DOWN)];
+    for (text, why) in [
+        (experiment(&nats, "--outage 1 --fault crash --timers 1s,4s,9s"), "the timers of NATS"),
+        (experiment(&trace, "--timers 50ms,150ms,300ms"), "the timers of other programs"),
+    ] {
+        let result = played("no-verdict-played", &text);
+        assert!(result["observed"]["min_us"].is_u64() && result["observed"]["standing"].is_null());
+        assert!(result["no_verdict"].as_str().unwrap().contains(why));
+    }
+}
+
+#[test]
+fn the_header_of_a_trace_gives_the_number_of_nodes() {
+    let is_kept = |line: &&str| !line.contains(r#""node":"d""#) && !line.contains(r#""node":"e""#);
+    let log = FOLLOWER_DOWN.lines().filter(is_kept).collect::<Vec<_>>().join("\n");
+    assert_lines(
+        &experiment(&[file("header", &log)], "--timers 50ms,150ms,300ms"),
+        &["nodes 5  # from the log"],
     );
 }
 

@@ -54,13 +54,18 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         page.find("#outage-crash")?.click()?;
         page.wait_for_text("Enter all three times")?;
         page.expect_accessible("the questions about an outage")?;
+        let defaults = page.find("#outage-defaults")?;
+        assert_eq!(defaults.text()?, "Use the defaults of NATS");
+        defaults.click()?;
+        page.wait_until("the defaults", || Ok(page.find("#outage-longest")?.value()? == "9s"))?;
         page.find("#outage-heartbeat")?.fill("1 s")?;
         page.find("#outage-shortest")?.fill("4s")?;
         page.find("#outage-longest")?.fill("9000ms")?;
         page.press(key::ENTER)?;
         page.find("#outage-questions:focus")?;
         page.find("#outage-crash")?.click()?;
-        assert!(verdict(page, 1)?.starts_with("Your outage of 2,001 to 9,001 ms can be usual."));
+        assert!(verdict(page, 1)?.starts_with("The lab does not model the timers of NATS"));
+        assert_eq!(page.all(".what-if .measures button")?.len(), 2, "these runs have no clients");
         assert_eq!(
             page.find("#what-if-story")?.text()?.matches("from you").count(),
             5,
@@ -75,8 +80,8 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         page.press(key::ESCAPE)?;
         assert!(page.find("#notice")?.text()?.contains("does not keep logs"));
         page.open_tool("#menu-what-if")?;
-        assert!(verdict(page, 1)?.contains("9,001 ms"), "the experiment outlasts its log");
-        Ok(())
+        assert!(verdict(page, 1)?.contains("NATS"), "the experiment outlasts its log");
+        page.wait_for_text("your outage: 2,001 to 9,001 ms")
     });
 }
 

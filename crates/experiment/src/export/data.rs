@@ -93,6 +93,8 @@ struct Document<'a> {
     until: Option<&'a str>,
     within_us: u64,
     simulated: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    no_verdict: Option<&'a str>,
     seeds: u32,
     complete: bool,
     events: u64,
@@ -157,10 +159,12 @@ pub(super) fn json(design: &Design, results: &Results) -> String {
         });
     }
     let first_row = &charts[design.quantity as usize].rows[0];
+    let has_other_cause = design.real.as_ref().is_some_and(|real| real.has_other_cause);
+    let is_compared = results.is_complete() && design.no_verdict.is_none() && !has_other_cause;
     let record = |outage: Observed| ObservedRecord {
         min_us: outage.min_us,
         max_us: outage.max_us,
-        standing: if results.is_complete() { Standing::of(outage, first_row) } else { None },
+        standing: if is_compared { Standing::of(outage, first_row) } else { None },
     };
     let document = Document {
         format: FORMAT,
@@ -171,6 +175,7 @@ pub(super) fn json(design: &Design, results: &Results) -> String {
         until: design.until.as_ref().map(|until| until.written.as_str()),
         within_us: design.within_us,
         simulated: &design.simulated,
+        no_verdict: design.no_verdict.as_deref(),
         seeds: results.seeds(),
         complete: results.is_complete(),
         events: results.dots().map(|dot| dot.events).sum(),

@@ -110,6 +110,9 @@ pub(super) fn svg(design: &Design, chart: &Chart) -> String {
         );
         picture.never("middle", point(NEVER, top - 4.0), chart);
     }
+    if let Some(varied) = wrap(&design.varied.join(" · "), 80).first() {
+        picture.text("dim", "start", point(12.0, top - 4.0), varied);
+    }
     for (x, name) in COLUMNS.into_iter().zip([t!("median"), t!("95 %"), t!("worst")]) {
         picture.text("dim", "end", point(x, top - 4.0), name);
     }

@@ -1,26 +1,38 @@
 //! Keeps labels and origins true when a value changes. "3 nodes" must not name a row with five nodes.
 
-use recraft_script::source::{Line, Origin, Source, SpanKind, Statement};
+use recraft_script::model::Scenario;
+use recraft_script::source::{Line, Origin, Outline, Source, SpanKind, Statement};
+use recraft_telling::words::environment::span;
+use recraft_trace::System;
 use recraft_words::tn;
 
-/// The text with a new label for the case whose first line has changed at the byte `changed`.
+use crate::program::{self, Pace, timeout_flag};
+
+const PRE_VOTE_FLAG: &str = "--pre-vote=";
+
+/// The text with a new label for the case that has changed at the byte `changed`.
 ///
-/// `None` if the label stays: the change is in another place, or the label says more than a time or a number of nodes.
+/// `None` if the label stays: the change is in another place, or the label says more than a time, a number of nodes, or
+/// the settings of a real program.
 pub(super) fn relabelled(text: &str, changed: usize) -> Option<String> {
     let source = Source::read(text).ok()?;
     let place = text.get(..changed)?.matches('\n').count();
-    let case = source.block_at(place)?.cases.iter().find(|case| case.lines.start == place)?;
-    let is_in_label = changed < source.start_of(place) + case.head;
+    let case = source.block_at(place)?.cases.iter().find(|case| case.lines.contains(&place))?;
+    let first = case.lines.start;
+    let is_in_label = changed < source.start_of(first) + case.head;
     if is_in_label {
         return None;
     }
-    let line = &source.lines[place];
+    let line = &source.lines[first];
     let label = match line.statement {
+        _ if names_timer_flags(&case.label) => timers_label(text, first)?,
+        _ if place != first => return None,
+        _ if case.label.starts_with(PRE_VOTE_FLAG) => pre_vote_label(text, first)?,
         Some(Statement::Nodes(count)) if is_size(&case.label) => size_label(count as usize),
         _ if is_time(&case.label) => time_label(line)?,
         _ => return None,
     };
-    Some(source.text_with(place..place + 1, &[line.replaced(vec![(case.label_range.clone(), label)])]))
+    Some(source.text_with(first..first + 1, &[line.replaced(vec![(case.label_range.clone(), label)])]))
 }
 
 /// The text in which the line with the byte `changed` is from the user. `None` if this line names no origin.
@@ -33,6 +45,36 @@ pub(super) fn from_user(text: &str, changed: usize) -> Option<String> {
         return None;
     }
     Some(source.text_with(place..place + 1, &[line.with_origin(Origin::User)?]))
+}
+
+/// The settings of the program for these timers, or else the election timeout.
+pub(super) fn pace_label(pace: Pace, system: Option<System>) -> String {
+    system.and_then(|system| pace.flags(system)).unwrap_or_else(|| span(pace.election))
+}
+
+fn names_timer_flags(label: &str) -> bool {
+    System::ALL.into_iter().filter_map(timeout_flag).any(|flag| label.starts_with(flag))
+}
+
+fn timers_label(text: &str, first_line: usize) -> Option<String> {
+    let scenario = scenario_with(text, first_line)?;
+    Some(pace_label(Pace::of(&scenario), program::system(&scenario)))
+}
+
+pub(super) fn pre_vote_flag(is_on: bool) -> String {
+    format!("{PRE_VOTE_FLAG}{is_on}")
+}
+
+fn pre_vote_label(text: &str, first_line: usize) -> Option<String> {
+    Some(pre_vote_flag(scenario_with(text, first_line)?.setup.settings.extensions.pre_vote))
+}
+
+/// The scenario of the first row that has the case whose first line has this place.
+fn scenario_with(text: &str, first_line: usize) -> Option<Scenario> {
+    let outline = Outline::of(text).ok()?;
+    let has_case = |row: &usize| outline.chosen(*row).iter().any(|case| case.lines.start == first_line);
+    let row = (0..outline.count()).find(has_case)?;
+    outline.scenario(row, None).ok()
 }
 
 pub(super) fn size_label(count: usize) -> String {

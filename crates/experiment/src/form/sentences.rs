@@ -72,10 +72,22 @@ fn with_names(words: &str, fields: &[Range<usize>], line: &Line, names: &NodeNam
 
 /// These lines are no part of what happens. The page shows them in other places.
 const fn is_hidden(line: &Line) -> bool {
-    use Statement::{About, Edition, Header, Published, Seed, Seeds, Title};
+    use Statement::{
+        About, Edition, Header, ObservedIn, ObservedWithoutMajority, Published, Seed, Seeds, Title,
+    };
     matches!(
         line.statement,
-        Some(Header | Title(_) | About(_) | Seed(_) | Seeds(_) | Edition(_) | Published(..))
+        Some(
+            Header
+                | Title(_)
+                | About(_)
+                | Seed(_)
+                | Seeds(_)
+                | Edition(_)
+                | Published(..)
+                | ObservedIn(_)
+                | ObservedWithoutMajority
+        )
     )
 }
 

@@ -9,12 +9,16 @@ use recraft_script::source::{Line, Outline, Source, SpanKind, Statement};
 use recraft_script::write::{self, quoted};
 use recraft_sim::command::Command;
 use recraft_sim::environment::Region;
+use recraft_sim::setup::LONGEST_US;
 use recraft_telling::words::environment::span;
+use recraft_trace::System;
 use recraft_words::t;
 
 use crate::Design;
+use crate::program::{self, Pace};
 use crate::roles::VICTIM;
 
+use super::labels::{pace_label, pre_vote_flag};
 use super::sizes::AnySize;
 use super::story::Story;
 use super::{Offer, measure_line, with_window};
@@ -120,15 +124,51 @@ fn play_alike(one: &Scenario, other: &Scenario) -> bool {
     one.setup == other.setup && own.eq(others)
 }
 
-/// The election timeouts to compare, in milliseconds. For a real cluster, they are near its own, and fit its heartbeat.
-fn timeouts_ms(story: &Story<'_>) -> Vec<Range<u64>> {
+/// For a real cluster, the heartbeat changes with the timeout, and the labels are the settings of its program.
+fn timeouts(story: &Story<'_>) -> NewBlock {
+    const WINDOW_US_MIN: u64 = 5_000_000;
+    let block = |cases| NewBlock::before(story.after_setup(), t!("Election timeout"), cases);
     if !story.has_real_outages() {
-        return vec![150..300, 300..600, 500..1_000, 1_000..2_000];
+        let cases = timed_cases("set election timeout", &[150..300, 300..600, 500..1_000, 1_000..2_000]);
+        return block(cases).measured_for_at_least(WINDOW_US_MIN);
     }
-    let timing = story.scenario.setup.settings.timing;
-    let scaled =
-        |percent: u64| timing.election.min_us * percent / 100_000..timing.election.max_us * percent / 100_000;
-    [25, 50, 200].into_iter().map(scaled).filter(|ms| ms.start * 1_000 > 2 * timing.heartbeat_us).collect()
+    let system = program::system(story.scenario);
+    let mut cases = Vec::new();
+    let mut window_us = WINDOW_US_MIN;
+    for pace in Pace::of(story.scenario).alternatives(system) {
+        let lines = format!(
+            "set election timeout {}\nset heartbeat {}",
+            write::delay(pace.election),
+            write::time(pace.heartbeat_us)
+        );
+        cases.push(case(pace_label(pace, system), lines));
+        window_us = window_us.max(2 * pace.election.max_us);
+    }
+    block(cases).measured_for_at_least(window_us.min(LONGEST_US))
+}
+
+/// A known program gets only the switches that the lab knows of it. etcd has one for Pre-Vote, and none for CheckQuorum.
+fn extensions(story: &Story<'_>) -> Option<NewBlock> {
+    let place = story.after_setup();
+    match program::system(story.scenario) {
+        None => {
+            let cases = vec![
+                case(t!(in "extensions": "neither"), "set pre-vote off, check quorum off"),
+                case("Pre-Vote", "set pre-vote on, check quorum off"),
+                case("CheckQuorum", "set pre-vote off, check quorum on"),
+                case(t!(in "extensions": "both"), "set pre-vote on, check quorum on"),
+            ];
+            Some(NewBlock::before(place, t!("Pre-Vote and CheckQuorum"), cases))
+        }
+        Some(System::Etcd) => {
+            let cases = vec![
+                case(pre_vote_flag(false), "set pre-vote off"),
+                case(pre_vote_flag(true), "set pre-vote on"),
+            ];
+            Some(NewBlock::before(place, "Pre-Vote", cases))
+        }
+        Some(_) => None,
+    }
 }
 
 /// The offers that have at most `cases_max` cases, and whose block the experiment does not have yet.
@@ -155,6 +195,7 @@ pub(super) fn offers(story: &Story<'_>, design: &Design, cases_max: usize) -> Ve
         for block in &mut blocks {
             block.begin_unchanged(story);
         }
+        blocks.retain(|block| block.cases.len() > 1);
     }
     offers.extend(blocks.into_iter().filter(fits).filter_map(|block| block.offer(story.source, design)));
     offers
@@ -182,13 +223,6 @@ fn settings(story: &Story<'_>) -> Vec<NewBlock> {
         ];
         blocks.push(block(t!("Membership change"), schemes));
     }
-    let timeouts = timed_cases("set election timeout", &timeouts_ms(story));
-    let extensions = vec![
-        case(t!(in "extensions": "neither"), "set pre-vote off, check quorum off"),
-        case("Pre-Vote", "set pre-vote on, check quorum off"),
-        case("CheckQuorum", "set pre-vote off, check quorum on"),
-        case(t!(in "extensions": "both"), "set pre-vote on, check quorum on"),
-    ];
     let losses = [0, 1, 5, 20].map(|percent| case(format!("{percent} %"), format!("set loss {percent}%")));
     let reads = vec![
         case(t!("through the log"), "set reads through the log"),
@@ -200,9 +234,9 @@ fn settings(story: &Story<'_>) -> Vec<NewBlock> {
         case(t!("like etcd"), "set like etcd"),
         case(t!("like TiKV"), "set like TiKV"),
     ];
+    blocks.push(timeouts(story));
+    blocks.extend(extensions(story));
     blocks.extend([
-        block(t!("Election timeout"), timeouts).measured_for_at_least(5_000_000),
-        block(t!("Pre-Vote and CheckQuorum"), extensions),
         block(t!("Latency"), timed_cases("set latency", &[1..2, 10..20, 30..40, 60..70])),
         block(t!("All disks"), timed_cases("set disk", &[1..2, 5..10, 20..40, 50..100])),
     ]);
@@ -218,7 +252,10 @@ fn settings(story: &Story<'_>) -> Vec<NewBlock> {
             block(t!("Reads"), reads),
         ]);
     }
-    blocks.push(block(t!("Settings of real programs"), programs).measured_for_at_least(30_000_000));
+    // One program cannot have all the settings of another one.
+    if program::system(story.scenario).is_none() {
+        blocks.push(block(t!("Settings of real programs"), programs).measured_for_at_least(30_000_000));
+    }
     let regions = region_cases(story, "set clients in");
     if regions.len() > 1 {
         blocks.insert(1, block(t!("Where the clients are"), regions));

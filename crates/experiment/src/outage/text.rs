@@ -85,7 +85,9 @@ fn introduction(text: &mut Text, plan: &Plan<'_>) {
         None => t!("Real outage: the leader transferred the leadership"),
     };
     text.line(&format!("title {}", quoted(title)));
-    if plan.failover.has_more_events || !keeps_majority(plan.failover) {
+    if plan.failover.lacked_majority {
+        text.about(t!("For a part of this outage, so many members were down or silent that the others were no majority. The timeline of the log shows which. The runs do not play that."));
+    } else if plan.failover.has_more_events || !keeps_majority(plan.failover) {
         text.about(t!("The log shows more than this fault: a member stopped or came back during the outage. The runs do not play that, so check it first."));
     }
     if plan.trace.has_mixed_timers {
@@ -158,8 +160,8 @@ fn story(text: &mut Text, plan: &Plan<'_>, members: &Members) {
     if !down.is_empty() && keeps_majority(plan.failover) {
         text.marked(Origin::Log, &format!("crash {}", set(&down)));
     }
-    // The fault can come at any moment between two heartbeats.
-    let moment = Delay { min_us: 5 * timers.heartbeat_us, max_us: 6 * timers.heartbeat_us };
+    // The fault can come at any moment between two heartbeats, also in a row whose heartbeat is twice as long.
+    let moment = Delay { min_us: 5 * timers.heartbeat_us, max_us: 7 * timers.heartbeat_us };
     text.marked(Origin::Assumed, &format!("after {}", delay(moment)));
 
     let window = time(5 * timers.longest_timeout_us);
@@ -189,6 +191,13 @@ fn outages(text: &mut Text, plan: &Plan<'_>) {
         if !lengths.is_empty() {
             text.marked(origin, &format!("also observed {}", lengths.join(", ")));
         }
+    }
+    match plan.trace.system {
+        Some(system) => text.marked(Origin::Log, &format!("observed in {}", quoted(system.name()))),
+        None => text.line("observed in an unknown program"),
+    }
+    if plan.failover.lacked_majority {
+        text.marked(Origin::Log, "observed without a majority");
     }
 }
 

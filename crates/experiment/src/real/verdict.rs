@@ -64,6 +64,11 @@ impl Standing {
 
 /// One line for the outage that the experiment is about, and one for all of them.
 pub(crate) fn lines(real: &Real, row: &Row) -> Vec<String> {
+    if real.has_other_cause {
+        return vec![
+            t!("A majority was missing in your outage, so no node could win an election. The runs play only the failure of the leader, so the lab does not compare them with it.").into(),
+        ];
+    }
     let standings: Vec<Standing> = real.all.iter().filter_map(|outage| Standing::of(*outage, row)).collect();
     if standings.is_empty() {
         return vec![t!(

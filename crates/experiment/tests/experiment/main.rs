@@ -6,4 +6,5 @@ mod experiments;
 mod forms;
 mod leader_names;
 mod real_outages;
+mod real_programs;
 mod verdicts;
