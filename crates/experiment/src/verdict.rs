@@ -25,6 +25,7 @@ pub(crate) fn verdict(design: &Design, chart: &Chart) -> String {
     }
     if let Some(why) = &design.no_verdict {
         lines.push(why.clone());
+        lines.extend(chart.real.as_ref().and_then(real::verdict::own_length));
         return lines.join("\n");
     }
     lines.extend(impossible_timers(design));

@@ -62,12 +62,20 @@ impl Standing {
     }
 }
 
+/// Names the outage that the experiment is about, where no verdict does. A table has no other place for it.
+pub(crate) fn own_length(real: &Real) -> Option<String> {
+    Some(t!("Your outage lasted {time}.", time = words(real.own?)))
+}
+
 /// One line for the outage that the experiment is about, and one for all of them.
 pub(crate) fn lines(real: &Real, row: &Row) -> Vec<String> {
     if real.has_other_cause {
-        return vec![
-            t!("A majority was missing in your outage, so no node could win an election. The runs play only the failure of the leader, so the lab does not compare them with it.").into(),
-        ];
+        let why = t!(
+            "A majority was missing in your outage, and no node could win an election then. The runs play only the failure of the leader, so the lab does not compare them with it."
+        );
+        let mut lines = vec![why.to_owned()];
+        lines.extend(own_length(real));
+        return lines;
     }
     let standings: Vec<Standing> = real.all.iter().filter_map(|outage| Standing::of(*outage, row)).collect();
     if standings.is_empty() {

@@ -39,7 +39,7 @@ fn everything(text: &str) -> String {
     verdicts.join("\n") + &files.join("\n")
 }
 
-const VERDICTS: [&str; 3] = ["longer than all", r#""standing":"longer""#, "median is lowest"];
+const VERDICTS: [&str; 3] = ["longer than all", r#""standing":"longer""#, "median is lower"];
 
 #[test]
 fn only_etcd_and_texts_without_a_program_get_a_verdict() {
@@ -58,6 +58,7 @@ fn only_etcd_and_texts_without_a_program_get_a_verdict() {
             assert!(!said.contains(verdict), "{line}: {verdict}");
         }
         assert!(said.lines().take(Quantity::ALL.len()).all(|verdict| verdict.contains(why)), "{line}");
+        assert!(said.contains("Your outage lasted 300,000 ms."), "a table has no other place for it");
         assert!(said.contains(r#""no_verdict":"The l"#) && said.contains("<desc>The l"));
     }
 }
@@ -72,7 +73,7 @@ fn the_reason_does_not_wait_for_the_runs_and_needs_no_observed_time() {
 fn an_outage_without_a_majority_is_compared_only_with_several_faults() {
     let said = everything(&text(100, 1_000, "observed without a majority"));
     assert!(said.contains("A majority was missing") && said.contains(r#""standing":null"#));
-    assert!(!said.contains("longer than all"));
+    assert!(said.contains("Your outage lasted 300,000 ms.") && !said.contains("longer than all"));
     let with_freeze = "observed without a majority\npause n2\nafter 3s\nresume n2";
     assert!(everything(&text(100, 1_000, with_freeze)).contains("longer than all"));
 }
@@ -150,7 +151,7 @@ fn the_picture_explains_its_rows_and_only_runs_with_clients_speak_of_them() {
         Quantity::ALL.into_iter().filter(|quantity| design.measures(*quantity)).collect();
     assert_eq!(measured, [Quantity::WithoutLeader, Quantity::Elections]);
 
-    let with_clients = form(&format!("{plain}k1 writes x = 1\n")).design;
+    let with_clients = form(&format!("{plain}k1 puts x = 1\n")).design;
     assert!(
         with_clients.measures(Quantity::Latency99) && with_clients.simulated.contains("clients try again")
     );
