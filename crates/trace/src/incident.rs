@@ -8,6 +8,7 @@ use recraft_words::t;
 use crate::elections::{Election, Reason};
 use crate::event::{Cluster, Config, Connection, Kind, Node, Role, What};
 use crate::gap::{Gap, GapKind, Length, Onset, OnsetKind, Timers};
+use crate::read::System;
 use crate::trace::Trace;
 
 /// More members are no single cluster. Probably the log has several names for each server.
@@ -18,6 +19,8 @@ pub struct Incident {
     pub gap: Gap,
     /// Whether the cluster was still being set up: its first node was alone, or it had never had a leader.
     is_during_setup: bool,
+    /// See [`likely_least_us`]. It only orders the incidents, and is never shown.
+    likely_least_us: Option<u64>,
     /// Whatever the length is. Other timers can change it.
     failover: Result<Failover, Unplayable>,
 }
@@ -142,7 +145,8 @@ pub fn incidents(trace: &Trace) -> Vec<Incident> {
             None => Err(Unplayable::NoEnd),
         };
         let is_during_setup = gap.until.is_some() && known.is_during_setup(&gap);
-        incidents.push(Incident { gap, is_during_setup, failover });
+        let likely_least_us = likely_least_us(trace, &gap);
+        incidents.push(Incident { gap, is_during_setup, likely_least_us, failover });
     }
     incidents.sort_by_key(|incident| incident.gap.from);
     incidents
@@ -153,10 +157,25 @@ pub fn incidents(trace: &Trace) -> Vec<Incident> {
 #[must_use]
 pub fn main_incident(incidents: &[Incident], counts: fn(&Incident) -> bool) -> Option<usize> {
     let weight = |place: &usize| {
-        let Incident { gap, is_during_setup, .. } = &incidents[*place];
-        (!is_during_setup, gap.kind == GapKind::Sure, gap.length.map(|length| length.min_us))
+        let Incident { gap, is_during_setup, likely_least_us, .. } = &incidents[*place];
+        (!is_during_setup, gap.kind == GapKind::Sure, gap.is_long(), likely_least_us)
     };
     (0..incidents.len()).filter(|place| counts(&incidents[*place])).max_by_key(weight)
+}
+
+/// The lower bound of a gap, with the default timers of the program if the log names none.
+///
+/// Without timers, the log proves only the few milliseconds of the election after a silent failure. Each harmless transfer
+/// would then seem longer.
+fn likely_least_us(trace: &Trace, gap: &Gap) -> Option<u64> {
+    let proven_us = gap.length?.min_us;
+    let defaults = trace.system.and_then(System::default_timers);
+    match gap.failure {
+        Some(failure) if trace.timers.is_none() => {
+            Some(failure.length(trace, defaults).min_us.max(proven_us))
+        }
+        _ => Some(proven_us),
+    }
 }
 
 /// Whether a majority was missing at some moment of the time that this gap has certainly lasted.

@@ -149,6 +149,12 @@ fn the_logs_of_other_programs_get_no_verdict() {
 }
 
 #[test]
+fn a_failure_is_chosen_before_a_short_transfer() {
+    let text = experiment(&logs("nats-debug"), "--fault crash --timers 1s,4s,9s");
+    assert!(text.contains("the leader stopped"), "{text}");
+}
+
+#[test]
 fn the_header_of_a_trace_gives_the_number_of_nodes() {
     let is_kept = |line: &&str| !line.contains(r#""node":"d""#) && !line.contains(r#""node":"e""#);
     let log = FOLLOWER_DOWN.lines().filter(is_kept).collect::<Vec<_>>().join("\n");

@@ -81,6 +81,22 @@ fn a_majority_counts_as_missing_only_during_the_outage() {
 }
 
 #[test]
+fn a_silent_failure_comes_before_a_pause_with_a_higher_lower_bound() {
+    let trace = read(
+        r#"2026-03-02T08:00:00.000Z [INFO]  storage.raft: entering leader state: leader="Node at 10.0.0.1:8201 [Leader]"
+2026-03-02T08:01:00.000Z [INFO]  storage.raft: entering follower state: follower="Node at 10.0.0.1:8201 [Follower]" leader-address= leader-id=
+2026-03-02T08:01:00.200Z [INFO]  storage.raft: entering candidate state: node="Node at 10.0.0.2:8201 [Candidate]" term=3
+2026-03-02T08:01:00.300Z [INFO]  storage.raft: entering leader state: leader="Node at 10.0.0.2:8201 [Leader]"
+2026-03-02T08:02:00.000Z [INFO]  storage.raft: entering candidate state: node="Node at 10.0.0.3:8201 [Candidate]" term=4
+2026-03-02T08:02:00.050Z [INFO]  storage.raft: entering leader state: leader="Node at 10.0.0.3:8201 [Leader]""#,
+    );
+    let all = incidents(&trace);
+    let least_ms: Vec<u64> = all.iter().map(|incident| incident.gap.length.unwrap().min_us / 1_000).collect();
+    assert_eq!(least_ms, [300, 50]);
+    assert_eq!(main_incident(&all, |_| true), Some(1));
+}
+
+#[test]
 fn the_main_incident_is_the_longest_one_after_the_setup() {
     let trace = read(
         r#"{"raft-trace":1,"unit":"s"}
