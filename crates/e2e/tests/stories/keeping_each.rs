@@ -264,7 +264,7 @@ fn change_outage(page: &Page, tab: u32) -> Outcome {
 fn expect_outage(page: &Page, tab: u32) -> Outcome {
     close_all(page)?;
     page.open_tool("#menu-what-if")?;
-    page.wait_for_text("your outage: 1,606 ms")?;
+    page.wait_for_text("your outage: 7,046 ms")?;
     wait_for_value(page, "input[aria-label='n1 is']", &format!("tab-{tab}"))
 }
 

@@ -47,6 +47,18 @@ fn an_outage_becomes_an_experiment_that_keeps_its_changes() {
 }
 
 #[test]
+fn the_longest_outage_is_chosen_first_and_its_rows_have_the_flags_of_etcd() {
+    in_each_browser(|page| {
+        open_logs(page, "etcd-3-frozen-follower", ["m1", "m2", "m3"])?;
+        page.find("#outage-play")?.click()?;
+        assert!(verdict(page, 1)?.starts_with("Your outage of 3,572 ms"));
+        page.find("#what-if-vary")?.choose("Election timeout")?;
+        assert!(verdict(page, 4)?.contains("lower for “--election-timeout=250 --heartbeat-interval=25”"));
+        Ok(())
+    });
+}
+
+#[test]
 fn the_lab_asks_for_what_the_log_does_not_show() {
     in_each_browser(|page| {
         open_logs(page, "nats-debug", ["n1", "n2", "n3"])?;
@@ -81,7 +93,7 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         assert!(page.find("#notice")?.text()?.contains("does not keep logs"));
         page.open_tool("#menu-what-if")?;
         assert!(verdict(page, 1)?.contains("NATS"), "the experiment outlasts its log");
-        page.wait_for_text("your outage: 2,001 to 9,001 ms")
+        page.wait_for_text("your outage: 2,002 to 8,177 ms")
     });
 }
 

@@ -28,12 +28,13 @@ fn labels(text: &str) -> Vec<String> {
     form(text).design.cases.iter().map(recraft_experiment::Case::label).collect()
 }
 
-/// The verdict of each measure, and each kind of file.
+/// One line with the verdict of each measure, and then each kind of file.
 fn everything(text: &str) -> String {
     let experiment = Experiment::read(text).unwrap();
     let design = experiment.design();
     let results = experiment.play_all(&design, PlayOptions::default());
-    let verdicts = Quantity::ALL.map(|quantity| Chart::of(&design, &results, quantity).verdict);
+    let verdicts =
+        Quantity::ALL.map(|quantity| Chart::of(&design, &results, quantity).verdict.replace('\n', " "));
     let files = [Format::Table, Format::Csv, Format::Json, Format::Svg]
         .map(|format| export::write(&design, &results, design.quantity, format));
     verdicts.join("\n") + &files.join("\n")
