@@ -105,6 +105,14 @@ fn real_row(chart: &Chart, real: &Real) -> Element {
         .child(div("figures").children(figures))
 }
 
+/// A browser would break the flags of a program after any hyphen. Each of them stays whole if it fits in a line.
+fn label(text: &str) -> Element {
+    if !text.starts_with("--") {
+        return el("span").child(text.to_owned());
+    }
+    el("span").children(text.split_inclusive(' ').map(|flag| span("whole-flag").child(flag.to_owned())))
+}
+
 fn row(props: &Props, case: usize, row: &Row) -> Element {
     let chart = &*props.chart;
     let watch = |class: &'static str, nth: Option<u32>, words: String| {
@@ -129,7 +137,7 @@ fn row(props: &Props, case: usize, row: &Row) -> Element {
         .label(row.label.clone())
         .child(
             div("case")
-                .child(el("span").child(&row.label))
+                .child(label(&row.label))
                 .child(el("small").child(row.published_words(chart.quantity)))
                 .child(row.observed_words().map(|words| el("small").class("real").child(words)))
                 .child(row.without_leader_words().map(|words| el("small").child(format!("△ {words}"))))
