@@ -350,6 +350,8 @@ pub enum LogMsg {
 pub enum TimelineMsg {
     Press(Box<recraft_scene::log_timeline::Piece>),
     Zoom(crate::session::log::Zoom),
+    /// Bring the pressed piece close.
+    ZoomToPressed,
     /// Show the timeline with this place.
     Group(usize),
     /// Show or hide the stage, the lines and the space-time diagram.

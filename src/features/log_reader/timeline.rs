@@ -2,11 +2,14 @@
 
 use std::rc::Rc;
 
-use recraft_scene::log_timeline::{Chart, Document, Group, Look, Piece, Row, Tick, share, svg};
+use recraft_scene::log_timeline::{
+    Chart, Document, Group, Look, Piece, Row, Tick, overlap, share, svg, view_around,
+};
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_trace::timeline::{Span, Status};
 use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::timeline as words;
+use recraft_words::punctuation::with_colon;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -32,10 +35,13 @@ pub struct Handling {
     copied: Option<bool>,
 }
 
-/// A piece that the user has pressed, and the place of its timeline.
+/// A piece that the user has pressed.
 struct Pressed {
-    timeline: usize,
     piece: Piece,
+    /// The place of its timeline.
+    timeline: usize,
+    /// The outage that was chosen then. If the user chooses another one, that is the new subject.
+    outage: Option<usize>,
 }
 
 fn message(msg: TimelineMsg) -> Msg {
@@ -43,6 +49,13 @@ fn message(msg: TimelineMsg) -> Msg {
 }
 
 impl Handling {
+    /// The pressed piece, as long as it is the subject of the picture.
+    fn pressed(&self, shown: &LogSession, view: TimelineView) -> Option<&Piece> {
+        let Pressed { piece, timeline, outage } = self.pressed.as_ref()?;
+        let is_current = *timeline == view.timeline && *outage == shown.chosen_outage();
+        if is_current && overlap(piece.span, view.span) { Some(piece) } else { None }
+    }
+
     pub fn update(&mut self, msg: TimelineMsg, page: &mut Page) {
         let theme = page.device.palette();
         let Some(shown) = page.activities.log_mut() else { return };
@@ -50,7 +63,18 @@ impl Handling {
         self.copied = None;
         match msg {
             TimelineMsg::Press(piece) => {
-                self.pressed = view.map(|view| Pressed { timeline: view.timeline, piece: *piece })
+                let Some(view) = view else { return };
+                if let (Look::NoLeader | Look::PerhapsNoLeader, Some(event)) = (piece.look, piece.event) {
+                    shown.choose_outage_in_view(event);
+                }
+                let outage = shown.chosen_outage();
+                self.pressed = Some(Pressed { piece: *piece, timeline: view.timeline, outage });
+            }
+            TimelineMsg::ZoomToPressed => {
+                let (Some(view), Some(pressed)) = (view, &self.pressed) else { return };
+                shown.zoom = Zoom::Part(close_view(&shown.log, view, &pressed.piece));
+                // The button goes away.
+                page.places.focus(TIMELINE);
             }
             TimelineMsg::Zoom(zoom) => shown.zoom = zoom,
             TimelineMsg::Group(place) => {
@@ -91,6 +115,10 @@ impl Handling {
     }
 }
 
+fn close_view(log: &Log, view: TimelineView, piece: &Piece) -> TimelineView {
+    TimelineView { span: view_around(&log.trace.timelines[view.timeline], piece.span), ..view }
+}
+
 fn picture(log: &Log, view: TimelineView, theme: Theme) -> String {
     let group = Group {
         timeline: &log.trace.timelines[view.timeline],
@@ -126,14 +154,20 @@ pub fn timeline(
         Some(false) => t!("The browser does not allow this page to copy. The text was saved as a file."),
         _ => "",
     };
+    let pressed = handling.pressed(shown, view);
+    let props = Props { log: log.clone(), view, pressed: pressed.cloned(), theme, on: on.clone() };
+    let subject = match pressed {
+        Some(piece) => proof(log, view, piece, on),
+        None => chosen_outage(shown, view),
+    };
     section("log-timeline")
         .id(TIMELINE)
         .attr("tabindex", "-1")
         .label(title)
         .style(format!("--shade:{};{}", rgb(Ink::Patience, theme).hex(), present(shown, view.span)))
         .child(head)
-        .child(memo(chart, Props { log: log.clone(), view, theme, on: on.clone() }))
-        .child(div("proof").id("timeline-proof").role("status").child(proof(log, view, handling, on)))
+        .child(memo(chart, props))
+        .child(div("proof").id("timeline-proof").role("status").child(subject))
         .child(p("dim").role("status").child(refusal))
 }
 
@@ -199,18 +233,26 @@ fn groups(GroupProps { log, chosen, on }: &GroupProps) -> Html {
         .into()
 }
 
-/// The pressed piece, with the line that shows it.
-fn proof(log: &Log, view: TimelineView, handling: &Handling, on: &Callback<Msg>) -> Element {
-    let piece = match &handling.pressed {
-        Some(pressed) if pressed.timeline == view.timeline => &pressed.piece,
-        _ => {
-            return p("dim small")
-                .child(t!("Press a part of a bar to see its times and its line in the log."));
-        }
+/// The close view of an outage says what happened in it. Any other view says how to learn more.
+fn chosen_outage(shown: &LogSession, view: TimelineView) -> Element {
+    let (Zoom::Outage, Some(outage)) = (shown.zoom, shown.chosen_outage()) else {
+        return p("dim small").child(t!("Press a part of a bar to see its times and its line in the log."));
     };
-    let zoom = TimelineMsg::Zoom(Zoom::Stretch { timeline: view.timeline, span: piece.span });
-    let zoom = button("link").id("timeline-closer").on_click(press(on, message(zoom))).child(t!("Zoom in"));
-    let said = el("div").child(el("p").child(el("strong").child(&piece.text)).child(" ").child(zoom));
+    let log = &shown.log;
+    let time = log.trace.timelines[view.timeline].without_leader[outage];
+    let said = &log.story.outages[view.timeline].without_leader[outage];
+    el("p").child(with_colon(WallClock::of(&log.trace).span(time.possible), said))
+}
+
+/// The pressed piece, with the line that shows it.
+fn proof(log: &Log, view: TimelineView, piece: &Piece, on: &Callback<Msg>) -> Element {
+    let mut said = el("p").child(&piece.text);
+    if close_view(log, view, piece).span.length_us() < view.span.length_us() {
+        let zoom =
+            button("link").id("timeline-closer").on_click(press(on, message(TimelineMsg::ZoomToPressed)));
+        said = said.child(" ").child(zoom.child(t!("Zoom in")));
+    }
+    let said = el("div").child(said);
     let Some(event) = piece.event else { return said };
     let line: String = log.line(event, log.line_of(event).number as usize).chars().take(600).collect();
     let link = button("link").id("timeline-line").on_click(press(on, message(TimelineMsg::ShowLine(event))));
@@ -230,6 +272,7 @@ pub fn door_to_events(shows: bool, on: &Callback<Msg>) -> Element {
 struct Props {
     log: Rc<Log>,
     view: TimelineView,
+    pressed: Option<Piece>,
     theme: Theme,
     on: Callback<Msg>,
 }
@@ -245,7 +288,7 @@ fn chart(props: &Props) -> Html {
     };
     let behind = div("behind")
         .truth("aria-hidden", true)
-        .children(chart.pieces().filter(|piece| piece.look == Look::NoLeader).map(shade))
+        .children(chart.shaded().map(shade))
         .child(el("div").children(chart.ticks.iter().map(tick)))
         .child(span("present"));
     let sample = |look: Look| {
@@ -255,13 +298,21 @@ fn chart(props: &Props) -> Html {
     el("div")
         .child(div("lanes").style(format!("--rows:{}", chart.rows.len())).child(behind).children(rows))
         .child(
-            el("ul").class("looks small dim").truth("aria-hidden", true).children(chart.legend().map(sample)),
+            el("ul")
+                .class("looks small dim")
+                .truth("aria-hidden", true)
+                .children(chart.legend.iter().copied().map(sample)),
         )
         .into()
 }
 
 /// A row is one stop for the key Tab. The arrow keys lead through its pieces.
 fn row(number: usize, row: &Row, props: &Props) -> Element {
+    // A zoom moves a piece, but does not change its text.
+    let is_pressed = |piece: &Piece| {
+        props.pressed.as_ref().is_some_and(|pressed| pressed.look == piece.look && pressed.text == piece.text)
+    };
+    let pressed = row.pieces.iter().position(is_pressed);
     let piece = |(position, piece): (usize, &Piece)| {
         button("piece")
             .class(class(piece.look))
@@ -274,8 +325,10 @@ fn row(number: usize, row: &Row, props: &Props) -> Element {
                 piece.look.layer()
             ))
             .label(piece.text.clone())
-            .attr("tabindex", if position == 0 { "0" } else { "-1" })
+            .truth("aria-current", pressed == Some(position))
+            .attr("tabindex", if position == pressed.unwrap_or(0) { "0" } else { "-1" })
             .on_click(press(&props.on, message(TimelineMsg::Press(Box::new(piece.clone())))))
+            .child(span("room").child(piece.label.as_ref().map(|label| el("span").child(label))))
     };
     let name = div("name").child(&row.name).child(row.remark.map(|remark| el("small").child(remark)));
     let pieces = div("pieces")

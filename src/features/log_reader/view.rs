@@ -15,7 +15,7 @@ use crate::ui::notice::notice;
 use crate::ui::press::{act, press};
 
 use super::node::{choose_node, node_facts};
-use super::timeline::{EVENTS, door_to_events, timeline};
+use super::timeline::{EVENTS, timeline};
 use super::verdict::{self, heading};
 use super::{CURRENT, LogReader, phrases};
 
@@ -29,6 +29,7 @@ pub fn log(shown: &LogSession, reader: &LogReader, page: &Page, stage: Element, 
         incident: shown.log.incident_at(shown.event()),
         asking: reader.asking.clone(),
         embedded: is_embedded,
+        shows_events: shown.shows_events(),
         on: on.clone(),
     };
     let log = div("trace").child(heading(&shown.log));
@@ -38,7 +39,6 @@ pub fn log(shown: &LogSession, reader: &LogReader, page: &Page, stage: Element, 
             .child(notice_without_stage(shown, page))
             .child(timeline(shown, view, &reader.timeline, page.device.palette(), on))
             .child(memo(verdict::story, props))
-            .child(door_to_events(shown.shows_events(), on))
             .child(events(shown, stage, diagram, on))
             .child(words(shown, reader, on));
     }

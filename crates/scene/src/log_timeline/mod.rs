@@ -9,7 +9,7 @@ mod svg;
 mod tests;
 
 use recraft_trace::Trace;
-use recraft_trace::timeline::{Bar, Span, Status, Timeline};
+use recraft_trace::timeline::{Bar, Span, Status, Timeline, WithoutLeader};
 use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::timeline::{self as words, Outages};
 use recraft_words::punctuation::with_colon;
@@ -27,11 +27,16 @@ const COLUMNS: f32 = 300.0;
 /// A piece with a smaller share of the width is hard to see and to press.
 const SHORT: f32 = 0.02;
 
+/// More shades would be stripes that hide the bars.
+const SHADES_MAX: usize = 8;
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
     /// The members, and then the times without a leader and without a majority, if the log has any.
     pub rows: Vec<Row>,
     pub ticks: Vec<Tick>,
+    /// The looks that need an explanation. They are those of the whole timeline, so that a zoom does not change them.
+    pub legend: Vec<Look>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -52,6 +57,8 @@ pub struct Piece {
     /// Its whole time, also outside the picture.
     pub span: Span,
     pub text: String,
+    /// A few words that stand in the piece, if they fit.
+    pub label: Option<String>,
     /// The event whose line shows it.
     pub event: Option<usize>,
 }
@@ -85,8 +92,8 @@ impl Look {
         Self::NoMajority,
     ];
 
-    /// The looks in the order of the legend.
-    pub const LEGEND: [Self; 8] = [
+    /// The looks in the order of the legend. The name of its row explains [`Self::NoMajority`].
+    const LEGEND: [Self; 7] = [
         Self::Member(Status::Leads),
         Self::Member(Status::Follows),
         Self::Member(Status::Down),
@@ -94,8 +101,19 @@ impl Look {
         Self::Member(Status::Unknown),
         Self::NoLeader,
         Self::PerhapsNoLeader,
-        Self::NoMajority,
     ];
+
+    fn is_in(self, timeline: &Timeline) -> bool {
+        let mut times = timeline.without_leader.iter();
+        match self {
+            Self::Member(status) => {
+                timeline.bars.iter().flat_map(|bar| &bar.stretches).any(|stretch| stretch.status == status)
+            }
+            Self::PerhapsNoLeader => times.any(has_doubtful_part),
+            Self::NoLeader => times.any(|time| time.certain.is_some()),
+            Self::NoMajority => !timeline.without_majority.is_empty(),
+        }
+    }
 
     /// Its place in [`Self::ALL`].
     #[must_use]
@@ -107,11 +125,9 @@ impl Look {
     pub fn ink(self) -> Ink {
         match self {
             Self::Member(Status::Leads | Status::Follows) => Ink::cluster(hue_of_first(0), 0, Tone::Solid),
-            Self::Member(Status::Down) => Ink::Text,
-            Self::Member(Status::Silent) => Ink::Muted,
+            Self::Member(Status::Down | Status::Silent) => Ink::Muted,
             Self::Member(Status::Unknown) => Ink::Down,
-            Self::PerhapsNoLeader | Self::NoLeader => Ink::PatienceLine,
-            Self::NoMajority => Ink::PatienceWord,
+            Self::PerhapsNoLeader | Self::NoLeader | Self::NoMajority => Ink::PatienceWord,
         }
     }
 
@@ -138,13 +154,15 @@ impl Chart {
         if !timeline.without_majority.is_empty() {
             rows.push(layout.without_majority(timeline, &outages.without_majority));
         }
-        Self { rows, ticks: axis::ticks(layout.clock, view) }
+        let legend = Look::LEGEND.into_iter().filter(|look| look.is_in(timeline)).collect();
+        Self { rows, ticks: axis::ticks(layout.clock, view), legend }
     }
 
-    /// The looks that need an explanation: all of members, and those of the outages in the picture.
-    pub fn legend(&self) -> impl Iterator<Item = Look> {
-        let is_used = |look: &Look| self.pieces().any(|piece| piece.look == *look);
-        Look::LEGEND.into_iter().filter(move |look| matches!(look, Look::Member(_)) || is_used(look))
+    /// The certain times without a leader that get a shade behind all rows. Of many, only the wide ones get it.
+    pub fn shaded(&self) -> impl Iterator<Item = &Piece> {
+        let certain = || self.pieces().filter(|piece| piece.look == Look::NoLeader);
+        let are_few = certain().count() <= SHADES_MAX;
+        certain().filter(move |piece| are_few || !piece.is_short())
     }
 
     pub fn pieces(&self) -> impl Iterator<Item = &Piece> {
@@ -181,8 +199,13 @@ pub fn view_of_outage(timeline: &Timeline, outage: Span) -> Span {
     view_around(timeline, span)
 }
 
+fn has_doubtful_part(time: &WithoutLeader) -> bool {
+    time.certain != Some(time.possible)
+}
+
 /// A span without a length counts, too.
-const fn overlap(one: Span, other: Span) -> bool {
+#[must_use]
+pub const fn overlap(one: Span, other: Span) -> bool {
     one.from_us <= other.until_us && other.from_us <= one.until_us
 }
 
@@ -197,7 +220,15 @@ impl Layout<'_> {
         let mut pieces = Pieces::within(self.view);
         for stretch in &bar.stretches {
             let text = || words::stretch(self.trace, self.clock, bar.node, stretch);
-            pieces.add(Look::Member(stretch.status), stretch.span, stretch.event, &text);
+            let Some(piece) = pieces.add(Look::Member(stretch.status), stretch.span, stretch.event, &text)
+            else {
+                continue;
+            };
+            piece.label = match stretch.status {
+                Status::Leads => Some(words::status(Status::Leads).into()),
+                Status::Down | Status::Silent => Some(words::status_and_length(stretch)),
+                Status::Follows | Status::Unknown => None,
+            };
         }
         let remark = if bar.has_log { None } else { Some(words::without_log()) };
         Row { name: self.trace.name(bar.node).into(), remark, is_member: true, pieces: pieces.list }
@@ -208,11 +239,14 @@ impl Layout<'_> {
         for (time, said) in timeline.without_leader.iter().zip(sentences) {
             let event = Some(self.trace.gaps()[time.gap].from);
             let text = || with_colon(self.clock.span(time.possible), said);
-            if time.certain != Some(time.possible) {
+            if has_doubtful_part(time) {
                 pieces.add(Look::PerhapsNoLeader, time.possible, event, &text);
             }
-            if let Some(certain) = time.certain {
-                pieces.add(Look::NoLeader, certain, event, &|| with_colon(self.clock.span(certain), said));
+            // Both parts have the same text, because the sentence is about the whole time.
+            if let Some(certain) = time.certain
+                && let Some(piece) = pieces.add(Look::NoLeader, certain, event, &text)
+            {
+                piece.label = words::time_without_leader(self.trace, time);
             }
         }
         Row { name: Look::NoLeader.words(), remark: None, is_member: false, pieces: pieces.list }
@@ -221,7 +255,10 @@ impl Layout<'_> {
     fn without_majority(&self, timeline: &Timeline, sentences: &[String]) -> Row {
         let mut pieces = Pieces::within(self.view);
         for (time, said) in timeline.without_majority.iter().zip(sentences) {
-            pieces.add(Look::NoMajority, time.span, None, &|| with_colon(self.clock.span(time.span), said));
+            let text = || with_colon(self.clock.span(time.span), said);
+            if let Some(piece) = pieces.add(Look::NoMajority, time.span, None, &text) {
+                piece.label = words::time_without_majority(time);
+            }
         }
         Row { name: Look::NoMajority.words(), remark: None, is_member: false, pieces: pieces.list }
     }
@@ -240,22 +277,30 @@ impl Pieces {
         Self { view, list: Vec::new(), taken: [None; Look::ALL.len()] }
     }
 
-    fn add(&mut self, look: Look, span: Span, event: Option<usize>, text: &dyn Fn() -> String) {
+    /// Returns the new piece. There is none outside of the view, and where a piece with the same look covers it.
+    fn add(
+        &mut self,
+        look: Look,
+        span: Span,
+        event: Option<usize>,
+        text: &dyn Fn() -> String,
+    ) -> Option<&mut Piece> {
         if !overlap(span, self.view) {
-            return;
+            return None;
         }
         let from = share(self.view, span.from_us);
         let until = share(self.view, span.until_us);
         let only_touches = span.until_us == self.view.from_us || span.from_us == self.view.until_us;
         if only_touches && span.length_us() > 0 {
-            return;
+            return None;
         }
         if (until - from) * COLUMNS < 1.0 {
             let column = Some((from * COLUMNS) as u32);
             if std::mem::replace(&mut self.taken[look.layer()], column) == column {
-                return;
+                return None;
             }
         }
-        self.list.push(Piece { look, from, until, span, text: text(), event });
+        self.list.push(Piece { look, from, until, span, text: text(), label: None, event });
+        self.list.last_mut()
     }
 }

@@ -136,8 +136,7 @@ impl Sheet<'_> {
 
     /// The clock times with their lines, and a shade for each certain time without a leader.
     fn behind_rows(&mut self, chart: &Chart, plot: Rect) {
-        let certain = chart.pieces().filter(|piece| piece.look == Look::NoLeader);
-        for piece in certain {
+        for piece in chart.shaded() {
             self.brush.plate(area(piece, plot), 0.0, Ink::Patience, 1.0);
         }
         for tick in &chart.ticks {
@@ -156,6 +155,7 @@ impl Sheet<'_> {
                 for piece in pieces.iter().filter(|piece| piece.look == look && piece.is_short() == is_short)
                 {
                     paint(self.brush, look, area(piece, track));
+                    label(self.brush, piece, area(piece, track));
                 }
             }
         }
@@ -164,7 +164,7 @@ impl Sheet<'_> {
     fn legend(&mut self, chart: &Chart) {
         const SAMPLE: f32 = 26.0;
         let mut x = MARGIN;
-        for look in chart.legend() {
+        for &look in &chart.legend {
             let words = look.words();
             let needed = SAMPLE + 6.0 + width(&words, 12.0);
             if x + needed > WIDTH - MARGIN {
@@ -250,9 +250,23 @@ fn paint(brush: &mut dyn Brush, look: Look, area: Rect) {
     }
 }
 
+fn label(brush: &mut dyn Brush, piece: &Piece, area: Rect) {
+    const SIZE: f32 = 12.0;
+    let Some(label) = &piece.label else { return };
+    let plate = Rect::centred(area.centre(), width(label, SIZE) + 10.0, 16.0);
+    if plate.w + 6.0 > area.w {
+        return;
+    }
+    let has_pattern = matches!(piece.look, Look::Member(Status::Down | Status::Silent));
+    if has_pattern {
+        brush.plate(plate, 3.0, Ink::Stage, 1.0);
+    }
+    brush.text(label, area.centre(), Face::middle(if has_pattern { Ink::Text } else { Ink::Stage }, SIZE));
+}
+
 /// The marks of outages are lower than those of leaders.
 fn low(area: Rect) -> Rect {
-    Rect::centred(area.centre(), area.w, 12.0)
+    Rect::centred(area.centre(), area.w, 16.0)
 }
 
 fn frame(brush: &mut dyn Brush, area: Rect, stroke: Stroke) {
@@ -272,7 +286,7 @@ fn stripes(brush: &mut dyn Brush, area: Rect, ink: Ink) {
         brush.line(pt(from, area.bottom() - (from - x)), pt(until, area.bottom() - (until - x)));
         x += PATTERN;
     }
-    brush.stroke(Stroke::new(ink, 1.2));
+    brush.stroke(Stroke::new(ink, 1.0));
 }
 
 fn dots(brush: &mut dyn Brush, area: Rect, ink: Ink) {

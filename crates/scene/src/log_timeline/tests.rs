@@ -83,6 +83,30 @@ fn a_close_view_cuts_the_pieces_and_keeps_their_times() {
 }
 
 #[test]
+fn labels_name_the_lengths_and_the_legend_only_what_the_log_has() {
+    let trace = short_outage();
+    let chart = chart(&trace, span(&trace, DAY_S - 5, DAY_S + 5));
+    let labels: Vec<_> = chart.pieces().filter_map(|piece| piece.label.as_deref()).collect();
+    assert_eq!(labels, ["leads", "down (1.0 s)", "1.0 s", "at least 1.0 s"]);
+    let members = [Status::Leads, Status::Follows, Status::Down].map(Look::Member);
+    assert_eq!(chart.legend, [&members[..], &[Look::NoLeader, Look::PerhapsNoLeader]].concat());
+}
+
+#[test]
+fn many_short_outages_have_no_shades() {
+    let mut trace = short_outage();
+    let whole = trace.timelines[0].span;
+    assert_eq!(chart(&trace, whole).shaded().count(), 1);
+    let outage = |possible| WithoutLeader { gap: 0, certain: Some(possible), possible };
+    let mut outages: Vec<_> =
+        (0..30).map(|hour| outage(span(&trace, 3_600 * hour, 3_600 * hour + 1))).collect();
+    outages.push(outage(span(&trace, 2 * DAY_S, 3 * DAY_S)));
+    trace.timelines[0].without_leader = outages;
+    let chart = chart(&trace, whole);
+    assert_eq!((chart.rows[1].pieces.len(), chart.shaded().count()), (31, 1));
+}
+
+#[test]
 fn thousands_of_changes_hide_no_rare_status() {
     let usual = [Status::Leads, Status::Follows];
     let mut changes: Vec<_> = (0..25_000).map(|number| (10 * number, usual[number as usize % 2])).collect();
@@ -110,7 +134,8 @@ fn the_saved_picture_explains_itself_and_keeps_text_as_text() {
         ">Who was down when<",
         ">2026-01-01 10:00:00.000 to 2026-01-04 10:00:00.000 (UTC+02:00)<",
         ">2026-01-02 09:59:58.000 to 10:00:02.000 (UTC+02:00)<",
-        ">silent (does not respond to others)<",
+        ">follows (runs, and is not leader)<",
+        ">down (1.0 s)<",
         ">perhaps no leader<",
         "no leader for 1.0 s",
         "no majority for at least 1.0 s (down: a1; silent: b2).",

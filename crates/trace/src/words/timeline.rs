@@ -93,12 +93,23 @@ fn without_majority(trace: &Trace, time: &WithoutMajority) -> String {
             missing.push(with_colon(self::status(status), names(trace, nodes)));
         }
     }
-    // A member can have been missing before the log shows it.
-    let said = match length(Length { min_us: time.span.length_us(), max_us: None }) {
+    let said = match time_without_majority(time) {
         Some(time) => t!("no majority for {time}", time),
         None => t!("no majority").into(),
     };
     with_full_stop(&with_brackets(said, missing.join(signs().semicolon)))
+}
+
+/// A member can have been missing before the log shows it, so this is a lower bound.
+#[must_use]
+pub fn time_without_majority(time: &WithoutMajority) -> Option<String> {
+    length(Length { min_us: time.span.length_us(), max_us: None })
+}
+
+/// The same length as in the list of leaders. It can be more exact than the picture, because it also uses the timers.
+#[must_use]
+pub fn time_without_leader(trace: &Trace, time: &WithoutLeader) -> Option<String> {
+    length(trace.gaps()[time.gap].length?)
 }
 
 fn names(trace: &Trace, nodes: &[Node]) -> String {
@@ -150,7 +161,8 @@ pub fn without_log() -> &'static str {
 }
 
 /// The status of a stretch, and its length: `down (12.0 s)`
-fn status_and_length(stretch: &Stretch) -> String {
+#[must_use]
+pub fn status_and_length(stretch: &Stretch) -> String {
     let time = length(Length::exactly(stretch.span.length_us())).unwrap_or_default();
     with_brackets(status(stretch.status), time)
 }
