@@ -328,7 +328,7 @@ fn row(number: usize, row: &Row, props: &Props) -> Element {
             .truth("aria-current", pressed == Some(position))
             .attr("tabindex", if position == pressed.unwrap_or(0) { "0" } else { "-1" })
             .on_click(press(&props.on, message(TimelineMsg::Press(Box::new(piece.clone())))))
-            .child(span("room").child(piece.label.as_ref().map(|label| el("span").child(label))))
+            .child(span("inside").child(piece.label.as_ref().map(|label| el("span").child(label))))
     };
     let name = div("name").child(&row.name).child(row.remark.map(|remark| el("small").child(remark)));
     let pieces = div("pieces")

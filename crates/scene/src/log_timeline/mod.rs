@@ -218,15 +218,15 @@ struct Layout<'a> {
 impl Layout<'_> {
     fn member(&self, bar: &Bar) -> Row {
         let mut pieces = Pieces::within(self.view);
-        for stretch in &bar.stretches {
-            let text = || words::stretch(self.trace, self.clock, bar.node, stretch);
+        for (place, stretch) in bar.stretches.iter().enumerate() {
+            let text = || words::stretch(self.trace, self.clock, bar, place);
             let Some(piece) = pieces.add(Look::Member(stretch.status), stretch.span, stretch.event, &text)
             else {
                 continue;
             };
             piece.label = match stretch.status {
                 Status::Leads => Some(words::status(Status::Leads).into()),
-                Status::Down | Status::Silent => Some(words::status_and_length(stretch)),
+                Status::Down | Status::Silent => Some(words::status_and_length(bar, place)),
                 Status::Follows | Status::Unknown => None,
             };
         }

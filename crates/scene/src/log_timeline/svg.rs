@@ -19,7 +19,8 @@ use super::{Chart, Look, Piece, SHORT, overlap, share, view_of_outage};
 /// All sizes are in pixels.
 const WIDTH: f32 = 960.0;
 const MARGIN: f32 = 24.0;
-const INNER: f32 = WIDTH - 2.0 * MARGIN;
+/// The width of a paragraph. It leaves room for a reader with a wide font.
+const PARAGRAPH: f32 = WIDTH - 4.0 * MARGIN;
 const TEXT: f32 = 13.0;
 const ROW: f32 = 32.0;
 const BAR: f32 = 22.0;
@@ -80,7 +81,7 @@ impl Sheet<'_> {
         for group in self.content.groups {
             self.group(*group);
         }
-        self.paragraph(t!("At the end of the log"), face(Ink::Text, TEXT).bold());
+        self.paragraph(t!("Summary of the whole log"), face(Ink::Text, TEXT).bold());
         self.paragraph(&paragraph(self.content.story), face(Ink::Text, TEXT));
     }
 
@@ -100,7 +101,7 @@ impl Sheet<'_> {
 
     fn paragraph(&mut self, text: &str, face: Face) {
         let height = 1.5 * face.size;
-        for line in wrap(text, face.size, INNER, LINES_MAX) {
+        for line in wrap(text, face.size, PARAGRAPH, LINES_MAX) {
             self.brush.text(&line, pt(MARGIN, self.y + height / 2.0), face);
             self.y += height;
         }

@@ -93,6 +93,25 @@ fn labels_name_the_lengths_and_the_legend_only_what_the_log_has() {
 }
 
 #[test]
+fn a_length_is_exact_only_between_two_known_stretches() {
+    use Status::{Down, Follows, Silent, Unknown};
+    let statuses = [Follows, Down, Follows, Silent, Unknown, Follows, Silent, Down, Follows, Down];
+    let trace = trace_with(&Vec::from_iter((0..).zip(statuses)));
+    let chart = chart(&trace, span(&trace, 0, 20));
+    let labels: Vec<_> = chart.rows[0].pieces.iter().filter_map(|piece| piece.label.as_deref()).collect();
+    assert_eq!(
+        labels,
+        [
+            "down (1.0 s)",
+            "silent (at least 1.0 s)",
+            "silent (1.0 s)",
+            "down (at least 1.0 s)",
+            "down (at least 2 d 23 h)"
+        ]
+    );
+}
+
+#[test]
 fn many_short_outages_have_no_shades() {
     let mut trace = short_outage();
     let whole = trace.timelines[0].span;

@@ -11,7 +11,7 @@ use crate::elections::Election;
 use crate::event::Node;
 use crate::gap::Length;
 use crate::rules::Broken;
-use crate::timeline::{Bar, Span, Status, Stretch, Timeline, WithoutLeader, WithoutMajority};
+use crate::timeline::{Bar, Span, Status, Timeline, WithoutLeader, WithoutMajority};
 use crate::trace::Trace;
 use crate::wall_clock::WallClock;
 use crate::words::leaders::{length, no_leader, no_progress, reason};
@@ -160,21 +160,36 @@ pub fn without_log() -> &'static str {
     t!("log is missing")
 }
 
-/// The status of a stretch, and its length: `down (12.0 s)`
+/// The status of the stretch with this place in a bar, and its length: `down (12.0 s)`
 #[must_use]
-pub fn status_and_length(stretch: &Stretch) -> String {
-    let time = length(Length::exactly(stretch.span.length_us())).unwrap_or_default();
-    with_brackets(status(stretch.status), time)
+pub fn status_and_length(bar: &Bar, place: usize) -> String {
+    let stretch = &bar.stretches[place];
+    let min_us = stretch.span.length_us();
+    let is_exact = stretch.status == Status::Unknown || has_known_ends(bar, place);
+    let max_us = if is_exact { Some(min_us) } else { None };
+    match length(Length { min_us, max_us }) {
+        Some(time) => with_brackets(status(stretch.status), time),
+        None => status(stretch.status).into(),
+    }
 }
 
-/// A stretch with its member and its times.
-#[must_use]
-pub fn stretch(trace: &Trace, clock: WallClock, node: Node, stretch: &Stretch) -> String {
-    with_colon(clock.span(stretch.span), of_member(trace, node, stretch))
+/// A status can go on outside of the log, and while the member is unknown or silent.
+fn has_known_ends(bar: &Bar, place: usize) -> bool {
+    if place == 0 || place + 1 == bar.stretches.len() {
+        return false;
+    }
+    let is_known = |other: usize| !matches!(bar.stretches[other].status, Status::Unknown | Status::Silent);
+    is_known(place - 1) && is_known(place + 1)
 }
 
-fn of_member(trace: &Trace, node: Node, stretch: &Stretch) -> String {
-    format!("{} {}", trace.name(node), status_and_length(stretch))
+/// The stretch with this place in a bar, with its member and its times.
+#[must_use]
+pub fn stretch(trace: &Trace, clock: WallClock, bar: &Bar, place: usize) -> String {
+    with_colon(clock.span(bar.stretches[place].span), of_member(trace, bar, place))
+}
+
+fn of_member(trace: &Trace, bar: &Bar, place: usize) -> String {
+    format!("{} {}", trace.name(bar.node), status_and_length(bar, place))
 }
 
 /// The sentences that go with a text or a picture. A broken rule is more important than the answer.
@@ -219,8 +234,8 @@ pub fn text(trace: &Trace, sources: &Sources<'_>) -> String {
 fn write_bar(out: &mut String, trace: &Trace, clock: WallClock, bar: &Bar, place: &dyn Fn(usize) -> String) {
     let name = trace.full_name(bar.node);
     let _ = writeln!(out, "\n{}", if bar.has_log { name.into() } else { with_colon(name, without_log()) });
-    for stretch in &bar.stretches {
-        let _ = write!(out, "- {}", with_colon(clock.span(stretch.span), status_and_length(stretch)));
+    for (number, stretch) in bar.stretches.iter().enumerate() {
+        let _ = write!(out, "- {}", with_colon(clock.span(stretch.span), status_and_length(bar, number)));
         if let Some(event) = stretch.event {
             let _ = write!(out, "{}{}", signs().semicolon, place(event));
         }
@@ -240,12 +255,11 @@ pub fn brief(trace: &Trace) -> Vec<String> {
             _ => text,
         };
         for bar in &timeline.bars {
-            let missing = bar
-                .stretches
-                .iter()
-                .filter(|stretch| matches!(stretch.status, Status::Down | Status::Silent));
-            times
-                .extend(missing.map(|stretch| (stretch.span, in_group(of_member(trace, bar.node, stretch)))));
+            for (place, stretch) in bar.stretches.iter().enumerate() {
+                if matches!(stretch.status, Status::Down | Status::Silent) {
+                    times.push((stretch.span, in_group(of_member(trace, bar, place))));
+                }
+            }
         }
         let majorities = timeline.without_majority.iter();
         times.extend(majorities.map(|time| (time.span, in_group(without_majority(trace, time)))));
