@@ -29,23 +29,20 @@ fn zone(analysis: &Analysis<'_>) -> Option<String> {
 fn require_timeline(trace: &Trace) -> Result<(), String> {
     if trace.timelines.is_empty() {
         return Err(
-            "this log has no timeline. Only the logs of servers have one, if their lines have times. \
-                    --picture draws the events of any log"
+            "this log has no timeline. A timeline needs the log of a server, with times in its lines, \
+                    and with only a few clusters. --picture draws the events of any log"
                 .into(),
         );
     }
     Ok(())
 }
 
-/// The story, and the longest times in which members were missing.
+/// The longest times in which members were missing. It is empty for a log without timelines.
 pub(super) fn brief(analysis: &Analysis<'_>) -> String {
     let trace = analysis.trace;
-    let mut out = story(analysis).join("\n") + "\n";
-    let spans = trace.timelines.iter().map(|timeline| timeline.span);
-    let span = Span {
-        from_us: spans.clone().map(|span| span.from_us).min().unwrap_or(0),
-        until_us: spans.map(|span| span.until_us).max().unwrap_or(0),
-    };
+    let mut out = String::new();
+    // All timelines of a log have the same span.
+    let Some(&Timeline { span, .. }) = trace.timelines.first() else { return out };
     let period = words::period(WallClock::of(trace), span, zone(analysis).as_deref());
     let _ = writeln!(out, "  Who was down when, {period}");
     for line in words::brief(trace) {

@@ -20,6 +20,7 @@ mod run_file;
 mod saved;
 mod scenarios;
 mod tasks;
+mod timeline;
 mod trace;
 mod what_if;
 
