@@ -10,7 +10,7 @@ const LOG: &str = r#"{"raft-trace":1,"nodes":["n1","n2"],"unit":"us"}
 {"t":5,"node":"n2","event":"state","role":"leader","term":2}"#;
 
 /// Stores saved files in the page, so that the browser does not ask for a folder.
-const KEEP_SAVED_FILES: &str = "
+pub(crate) const KEEP_SAVED_FILES: &str = "
     window.saved = [];
     const address = URL.createObjectURL.bind(URL);
     let last = null;
@@ -23,11 +23,11 @@ const LAST_SAVED_FILE: &str = "
     const { name, blob } = window.saved.at(-1);
     return blob.arrayBuffer().then((bytes) => [name, blob.type, [...new Uint8Array(bytes.slice(0, 24))], new TextDecoder().decode(bytes)]);";
 
-struct Saved {
-    name: String,
+pub(crate) struct Saved {
+    pub(crate) name: String,
     kind: String,
     bytes: Vec<u8>,
-    text: String,
+    pub(crate) text: String,
 }
 
 fn now_us(page: &Page) -> Outcome<u64> {
@@ -39,7 +39,7 @@ fn outline(page: &Page) -> Outcome<String> {
 }
 
 /// Presses a button that saves a file, and waits for the file.
-fn save(page: &Page, button: &str) -> Outcome<Saved> {
+pub(crate) fn save(page: &Page, button: &str) -> Outcome<Saved> {
     let before: usize = page.script("return window.saved.length;")?;
     page.find(button)?.click()?;
     saved_after(page, before, button)

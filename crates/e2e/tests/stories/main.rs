@@ -32,6 +32,7 @@ mod keyboard;
 mod lecture;
 mod lessons;
 mod loading;
+mod log_timeline;
 mod manual;
 mod marks;
 mod moves;
