@@ -3,6 +3,7 @@
 mod courses;
 mod damaged;
 mod formats;
+mod grounds;
 mod guessed;
 mod incidents;
 mod leaders;

@@ -127,7 +127,8 @@ impl Production {
         let is_whole =
             out.survey.logs_timeouts && !out.notices.iter().any(|it| matches!(it, Notice::Merged(_)));
         let memory = self.memory(me);
-        let steps_down = memory.role == Some(Role::Leader) && matches!(meaning, Meaning::Follower | Meaning::Led | Meaning::LosesMajority);
+        let steps_down = memory.role == Some(Role::Leader)
+            && matches!(meaning, Meaning::Follower | Meaning::Led | Meaning::LosesMajority);
         if steps_down || meaning == Meaning::Starts {
             memory.returned_us = out.time_us;
         }

@@ -104,7 +104,8 @@ impl Truth {
     }
 
     fn has_leader(&self, time_us: u64) -> bool {
-        self.has_majority(time_us) && self.0.keys().any(|member| self.around(member, time_us) == [Real::Leads; 3])
+        self.has_majority(time_us)
+            && self.0.keys().any(|member| self.around(member, time_us) == [Real::Leads; 3])
     }
 }
 
