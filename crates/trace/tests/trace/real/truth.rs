@@ -147,7 +147,12 @@ fn judge(place: &str, trace: &Trace, truth: &Truth) -> u64 {
                 // Only another member can show that a follower was frozen.
                 let is_hidden =
                     !has_all_logs && stretch.status == Status::Follows && around.contains(&Real::Frozen);
-                let is_right = around.iter().any(|real| fits(stretch.status, *real));
+                // The others notice only after a timeout that their leader is gone, and it can be back by then.
+                let soon = Span { from_us: time_us, until_us: time_us + 15 * SECOND_US };
+                let is_believed = !bar.has_log
+                    && stretch.status == Status::Leads
+                    && moments(soon).any(|us| truth.around(member, us).contains(&Real::Leads));
+                let is_right = is_believed || around.iter().any(|real| fits(stretch.status, *real));
                 assert!(is_right || is_hidden, "{place}: {member} {stretch:?}, but {around:?} at {time_us}");
             }
             if stretch.status == Status::Unknown {
