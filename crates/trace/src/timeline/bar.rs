@@ -133,7 +133,7 @@ impl Sources<'_> {
             canvas.paint(Span::new(from_us, until_us), Status::Unknown, None);
         }
         for office in self.offices(node) {
-            let end_us = office.end.and_then(|end| self.group.trace.time_us(end)).max(office.ended_us);
+            let end_us = office.left_us.max(office.ended_us);
             let back_us = own.next_line_us(end_us.unwrap_or(office.span.until_us)).unwrap_or(u64::MAX);
             canvas.paint(Span::new(office.span.until_us, back_us), Status::Unknown, None);
         }

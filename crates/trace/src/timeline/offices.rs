@@ -18,6 +18,8 @@ pub(super) struct Office {
     pub(super) ended_us: Option<u64>,
     /// The event that shows this.
     pub(super) end: Option<usize>,
+    /// When the leader says that it has left, or another line shows this. Until then, it is not known to follow.
+    pub(super) left_us: Option<u64>,
 }
 
 /// The events from the first sign of one leader to that of the next one.
@@ -46,6 +48,7 @@ impl Era<'_> {
             is_own,
             ended_us: self.next.map(|next| next.time_us),
             end: self.next.map(|next| next.at),
+            left_us: self.first_end(shown).map(|end| end.time_us),
         };
         if let Some(certain) = gap.and_then(|gap| gap.certain) {
             office.ended_us = Some(certain.from_us);
@@ -61,13 +64,17 @@ impl Era<'_> {
         spans.into_iter().map(|span| Office { span: span.within(limit), ..office }).collect()
     }
 
-    /// `shown` is the event that shows the gap.
-    fn own_span(&self, shown: Option<usize>, measured_us: Option<u64>) -> Span {
-        let from_us = self.events[0].time_us;
+    /// The first event that shows that the leader is gone. `shown` is the event that shows the gap.
+    fn first_end(&self, shown: Option<usize>) -> Option<Timed<'_>> {
         let is_end = |timed: &&Timed<'_>| {
             Some(timed.at) == shown || (timed.event.node == self.leader && is_leaving(timed.event))
         };
-        let Some(&end) = self.events[1..].iter().find(is_end).or(self.next.as_ref()) else {
+        self.events[1..].iter().find(is_end).copied().or(self.next)
+    }
+
+    fn own_span(&self, shown: Option<usize>, measured_us: Option<u64>) -> Span {
+        let from_us = self.events[0].time_us;
+        let Some(end) = self.first_end(shown) else {
             return Span::new(from_us, self.group.span.until_us);
         };
         let is_own_end = end.event.ground(self.leader) == Ground::Own;

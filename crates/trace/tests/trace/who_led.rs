@@ -84,7 +84,7 @@ fn the_line_that_ends_the_time_of_a_leader_names_it() {
 2026-01-01 10:00:00.1 I | raft: raft.node: a1 lost leader b2 at term 9
 ";
     let doubt = "another node asks for votes, and the log does not show whether the leader still works";
-    assert_eq!(story(&[lost]), ["b2 leads until here", doubt]);
+    assert_eq!(story(&[lost]), ["b2 leads, until a1 misses it", doubt]);
     let between = "\
 2026-01-01 10:00:00.1 I | raft: raft.node: a1 elected leader b2 at term 2
 2026-01-01 12:00:00.1 I | raft: raft.node: a1 lost leader c3 at term 9
@@ -92,7 +92,7 @@ fn the_line_that_ends_the_time_of_a_leader_names_it() {
 ";
     assert_eq!(
         story(&[between]),
-        ["b2 leads term 2", "c3 leads until here", "a1 had no leader for 1.0 s", "b2 leads term 9"]
+        ["b2 leads term 2", "c3 leads, until a1 misses it", "a1 had no leader for 1.0 s", "b2 leads term 9"]
     );
 }
 
