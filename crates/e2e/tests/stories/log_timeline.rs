@@ -90,7 +90,7 @@ fn a_pressed_outage_is_the_one_that_the_lab_plays() {
 fn the_timeline_works_with_keys_and_on_a_phone() {
     in_each_browser(|page| {
         open_etcd(page)?;
-        page.resize(Size { width: 390, height: 844 })?;
+        page.resize(Size { name: "phone", width: 390, height: 844 })?;
         let pieces = page.all(".lane:not(.outages) .piece")?;
         pieces[0].focus()?;
         page.press(key::RIGHT)?;
@@ -141,13 +141,16 @@ fn the_timeline_can_be_copied_and_saved() {
 }
 
 #[test]
-fn a_broken_rule_stays_above_the_timeline() {
+fn the_evidence_against_a_rule_stays_above_the_timeline() {
     in_each_browser(|page| {
         paste(
             page,
             "2026-01-01T10:00:00.1Z a1 became leader at term 2\n2026-01-01T10:00:05.0Z b2 became leader at term 2",
         )?;
-        assert_eq!(page.find("#trace-verdict")?.text()?, "a1 and b2 were both leader in term 2.");
+        assert_eq!(
+            page.find("#trace-verdict")?.text()?,
+            "It looks as if a1 and b2 were both leader in term 2."
+        );
         assert!(page.find(".trace-evidence")?.place()?[1] < page.find("#log-timeline")?.place()?[1]);
         page.all(".trace-evidence button")?[0].click()?;
         assert!(page.find("#trace-current")?.text()?.contains("a1 became leader"));
