@@ -339,7 +339,7 @@ fn row(number: usize, row: &Row, props: &Props) -> Element {
         .children(row.pieces.iter().enumerate().map(piece));
     div("lane")
         .class_if("outages", !row.is_member)
-        .style(format!("--row:{}", number + 1))
+        .style(format!("--row:{};--pieces:{}", number + 1, row.pieces.len()))
         .child(name)
         .child(pieces)
 }

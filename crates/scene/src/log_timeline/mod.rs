@@ -238,13 +238,12 @@ impl Layout<'_> {
         let mut pieces = Pieces::within(self.view);
         for (time, said) in timeline.without_leader.iter().zip(sentences) {
             let event = Some(self.trace.gaps()[time.gap].from);
-            let text = || with_colon(self.clock.span(time.possible), said);
+            let text = |span| with_colon(self.clock.span(span), said);
             if has_doubtful_part(time) {
-                pieces.add(Look::PerhapsNoLeader, time.possible, event, &text);
+                pieces.add(Look::PerhapsNoLeader, time.possible, event, &|| text(time.possible));
             }
-            // Both parts have the same text, because the sentence is about the whole time.
             if let Some(certain) = time.certain
-                && let Some(piece) = pieces.add(Look::NoLeader, certain, event, &text)
+                && let Some(piece) = pieces.add(Look::NoLeader, certain, event, &|| text(certain))
             {
                 piece.label = words::time_without_leader(self.trace, time);
             }

@@ -138,7 +138,7 @@ impl Sheet<'_> {
     /// The clock times with their lines, and a shade for each certain time without a leader.
     fn behind_rows(&mut self, chart: &Chart, plot: Rect) {
         for piece in chart.shaded() {
-            self.brush.plate(area(piece, plot), 0.0, Ink::Patience, 1.0);
+            self.brush.plate(area(piece, plot, PIECE_MIN), 0.0, Ink::Patience, 1.0);
         }
         for tick in &chart.ticks {
             let x = plot.x + tick.at * plot.w;
@@ -151,12 +151,15 @@ impl Sheet<'_> {
     }
 
     fn pieces(&mut self, pieces: &[Piece], track: Rect) {
+        // Many short outages must not look like a long one.
+        let least_width = (track.w / 2.0 / pieces.len().max(1) as f32).clamp(1.0, PIECE_MIN);
         for is_short in [false, true] {
             for look in Look::ALL {
                 for piece in pieces.iter().filter(|piece| piece.look == look && piece.is_short() == is_short)
                 {
-                    paint(self.brush, look, area(piece, track));
-                    label(self.brush, piece, area(piece, track));
+                    let area = area(piece, track, least_width);
+                    paint(self.brush, look, area);
+                    label(self.brush, piece, area);
                 }
             }
         }
@@ -218,8 +221,8 @@ fn names(chart: &Chart) -> Vec<String> {
     names.iter().map(|name| clip(name, TEXT, NAME_MAX)).collect()
 }
 
-fn area(piece: &Piece, track: Rect) -> Rect {
-    let width = ((piece.until - piece.from) * track.w).max(PIECE_MIN);
+fn area(piece: &Piece, track: Rect, least_width: f32) -> Rect {
+    let width = ((piece.until - piece.from) * track.w).max(least_width);
     let x = (track.x + piece.from * track.w).min(track.right() - width);
     Rect::new(x, track.y, width, track.h)
 }
