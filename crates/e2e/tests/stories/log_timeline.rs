@@ -57,7 +57,7 @@ fn choosing_an_outage_brings_it_close() {
         page.wait_until("a close view", || Ok(period(page)? != whole))?;
         let first = period(page)?;
         let others = page.all("#outage option:not([selected])")?;
-        page.find("#outage")?.choose(&others[others.len() - 1].text()?)?;
+        page.find("#outage")?.choose(&others[0].text()?)?;
         page.wait_until("another outage", || Ok(![&whole, &first].contains(&&period(page)?)))?;
         assert!(!page.all(".piece.no-leader:not(.short)")?.is_empty());
         page.by_role("button", "Show whole log")?.click()?;
