@@ -92,16 +92,16 @@ impl WallClock {
     /// Both ends of a span, with dates if the log has several days.
     #[must_use]
     pub fn span(self, span: Span) -> String {
-        self.until_end(self.moment(span.from_us), span)
+        self.until_end(&self.moment(span.from_us), span)
     }
 
     /// Both ends of a span, with a date if the log has one.
     #[must_use]
     pub fn dated_span(self, span: Span) -> String {
-        self.until_end(self.date_and_time(span.from_us), span)
+        self.until_end(&self.date_and_time(span.from_us), span)
     }
 
-    fn until_end(self, from: String, span: Span) -> String {
+    fn until_end(self, from: &str, span: Span) -> String {
         let is_same_day = self.day(span.from_us) == self.day(span.until_us);
         let until = if is_same_day { self.time(span.until_us) } else { self.date_and_time(span.until_us) };
         t!("{from} to {until}", from, until)

@@ -199,7 +199,7 @@ records! {
     Bar { node, has_log, stretches }
     Stretch { span, status, event }
     WithoutLeader { gap, certain, possible }
-    WithoutMajority { span, down, silent }
+    WithoutMajority { span, down, silent, voters }
     LogStory { answer, obstacle, periods, periods_left_out, outages, zone, text }
     PeriodLine { event, what, why }
     Outages { without_leader, without_majority }

@@ -42,7 +42,12 @@ fn trace_with(changes: &[(u64, Status)]) -> Trace {
             stretches: changes.iter().zip(ends).map(stretch).collect(),
         }],
         without_leader: vec![WithoutLeader { gap: 0, certain: Some(outage), possible }],
-        without_majority: vec![WithoutMajority { span: outage, down: vec![Node(0)], silent: vec![Node(1)] }],
+        without_majority: vec![WithoutMajority {
+            span: outage,
+            down: vec![Node(0)],
+            silent: vec![Node(1)],
+            voters: 3,
+        }],
     }];
     trace
 }

@@ -295,7 +295,9 @@ impl Reign {
         if last_sign.is_some() || self.followed.is_some_and(|followed| followed < evidence.first_event()) {
             failure.first_timeout_us = evidence.first_timeout.and_then(|timeout| trace.time_us(timeout));
         }
-        if evidence.is_timeout {
+        // Such a follower logs its timeout. Without this line, a leader can have told it to take over.
+        let is_perhaps_transfer = trace.presence.has_lease && self.lost.is_empty();
+        if evidence.is_timeout && !is_perhaps_transfer {
             failure.led_us = trace.time_between(self.began, evidence.shown);
         }
         Some(failure)

@@ -105,7 +105,7 @@ fn missing_at(bars: &[Bar], lists: &Lists, leaders: &Leaders, span: Span) -> Opt
     let voters = &lists.at(span.from_us)?.voters;
     let is_leaderless =
         touching(&leaders.leaderless, span, |it| *it).iter().any(|it| it.within(span).length_us() > 0);
-    let mut time = WithoutMajority { span, down: Vec::new(), silent: Vec::new() };
+    let mut time = WithoutMajority { span, down: Vec::new(), silent: Vec::new(), voters: voters.len() };
     for bar in bars.iter().filter(|bar| voters.contains(&bar.node)) {
         let stretch =
             bar.stretches.get(bar.stretches.partition_point(|it| it.span.until_us <= span.from_us))?;

@@ -136,4 +136,6 @@ pub struct WithoutMajority {
     /// The members that were missing in this time.
     pub down: Vec<Node>,
     pub silent: Vec<Node>,
+    /// How many members had a vote when it began.
+    pub voters: usize,
 }

@@ -20,7 +20,7 @@ pub(super) fn in_gap(trace: &Trace, gap: &Gap) -> Option<String> {
     let later = &times[times.partition_point(|time| time.span.until_us <= span.from_us)..];
     let during = later.iter().take_while(|time| time.span.from_us < span.until_us);
     match during.max_by_key(|time| time.span.within(span).length_us()) {
-        Some(time) => Some(cause(trace, time)),
+        Some(time) => Some(cause(trace, timeline, time)),
         None => restarts(trace, timeline, gap),
     }
 }
@@ -58,7 +58,7 @@ pub(super) fn longest(trace: &Trace, when: &dyn Fn(usize) -> String) -> Option<S
     } else {
         t!("This lasted {time}, and the log shows it first at {moment}.", time, moment = when(first))
     };
-    let said = two_sentences(cause(trace, longest), lasted);
+    let said = two_sentences(cause(trace, timeline, longest), lasted);
     if times.len() == 1 {
         return Some(said);
     }
@@ -68,7 +68,21 @@ pub(super) fn longest(trace: &Trace, when: &dyn Fn(usize) -> String) -> Option<S
     ))
 }
 
-fn cause(trace: &Trace, time: &WithoutMajority) -> String {
+fn cause(trace: &Trace, timeline: &Timeline, time: &WithoutMajority) -> String {
+    let missing = missing(trace, time);
+    // The bars alone would show a majority.
+    if (time.down.len() + time.silent.len()) * 2 < timeline.bars.len() {
+        let voters = t!(
+            "Only {voters} of the {members} members had a vote.",
+            voters = time.voters,
+            members = timeline.bars.len()
+        );
+        return two_sentences(missing, voters);
+    }
+    missing
+}
+
+fn missing(trace: &Trace, time: &WithoutMajority) -> String {
     let (down, silent) = (with_and(trace, &time.down), with_and(trace, &time.silent));
     match (time.down.len(), time.silent.len()) {
         (count, 0) => tn!(

@@ -74,7 +74,7 @@ fn a_majority_counts_as_missing_only_during_the_outage() {
             span,
             bars: Vec::new(),
             without_leader: Vec::new(),
-            without_majority: vec![WithoutMajority { span, down: Vec::new(), silent: Vec::new() }],
+            without_majority: vec![WithoutMajority { span, down: Vec::new(), silent: Vec::new(), voters: 3 }],
         }];
         assert_eq!(failover(&trace).lacked_majority, expected, "{span:?}");
     }

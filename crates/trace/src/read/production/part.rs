@@ -98,7 +98,7 @@ impl Part {
             }
             Meaning::GetsConnection => self.others.extend(values.get(Hole::Peer).map(ToOwned::to_owned)),
             Meaning::MissesPeer | Meaning::MissedPeer => {
-                self.missed.extend(values.get(Hole::Peer).map(ToOwned::to_owned))
+                self.missed.extend(values.get(Hole::Peer).map(ToOwned::to_owned));
             }
             Meaning::Leader => self.role = Some(Role::Leader),
             Meaning::Candidate | Meaning::PerhapsCandidate => self.role = Some(Role::Candidate),

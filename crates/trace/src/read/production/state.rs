@@ -73,9 +73,10 @@ impl Production {
                     facts.old_leader = Some((me, values.number(Hole::OldTerm).map(Term::new)));
                 }
             }
-            Meaning::RemembersLeader if leader == Some(me) => facts.role = Some(Role::Leader),
+            Meaning::State | Meaning::RemembersLeader if leader == Some(me) => {
+                facts.role = Some(Role::Leader);
+            }
             Meaning::RemembersLeader => facts.is_guessed = true,
-            Meaning::State if leader == Some(me) => facts.role = Some(Role::Leader),
             Meaning::State if voted == Some(me) => facts.role = Some(Role::Candidate),
             Meaning::GetsEntries => facts.leader = leader.or(peer),
             // It asks for votes itself, so it has not heard from this leader for some time.
@@ -132,13 +133,14 @@ impl Production {
         if steps_down || meaning == Meaning::Starts {
             memory.returned_us = out.time_us;
         }
+        let is_calm_follower = memory.role == Some(Role::Follower)
+            && !memory.has_timed_out
+            && !memory.has_just_returned(out.time_us);
         match meaning {
             Meaning::Follower => memory.has_timed_out = false,
-            Meaning::LosesLeader | Meaning::HasNoLeader => memory.has_timed_out = true,
-            Meaning::PerhapsCandidate if is_whole && memory.role == Some(Role::Follower) => {
-                if !memory.has_timed_out && !memory.has_just_returned(out.time_us) {
-                    out.message(false, Message::new(Kind::TimeoutNow, None, Some(me), None));
-                }
+            Meaning::LosesLeader => memory.has_timed_out = true,
+            Meaning::PerhapsCandidate if is_whole && is_calm_follower => {
+                out.message(false, Message::new(Kind::TimeoutNow, None, Some(me), None));
             }
             _ => {}
         }

@@ -84,7 +84,9 @@ fn all_real_logs() -> impl Iterator<Item = (&'static str, Vec<Log>)> {
         .into_iter()
         .chain(["etcd-3-frozen-follower"])
         .map(|name| (name, logs_in("logs", name)));
-    with_faults.chain(truth::FOLDERS.into_iter().map(|name| (name, logs_in("timelines", name))))
+    with_faults.chain(
+        truth::FOLDERS.into_iter().chain(["consul-autopilot"]).map(|name| (name, logs_in("timelines", name))),
+    )
 }
 
 /// What a reader takes from a log. Each list is by the time of the line that shows the new leader.

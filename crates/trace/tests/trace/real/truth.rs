@@ -246,6 +246,14 @@ fn the_story_names_the_members_that_were_missing_for_a_majority() {
     }
 }
 
+/// Consul has removed the frozen m2, and has added it again without a vote. Then the leader was stopped.
+#[test]
+fn a_member_without_a_vote_does_not_count_for_the_majority() {
+    let causes = causes(&open("consul-autopilot"));
+    let cause = "m1 was down, so there was no majority. Only 2 of the 3 members had a vote.";
+    assert!(causes.contains(cause), "{causes}");
+}
+
 #[test]
 fn an_outage_begins_at_the_same_moment_wherever_the_logs_end() {
     let logs = logs_in("timelines", "etcd-two-down");
