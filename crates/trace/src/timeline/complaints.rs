@@ -188,7 +188,9 @@ impl Reader<'_> {
 
     /// A member that was frozen says at once that all others were silent for this time.
     fn was_awake(&self, link: Link, time_us: u64, waited_us: u64) -> bool {
-        let is_lease = self.group.trace.timers.is_some_and(|timers| waited_us < timers.least_silence_us());
+        // A leader that runs complains just after half a timeout.
+        let is_lease =
+            self.group.trace.timers.is_some_and(|timers| waited_us <= timers.shortest_timeout_us / 5 * 3);
         let middle =
             Span::new(time_us.saturating_sub(waited_us / 4 * 3), time_us.saturating_sub(waited_us / 4));
         let own = link.witness.and_then(|witness| self.lives.get(&witness));

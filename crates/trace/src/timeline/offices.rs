@@ -3,8 +3,8 @@
 use super::group::{Group, Timed};
 use super::lives::Lives;
 use super::{CLOSE_US, Span, WithoutLeader};
-use crate::event::{Connection, Event, Ground, Node, Role, What};
-use crate::reign::timeout_us;
+use crate::event::{Connection, Event, Ground, Kind, Node, Role, What};
+use crate::reign::{LATE_US, timeout_us};
 
 /// A time in which one member leads.
 #[derive(Clone, Copy, Debug)]
@@ -78,10 +78,13 @@ impl Era<'_> {
             return Span::new(from_us, self.group.span.until_us);
         };
         let is_own_end = end.event.ground(self.leader) == Ground::Own;
-        let is_alone = self.lives.len() == 1;
+        // It can have been frozen until it has left. Only the log of the next leader would show that.
+        let has_witness =
+            self.lives.len() > 1 && (measured_us.is_some() || self.lives.len() == self.group.members.len());
+        let was_perhaps_frozen = is_own_end && !has_witness && !self.leaves_on_purpose(end);
         if let Some(measured_us) = measured_us
             && Some(end.at) >= shown
-            && !(is_own_end && is_alone)
+            && !was_perhaps_frozen
         {
             return Span::new(from_us, measured_us);
         }
@@ -92,13 +95,27 @@ impl Era<'_> {
         let worked_us = self.events.iter().rfind(is_sign).map_or(from_us, |sign| sign.time_us);
         let until_us = match end.event.what {
             What::Restarted if end.event.node == self.leader => worked_us,
-            What::Crashed if is_own_end => end.time_us,
-            // It can have been frozen until now. If other logs were there, they would show that.
-            _ if is_own_end && is_alone => worked_us,
+            _ if was_perhaps_frozen => worked_us,
             _ if is_own_end => end.time_us,
             _ => self.heard_until_us(end).max(worked_us),
         };
         Span::new(from_us, until_us)
+    }
+
+    /// Whether the leader hands over its role in this moment, or is asked to stop.
+    fn leaves_on_purpose(&self, end: Timed<'_>) -> bool {
+        let life = self.lives.get(&self.leader).and_then(|own| own.life_at(end.time_us));
+        let stops = life.is_some_and(|life| {
+            life.stop.is_some() && life.span.until_us.saturating_sub(end.time_us) <= LATE_US
+        });
+        let hands_over = |timed: &Timed<'_>| {
+            let message = self.group.trace.message_at(timed.at);
+            timed.time_us.abs_diff(end.time_us) <= LATE_US
+                && message.is_some_and(|message| {
+                    message.kind == Kind::TimeoutNow && message.from == Some(self.leader)
+                })
+        };
+        stops || self.events.iter().any(hands_over)
     }
 
     /// A follower times out soon after its leader has failed. So the leader works from each line that names it, until shortly

@@ -30,7 +30,7 @@ pub fn answer(trace: &Trace, when: &dyn Fn(usize) -> String) -> Vec<String> {
         said.extend(trace.unread.lines.iter().map(|line| t!("“{line}”", line)));
     }
     said.extend(outages(trace));
-    said.extend(super::majority::longest(trace, when));
+    said.extend(super::majority::main_time(trace, when));
     let last = periods(trace).last().map(|(event, _)| *event);
     let members =
         if trace.clusters().len() > 1 { Members::default() } else { Members::of(trace, last.unwrap_or(0)) };

@@ -45,27 +45,26 @@ fn restarts(trace: &Trace, timeline: &Timeline, gap: &Gap) -> Option<String> {
     Some(t!("{nodes} had stopped, and started again.", nodes = with_and(trace, &Vec::from_iter(started))))
 }
 
-/// The longest time without a majority, and how many there were. `when` names the moment of an event.
-pub(super) fn longest(trace: &Trace, when: &dyn Fn(usize) -> String) -> Option<String> {
+/// The time without a majority that has not ended, or else the longest one. `when` names the moment of an event.
+pub(super) fn main_time(trace: &Trace, when: &dyn Fn(usize) -> String) -> Option<String> {
     let [timeline] = &trace.timelines[..] else { return None };
     let times = &timeline.without_majority;
-    let longest = times.iter().max_by_key(|time| time.span.length_us())?;
-    let is_before = |at: usize| trace.time_us(at).is_none_or(|us| us < longest.span.from_us);
+    let chosen = times
+        .iter()
+        .max_by_key(|time| (time.span.until_us == timeline.span.until_us, time.span.length_us()))?;
+    let is_before = |at: usize| trace.time_us(at).is_none_or(|us| us < chosen.span.from_us);
     let first = (0..trace.events().len()).find(|at| !is_before(*at))?;
-    let time = length(Length { min_us: longest.span.length_us(), max_us: None })?;
-    let lasted = if longest.span.until_us == timeline.span.until_us {
+    let time = length(Length { min_us: chosen.span.length_us(), max_us: None })?;
+    let lasted = if chosen.span.until_us == timeline.span.until_us {
         t!("This lasts from {moment} until the end of the log.", moment = when(first))
     } else {
         t!("This lasted {time}, and the log shows it first at {moment}.", time, moment = when(first))
     };
-    let said = two_sentences(cause(trace, timeline, longest), lasted);
+    let said = two_sentences(cause(trace, timeline, chosen), lasted);
     if times.len() == 1 {
         return Some(said);
     }
-    Some(two_sentences(
-        said,
-        t!("It was the longest of {count} times without a majority.", count = times.len()),
-    ))
+    Some(two_sentences(said, t!("In all, there was no majority {count} times.", count = times.len())))
 }
 
 fn cause(trace: &Trace, timeline: &Timeline, time: &WithoutMajority) -> String {

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use recraft_trace::rules::{broken, check, suspected};
-use recraft_trace::timeline::{Span, Status, Timeline};
+use recraft_trace::timeline::{Bar, Span, Status, Timeline};
 use recraft_trace::words::answer::answer;
 use recraft_trace::words::leaders::no_progress;
 use recraft_trace::{GapKind, OnsetKind, Timers, Trace};
@@ -137,23 +137,36 @@ fn judge(place: &str, trace: &Trace, truth: &Truth) -> u64 {
     assert!(trace.nodes().len() <= truth.0.len(), "{place}: {:?}", trace.nodes());
     let [timeline] = &trace.timelines[..] else { panic!("{place}: {:?}", trace.timelines) };
     let has_all_logs = timeline.bars.len() == truth.0.len() && timeline.bars.iter().all(|bar| bar.has_log);
+    // Not each log has the names that the truth uses.
+    let member_of = |bar: &Bar| trace.name(bar.node).split('.').next().unwrap();
+    let are_others_frozen = |bar: &Bar, time_us: u64| {
+        let is_frozen = |other: &Bar| truth.around(member_of(other), time_us).contains(&Real::Frozen);
+        let mut others =
+            timeline.bars.iter().filter(|other| other.has_log && other.node != bar.node).peekable();
+        others.peek().is_some() && others.all(is_frozen)
+    };
     let mut unknown_us = 0;
     for bar in &timeline.bars {
-        // Not each log has the names that the truth uses.
-        let member = trace.name(bar.node).split('.').next().unwrap();
+        let member = member_of(bar);
         for stretch in bar.stretches.iter().filter(|_| truth.0.contains_key(member)) {
             for time_us in moments(stretch.span) {
                 let around = truth.around(member, time_us);
-                // Only another member can show that a follower was frozen.
-                let is_hidden =
-                    !has_all_logs && stretch.status == Status::Follows && around.contains(&Real::Frozen);
+                // Only another member can show that a follower was frozen. And a frozen follower reports everything late.
+                let is_hidden = match stretch.status {
+                    Status::Follows => around.contains(&Real::Frozen),
+                    Status::Leads => are_others_frozen(bar, time_us),
+                    _ => false,
+                };
                 // The others notice only after a timeout that their leader is gone, and it can be back by then.
                 let soon = Span { from_us: time_us, until_us: time_us + 15 * SECOND_US };
                 let is_believed = !bar.has_log
                     && stretch.status == Status::Leads
                     && moments(soon).any(|us| truth.around(member, us).contains(&Real::Leads));
                 let is_right = is_believed || around.iter().any(|real| fits(stretch.status, *real));
-                assert!(is_right || is_hidden, "{place}: {member} {stretch:?}, but {around:?} at {time_us}");
+                assert!(
+                    is_right || (is_hidden && !has_all_logs),
+                    "{place}: {member} {stretch:?}, but {around:?} at {time_us}"
+                );
             }
             if stretch.status == Status::Unknown {
                 unknown_us += stretch.span.length_us();
