@@ -303,7 +303,7 @@ mod tests {
         let read = |phrases: &str| {
             let request = Request::ReadLog { files: vec![file.clone()], phrases: phrases.into() };
             let [Answer::LogRead(read)] = &ask(&request, 0.0)[..] else { panic!("the log is not read") };
-            let report = read.report().unwrap();
+            let (report, _) = read.report().unwrap();
             (
                 report.trace.elections().iter().filter(|election| election.leader.is_some()).count(),
                 read.with_phrases,
