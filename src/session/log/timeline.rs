@@ -113,7 +113,10 @@ mod tests {
 2026-01-01T10:40:10.00Z a1 became leader at term 6
 2026-01-01T11:00:00.00Z b2 became follower at term 6
 ";
-    const SECOND_OUTAGE: usize = 4;
+    /// The places of events. The first line has two: the request arrives, and the vote is sent.
+    const VOTE: usize = 1;
+    const FIRST_OUTAGE: usize = 3;
+    const SECOND_OUTAGE: usize = 5;
 
     fn session() -> LogSession {
         LogSession::new(log_of(&[("etcd.log", LOG)]))
@@ -143,22 +146,23 @@ mod tests {
         assert_eq!(seconds(&session), [0, 3_600]);
         session.act(&Action::Travel(Travel::ToEvent(SECOND_OUTAGE as u64)));
         assert_eq!(seconds(&session), [2_395, 2_415]);
-        session.act(&Action::Travel(Travel::ToEvent(1)));
+        session.act(&Action::Travel(Travel::ToEvent(VOTE as u64)));
         assert_eq!(seconds(&session), [0, 3_600]);
     }
 
     #[test]
     fn a_press_on_an_outage_chooses_it_and_leaves_the_picture_alone() {
         let mut session = session();
-        assert_eq!(session.chosen_outage(), Some(0));
-        session.choose_outage_in_view(SECOND_OUTAGE);
-        assert_eq!((session.chosen_outage(), seconds(&session)), (Some(1), [0, 3_600]));
+        for (place, event) in [FIRST_OUTAGE, SECOND_OUTAGE].into_iter().enumerate() {
+            session.choose_outage_in_view(event);
+            assert_eq!((session.chosen_outage(), seconds(&session)), (Some(place), [0, 3_600]));
+        }
     }
 
     #[test]
     fn a_vote_of_the_previous_election_is_not_in_flight() {
         let session = session();
         let flights = |event| session.log.trace.state(event).flights.len();
-        assert_eq!((flights(0), flights(session.event())), (1, 0));
+        assert_eq!((flights(VOTE), flights(session.event())), (1, 0));
     }
 }
