@@ -41,6 +41,21 @@ impl Reign {
         if is_for_next && self.transfer_to(trace, next).is_none() { Some(transfer.event) } else { None }
     }
 
+    /// Whether another leader that a node has lost in this event came after this one, and not before it.
+    pub(crate) fn is_over_at(&self, trace: &Trace, at: usize) -> bool {
+        let event = &trace.events()[at];
+        if event.node == self.leader {
+            return self.has_ended();
+        }
+        if self.witnesses.contains(&event.node) {
+            return true;
+        }
+        // A follower would have missed an earlier leader long ago.
+        let is_late = trace.time_between(self.began, at) > Some(timeout_us(trace));
+        let is_gone = self.has_ended() || !trace.has_later_event(self.leader, at);
+        self.is_own && is_gone && is_late && !self.has_decided(event.facts.term)
+    }
+
     /// The time in which a node has missed this leader, if it has then followed another one without a word.
     pub(crate) fn time_without(&self, trace: &Trace, node: Node, before: usize) -> Option<Gap> {
         let mut doubts = self.doubts.iter().filter(|doubt| doubt.node == node && doubt.event < before);
