@@ -65,7 +65,7 @@ use crate::page::Page;
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
 use crate::page::places::Rendering;
-use crate::session::{Action, LessonStep};
+use crate::session::{Action, LessonStep, LogSession};
 use crate::ui::element::fragment;
 use crate::ui::whole_lab;
 
@@ -184,7 +184,7 @@ impl App {
         let has_diagram = if self.page.has_run() {
             self.open_tab() == Tab::SpaceTime
         } else {
-            self.page.embedded.is_none() && self.page.log().is_some_and(|shown| shown.shows_events())
+            self.page.embedded.is_none() && self.page.log().is_some_and(LogSession::shows_events)
         };
         self.diagram.connect(has_diagram, &self.page);
         self.stage.pin(&self.page);

@@ -98,7 +98,7 @@ impl Handling {
             TimelineMsg::Copy => {
                 let on = page.on.clone();
                 copy(&shown.log.story.text, move |is_copied| {
-                    on.emit(message(TimelineMsg::Copied(is_copied)))
+                    on.emit(message(TimelineMsg::Copied(is_copied)));
                 });
             }
             TimelineMsg::Copied(is_copied) => {
@@ -335,7 +335,7 @@ fn row(number: usize, row: &Row, props: &Props) -> Element {
         .role("toolbar")
         .label(row.name.clone())
         .attr("data-roving", true)
-        .on_key_down(move_focus)
+        .on_key_down(|event: KeyboardEvent| move_focus(&event))
         .children(row.pieces.iter().enumerate().map(piece));
     div("lane")
         .class_if("outages", !row.is_member)
@@ -344,11 +344,11 @@ fn row(number: usize, row: &Row, props: &Props) -> Element {
         .child(pieces)
 }
 
-fn move_focus(event: KeyboardEvent) {
+fn move_focus(event: &KeyboardEvent) {
     let key = event.key();
     if key == "ArrowRight" || key == "ArrowLeft" {
         event.prevent_default();
-        focus_sibling(&event, key == "ArrowRight");
+        focus_sibling(event, key == "ArrowRight");
     }
 }
 

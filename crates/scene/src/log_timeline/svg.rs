@@ -234,7 +234,7 @@ fn paint(brush: &mut dyn Brush, look: Look, area: Rect) {
     match look {
         Look::Member(Status::Leads) => brush.plate(area, 0.0, ink, 1.0),
         Look::Member(Status::Follows) => {
-            brush.plate(Rect::new(area.x, middle - 3.0, area.w, 6.0), 0.0, ink, 1.0)
+            brush.plate(Rect::new(area.x, middle - 3.0, area.w, 6.0), 0.0, ink, 1.0);
         }
         Look::Member(Status::Unknown) => {
             brush.begin();
