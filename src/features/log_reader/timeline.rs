@@ -241,7 +241,7 @@ fn chosen_outage(shown: &LogSession, view: TimelineView) -> Element {
     let log = &shown.log;
     let time = log.trace.timelines[view.timeline].without_leader[outage];
     let said = &log.story.outages[view.timeline].without_leader[outage];
-    el("p").child(with_colon(WallClock::of(&log.trace).span(time.possible), said))
+    el("p").child(with_colon(WallClock::of(&log.trace).span(time.shown(&log.trace)), said))
 }
 
 /// The pressed piece, with the line that shows it.

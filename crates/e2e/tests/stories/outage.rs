@@ -62,6 +62,8 @@ fn the_longest_outage_is_chosen_first_and_its_rows_have_the_flags_of_etcd() {
 fn the_lab_asks_for_what_the_log_does_not_show() {
     in_each_browser(|page| {
         open_logs(page, "nats-debug", ["n1", "n2", "n3"])?;
+        // This leader was frozen, so the log does not show how it has failed.
+        page.find("#outage")?.choose("10:00:05.668, _meta_: no leader for 2 ms to 8.2 s")?;
         page.find("#outage-play")?.click()?;
         page.find("#outage-crash")?.click()?;
         page.wait_for_text("Enter all three times")?;

@@ -86,7 +86,7 @@ impl Sheet<'_> {
     }
 
     fn group(&mut self, group: Group<'_>) {
-        let mut notes = group.outages.notes(group.timeline);
+        let mut notes = group.outages.notes(self.content.trace, group.timeline);
         notes.retain(|note| overlap(note.span, group.view));
         self.paragraph(&words::title(self.content.trace, group.timeline), face(Ink::Text, 18.0).bold());
         let chart = self.chart(group);

@@ -39,7 +39,8 @@ impl Sources<'_> {
         let own = self.lives.get(&node);
         let mut canvas = Canvas::new(self.group.span);
         if let Some(own) = own {
-            self.paint_running(&mut canvas, node, own);
+            self.paint_running(&mut canvas, node, own, about);
+            self.paint_without_role(&mut canvas, node, own);
             self.paint_unknown(&mut canvas, node, own, about);
         }
         self.paint_silent(&mut canvas, node, about);
@@ -83,7 +84,7 @@ impl Sources<'_> {
     }
 
     /// It runs between its own lines, and as long as a leader watches it and does not complain.
-    fn paint_running(&self, canvas: &mut Canvas, node: Node, own: &Own) {
+    fn paint_running(&self, canvas: &mut Canvas, node: Node, own: &Own, about: &About) {
         for life in &own.lives {
             if self.group.trace.presence.is_watchful {
                 canvas.paint(life.span, Status::Follows, Some(life.first_event));
@@ -109,8 +110,10 @@ impl Sources<'_> {
             let mut unwatched_from_us = span.from_us;
             for office in self.watchers(span).filter(|office| office.leader != node) {
                 let mut watched = office.span.within(span);
-                // It has not started again in between, so it has also run while there was no leader.
-                if watched.length_us() >= SILENCE_NOTICED_US {
+                // The leader reaches it, and it has not started again. So it has also run while there was no leader.
+                let first_look =
+                    Span::new(watched.from_us, watched.from_us.saturating_add(SILENCE_NOTICED_US));
+                if watched.length_us() >= SILENCE_NOTICED_US && !about.is_missed_in(first_look) {
                     watched.from_us = unwatched_from_us;
                     unwatched_from_us = watched.until_us;
                 }
@@ -119,6 +122,18 @@ impl Sources<'_> {
                 }
             }
         }
+    }
+
+    /// If its log begins while it runs, it can be the leader itself, until a line shows its role or another leader.
+    fn paint_without_role(&self, canvas: &mut Canvas, node: Node, own: &Own) {
+        let mut from_us = self.group.span.from_us;
+        let until_us = own.first_role_us.unwrap_or(self.group.span.until_us);
+        let offices = touching(&self.leaders.offices, Span::new(from_us, until_us), |office| office.span);
+        for office in offices.iter().filter(|office| office.leader != node) {
+            canvas.paint(Span::new(from_us, office.span.from_us), Status::Unknown, None);
+            from_us = office.span.until_us;
+        }
+        canvas.paint(Span::new(from_us, until_us), Status::Unknown, None);
     }
 
     /// The times in which its life and a quiet leader prove nothing.
@@ -147,7 +162,7 @@ impl Sources<'_> {
     /// Since when a member can have been missing before this complaint.
     fn unnoticed_since_us(&self, about: &About, complaint: &Complaint) -> u64 {
         let from_us = complaint.span.from_us;
-        if complaint.has_beginning || about.is_missed_at(from_us.saturating_sub(1)) {
+        if complaint.has_beginning || about.is_missed_in(Span::at(from_us.saturating_sub(1))) {
             return from_us;
         }
         let is_refused = about.refusals.binary_search_by_key(&complaint.event, |it| it.event).is_ok();

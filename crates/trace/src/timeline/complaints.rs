@@ -49,8 +49,8 @@ impl About {
         self.by_witness.get(&witness).is_some_and(|spans| !touching(spans, span, |it| *it).is_empty())
     }
 
-    pub(super) fn is_missed_at(&self, time_us: u64) -> bool {
-        !touching(&self.by_all, Span::at(time_us), |it| *it).is_empty()
+    pub(super) fn is_missed_in(&self, span: Span) -> bool {
+        !touching(&self.by_all, span, |it| *it).is_empty()
     }
 
     fn sort(&mut self) {

@@ -26,6 +26,8 @@ pub(super) struct Own {
     pub(super) lives: Vec<Life>,
     /// When it has written lines of any kind, in order.
     pub(super) lines: Vec<Span>,
+    /// The first event that shows whether it is the leader.
+    pub(super) first_role_us: Option<u64>,
 }
 
 /// Members without a log are missing.
@@ -51,6 +53,10 @@ impl Own {
             _ => self.lines.push(now),
         }
         let has_start = event.what == What::Restarted;
+        let facts = &event.facts;
+        if has_start || facts.role.is_some() || facts.leader.is_some() || facts.has_lost_leader {
+            self.first_role_us.get_or_insert(time_us);
+        }
         let stop = if event.what == What::Crashed { Some(at) } else { None };
         match self.lives.last_mut() {
             Some(life) if !has_start && life.stop.is_none() => {

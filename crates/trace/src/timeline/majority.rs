@@ -7,6 +7,7 @@ use super::leaders::Leaders;
 use super::span::touching;
 use super::{Bar, CLOSE_US, MemberList, Span, Status, WithoutMajority};
 use crate::event::{Node, What};
+use crate::read::Notice;
 use crate::reign::LATE_US;
 
 /// Servers that are stopped together, or started together, are not exactly in step.
@@ -36,7 +37,11 @@ impl Lists {
             }
         }
         let are_listed = !lists.is_empty();
-        let all = MemberList { voters: group.members.iter().copied().collect(), ..MemberList::default() };
+        let mut all = MemberList { voters: group.members.iter().copied().collect(), ..MemberList::default() };
+        // A server that appears twice would be counted twice.
+        if group.trace.notices.contains(&Notice::PerhapsTwice) {
+            all.learners = std::mem::take(&mut all.voters);
+        }
         let first = lists.first_key_value().map_or(all, |(_, first)| first.clone());
         lists.insert(0, first);
         Self { lists, are_listed }
@@ -95,6 +100,12 @@ pub(super) fn missing(bars: &[Bar], lists: &Lists, leaders: &Leaders) -> Vec<Wit
             Some(last) if last.span.until_us == from_us => last.add(&now),
             _ => times.push(now),
         }
+    }
+    for time in &mut times {
+        let in_order =
+            |nodes: &[Node]| bars.iter().map(|bar| bar.node).filter(|node| nodes.contains(node)).collect();
+        time.down = in_order(&time.down);
+        time.silent = in_order(&time.silent);
     }
     times.retain(|time| time.span.length_us() >= SHORTEST_US && is_plausible(time.span, lists, leaders));
     times

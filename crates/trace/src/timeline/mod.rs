@@ -129,6 +129,15 @@ pub struct WithoutLeader {
     pub possible: Span,
 }
 
+impl WithoutLeader {
+    /// The part that the log shows: the certain one, or else the time in which a member knew no leader.
+    #[must_use]
+    pub fn shown(self, trace: &Trace) -> Span {
+        let from_us = trace.time_us(trace.gaps()[self.gap].from).unwrap_or(self.possible.from_us);
+        self.certain.unwrap_or(Span::new(from_us, self.possible.until_us))
+    }
+}
+
 /// A time in which so many voters were down or silent that the others were no majority.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WithoutMajority {

@@ -7,7 +7,7 @@ use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{t, tn};
 
 use crate::elections::{Leadership, Sign};
-use crate::event::{Cause, Connection, Event, Role, What};
+use crate::event::{Cause, Connection, Event, Node, Role, What};
 use crate::gap::{GapKind, Length};
 use crate::trace::Trace;
 use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, length, periods};
@@ -127,7 +127,7 @@ fn now(trace: &Trace, when: &dyn Fn(usize) -> String) -> String {
             t!("No leader is known since {time}. The last one was {node}.", time = when(gap.from), node)
         }
         (None, Sign::Vote) => t!("The leader is probably {node}.", node),
-        (None, _) if trace.unread.count > 0 => {
+        (None, _) if trace.unread.count > 0 || is_forgotten(trace, last) => {
             let shows = |event: &Event| {
                 event.facts.leader == Some(last)
                     || (event.node == last && event.facts.role == Some(Role::Leader))
@@ -150,6 +150,18 @@ fn now(trace: &Trace, when: &dyn Fn(usize) -> String) -> String {
             two_sentences(now, changes)
         }
     }
+}
+
+/// Whether the log of this leader is missing, and the last member that has named it has stopped or started since.
+fn is_forgotten(trace: &Trace, leader: Node) -> bool {
+    let Some(named) = trace.events().iter().rposition(|event| event.facts.leader == Some(leader)) else {
+        return false;
+    };
+    let has_log = trace.last_state().nodes[leader.place()].event.is_some();
+    let witness = trace.events()[named].node;
+    let was_away =
+        |event: &Event| event.node == witness && matches!(event.what, What::Restarted | What::Crashed);
+    trace.is_excerpt() && !has_log && trace.events()[named + 1..].iter().any(was_away)
 }
 
 /// The sum of the times without a leader, if there are several. The list of leaders can be too long to show them all.

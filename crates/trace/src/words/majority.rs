@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{t, tn};
 
-use crate::event::{Ground, Node, What};
+use crate::event::{Event, Ground, Node, What};
 use crate::gap::{Gap, Length};
 use crate::timeline::{Span, Timeline, WithoutMajority};
 use crate::trace::Trace;
@@ -33,7 +33,10 @@ fn timeline_of<'a>(trace: &'a Trace, gap: &Gap) -> Option<&'a Timeline> {
 fn restarts(trace: &Trace, timeline: &Timeline, gap: &Gap) -> Option<String> {
     gap.onset?;
     let mut started = BTreeSet::new();
-    for event in &trace.events()[gap.from..gap.until?] {
+    let until = gap.until?;
+    let earliest_us = trace.time_us(until)?.saturating_sub(gap.length?.max_us?);
+    let is_within = |event: &&Event| event.time_us.is_none_or(|us| us > earliest_us);
+    for event in trace.events()[..until].iter().rev().take_while(is_within) {
         let is_member = timeline.bars.iter().any(|bar| bar.node == event.node);
         if is_member && event.what == What::Restarted && event.ground(event.node) == Ground::Own {
             started.insert(event.node);

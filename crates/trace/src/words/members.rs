@@ -6,6 +6,7 @@ use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 
 use crate::event::{Cause, Connection, Event, Kind, Node, What};
+use crate::read::Notice;
 use crate::timeline::Status;
 use crate::trace::Trace;
 
@@ -157,14 +158,19 @@ impl Members {
         let is_heard = |node: &Node| evidence.heard.get(node).is_some_and(|event| *event >= from);
         let config = voters(trace, from);
         let has_config = config.is_some();
-        let all = config.unwrap_or_else(|| {
+        let mut all = config.unwrap_or_else(|| {
             let mut all = BTreeSet::new();
             all.extend(evidence.heard.keys().copied().filter(is_heard));
             all.extend(evidence.missed.keys().chain(&evidence.asked).map(|link| link.peer));
             all.extend(&evidence.crashed);
             all
         });
-        if all.len() < 2 {
+        // A member that was removed need not answer.
+        let changes = trace.presence.member_lists.iter().filter(|list| list.is_change);
+        if let Some(last) = changes.max_by_key(|list| list.time_us) {
+            all.retain(|node| last.voters.contains(node) || last.learners.contains(node));
+        }
+        if all.len() < 2 || trace.notices.contains(&Notice::PerhapsTwice) {
             return Self::default();
         }
         // A test cuts off and stops its nodes on purpose.

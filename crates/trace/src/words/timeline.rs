@@ -56,8 +56,8 @@ impl Outages {
 
     /// Both kinds together, in the order of time.
     #[must_use]
-    pub fn notes(&self, timeline: &Timeline) -> Vec<Note<'_>> {
-        let leaders = timeline.without_leader.iter().map(|time| time.possible).zip(&self.without_leader);
+    pub fn notes(&self, trace: &Trace, timeline: &Timeline) -> Vec<Note<'_>> {
+        let leaders = timeline.without_leader.iter().map(|time| time.shown(trace)).zip(&self.without_leader);
         let mut majorities =
             timeline.without_majority.iter().map(|time| time.span).zip(&self.without_majority).peekable();
         let mut notes = Vec::new();
@@ -82,6 +82,10 @@ fn without_leader(trace: &Trace, time: &WithoutLeader, won_at: &BTreeMap<usize, 
     said = with_full_stop(&said);
     if let Some(why) = no_progress(trace, gap) {
         said = [said, why].join(signs().space);
+    }
+    if time.possible.from_us < time.shown(trace).from_us {
+        let earliest = WallClock::of(trace).time(time.possible.from_us);
+        said = [said, t!("It can have begun as early as {earliest}.", earliest)].join(signs().space);
     }
     said
 }
@@ -216,7 +220,7 @@ pub fn text(trace: &Trace, sources: &Sources<'_>) -> String {
     let mut out = sources.story.join("\n") + "\n";
     for (timeline, outages) in trace.timelines.iter().zip(sources.outages) {
         let _ = writeln!(out, "\n{}\n{}", title(trace, timeline), period(clock, timeline.span, sources.zone));
-        let notes = outages.notes(timeline);
+        let notes = outages.notes(trace, timeline);
         if !notes.is_empty() {
             let _ = writeln!(out, "\n{}", t!("Times without a leader or a majority"));
         }

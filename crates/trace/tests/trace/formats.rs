@@ -94,7 +94,9 @@ fn consul_can_write_its_log_as_json() {
         (trace.nodes().len(), election_texts(&trace)),
         (1, vec!["2: this server (this server)".to_owned()])
     );
-    let two = open(&[Source { name: "a", text: &text }, Source { name: "b", text: &text }]).unwrap();
+    // An equal file would only be a copy.
+    let other = text.replace("0f5c1a17", "7dda2926");
+    let two = open(&[Source { name: "a", text: &text }, Source { name: "b", text: &other }]).unwrap();
     assert_eq!(first_broken(&two), Some(Rule::OneLeader));
 }
 

@@ -1,7 +1,9 @@
 //! Small logs in which a guess or a belief must not become a fact, and single lines that say more than it seems.
 
 use recraft_trace::event::Ground;
+use recraft_trace::read::Notice;
 use recraft_trace::timeline::Status;
+use recraft_trace::words::answer::answer;
 use recraft_trace::words::leaders::{self, Period};
 use recraft_trace::{Source, Trace};
 
@@ -156,4 +158,49 @@ fn a_leader_that_is_cut_off_makes_no_other_member_silent() {
         timeline.bars.iter().filter(|bar| bar.stretches.iter().any(|it| it.status == Status::Silent));
     assert_eq!(silent.map(|bar| trace.name(bar.node)).collect::<Vec<_>>(), ["a:1"]);
     assert_eq!(timeline.without_majority, []);
+}
+
+#[test]
+fn a_time_that_no_timer_can_have_is_not_used() {
+    assert_eq!(open(&[&hashicorp(&[A_LEADS, "9 failed to contact: server-id=b:1 time=1e30s"])]).timers, None);
+}
+
+#[test]
+fn a_server_whose_role_no_line_shows_is_not_called_a_follower() {
+    let missed = "failed to heartbeat to: peer=b:1 error=EOF";
+    let log = hashicorp(&[
+        &format!("0 {missed}"),
+        &format!("5 {missed}"),
+        "9 entering follower state: follower=\"Node at a:1 [Follower]\" leader=",
+        "12 entering candidate state: node=\"Node at a:1 [Candidate]\" term=9",
+    ]);
+    let trace = open(&[&log]);
+    let statuses: Vec<Status> = trace.timelines[0].bars[0].stretches.iter().map(|it| it.status).collect();
+    assert_eq!(statuses, [Status::Unknown, Status::Follows]);
+}
+
+#[test]
+fn a_follower_that_loses_its_leader_shows_the_name_of_this_leader() {
+    let leader = hashicorp(&["0 entering leader state: leader={}"]);
+    let follower = hashicorp(&["9 heartbeat timeout reached, starting election: last-leader=a:1"]);
+    let trace = open(&[&leader, &follower]);
+    assert_eq!(trace.nodes(), ["a:1".into(), "two.log".into()]);
+    // The log of the leader begins later, so nothing joins the two names.
+    let later = hashicorp(&["20 entering leader state: leader={}"]);
+    assert_eq!(open(&[&later, &follower]).notices, [Notice::PerhapsTwice]);
+}
+
+#[test]
+fn a_client_of_consul_is_no_member() {
+    let client = "2026-01-01T10:00:01.0Z [INFO]  agent.client: New leader elected: payload=a\n";
+    assert_eq!(open(&[&hashicorp(&[A_LEADS]), client]).nodes(), ["a:1".into()]);
+}
+
+#[test]
+fn a_member_that_was_away_does_not_know_the_present_leader() {
+    let follows = "0 entering follower state: follower=\"Node at b:1 [Follower]\" leader=a:1";
+    let said =
+        |lines: &[&str]| answer(&open(&[&hashicorp(lines)]), &|event| format!("event {event}")).remove(0);
+    assert_eq!(said(&[follows]), "The leader is a:1, at least since event 0.");
+    assert_eq!(said(&[follows, "60 initial configuration: index=7"]), "a:1 was the leader at event 0.");
 }

@@ -224,7 +224,7 @@ fn a_lost_log_and_members_without_an_answer_are_named() {
         "a1 [term: 1] received a MsgHeartbeat message with higher term from b2 [term: 9]",
         "panic: tocommit(40) is out of range [lastIndex(3)]",
     ]);
-    assert!(lost.starts_with("The leader is b2,") && lost.contains("it has lost entries"), "{lost}");
+    assert!(lost.starts_with("b2 was the leader at") && lost.contains("it has lost entries"), "{lost}");
     let silent = said(&[
         "raft: Node at 10.0.0.1:4002 [Candidate] entering Candidate state",
         "raft: Failed to make RequestVote RPC to 10.0.0.1:4004: dial tcp: refused",

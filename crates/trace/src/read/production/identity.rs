@@ -81,6 +81,11 @@ impl Leaders {
         leaders
     }
 
+    fn last_before(&self, Record { time_us, facts, .. }: &Record) -> Option<Node> {
+        let earlier = (facts.cluster, 0)..(facts.cluster, (*time_us)?);
+        self.by_time.range(earlier).next_back().map(|(_, (node, _))| *node)
+    }
+
     /// The node that a line means when it names the leader.
     fn meant_by(&self, Record { time_us, facts, .. }: &Record) -> Option<Node> {
         if let Some(node) = facts.term.and_then(|term| self.by_term.get(&(facts.cluster, term))) {
@@ -110,6 +115,19 @@ fn programs(out: &Records) -> Counts<'_, ProgramId> {
         let program = out.nameless.get(&record.node);
         if program.is_none() && !record.facts.has_guessed_author {
             writers.insert(server(out, record.node));
+        }
+        // A follower has lost the leader that was elected last.
+        if let Some((old, _)) = record.facts.old_leader
+            && !record.facts.is_guessed
+            && !out.nameless.contains_key(&old)
+        {
+            let last = leaders.last_before(record).filter(|last| *last != record.node);
+            if let Some(last) = last.and_then(|last| out.nameless.get(&last)) {
+                *counts.entry((*last, server(out, old))).or_default() += 1;
+            }
+            if let Some(program) = program {
+                followed.insert((*program, server(out, old)));
+            }
         }
         let Some(leader) = record.facts.leader else { continue };
         if record.facts.is_guessed || out.nameless.contains_key(&leader) {

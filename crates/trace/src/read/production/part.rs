@@ -24,6 +24,10 @@ pub(super) struct Part {
     /// Whether its lines show that it takes part in Raft.
     pub(super) is_writer: bool,
     pub(super) has_groups: bool,
+    /// Whether it is a client agent of Consul. It hears of leaders, but is no member.
+    pub(super) is_client: bool,
+    /// Whether it has a role of Raft at some time.
+    pub(super) has_role: bool,
     /// Whether its events name their writer.
     pub(super) has_named_events: bool,
     /// Whether it waits for a leader while it is leader or candidate itself.
@@ -77,6 +81,7 @@ impl Part {
         let values = &said.values;
         let meaning = said.interpretation.meaning;
         self.has_groups |= values.get(Hole::Group).is_some();
+        self.has_role |= matches!(meaning, Meaning::Leader | Meaning::PerhapsCandidate | Meaning::Follower);
         if makes_a_node(said) {
             self.is_writer = true;
             self.has_named_events |= values.get(Hole::Me).is_some();

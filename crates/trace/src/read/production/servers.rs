@@ -1,5 +1,8 @@
 //! Adds to the nodes what the survey knows about their servers, after all events were read.
 
+use std::collections::BTreeSet;
+
+use crate::event::Node;
 use crate::read::{Notice, Records};
 use crate::timeline::{CLOSE_US, joined};
 
@@ -15,6 +18,16 @@ pub(in crate::read) fn label(out: &mut Records) {
     }
     for (node, label) in labels {
         out.label(node, label);
+    }
+}
+
+/// Says so if the logs of several servers can have made two nodes of one.
+pub(in crate::read) fn look_for_doubles(out: &mut Records) {
+    let mut writers: BTreeSet<Node> = BTreeSet::new();
+    writers.extend(out.writers.values().flatten());
+    let has_node_without_log = (0..out.nodes.list.len() as u32).any(|node| !writers.contains(&Node(node)));
+    if out.writers.len() > 1 && !out.nameless.is_empty() && has_node_without_log {
+        out.notice(Notice::PerhapsTwice);
     }
 }
 

@@ -70,5 +70,7 @@ pub(super) fn duration_us(text: &str) -> Option<u64> {
     } else {
         text.parse::<f64>().ok()? / 1e3
     };
-    if us >= 1.0 { Some(us.round() as u64) } else { None }
+    // No timer is longer, and sums of such times stay far from the limit of their type.
+    const DAY_US: f64 = 86_400e6;
+    if (1.0..=DAY_US).contains(&us) { Some(us.round() as u64) } else { None }
 }

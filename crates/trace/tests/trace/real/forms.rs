@@ -176,6 +176,14 @@ fn rotation_changes_nothing() {
 }
 
 #[test]
+fn a_file_that_is_there_twice_changes_nothing() {
+    for (name, logs) in all_real_logs() {
+        let copies = logs.iter().map(|log| Log { name: format!("{}.1", log.name), text: log.text.clone() });
+        assert_same(name, &read(&logs), &logs.iter().cloned().chain(copies).collect::<Vec<_>>());
+    }
+}
+
+#[test]
 fn merging_changes_nothing_if_each_line_names_its_machine() {
     for (name, logs) in all_real_logs() {
         let plain = read(&logs);

@@ -14,9 +14,10 @@ use recraft_trace::{GapKind, OnsetKind, Timers, Trace};
 use super::faults::{Log, read};
 use super::{logs_in, path};
 
-pub(super) const FOLDERS: [&str; 14] = [
+pub(super) const FOLDERS: [&str; 15] = [
     "consul",
     "consul-5",
+    "consul-all-down",
     "consul-frozen-follower",
     "consul-json",
     "etcd-all-down",
@@ -194,7 +195,8 @@ fn the_bars_fit_what_was_done_to_the_servers() {
         assert_eq!(names.filter(|name| truth.0.contains_key(*name)).count(), truth.0.len(), "{name}");
         // A bar that is all unknown would always fit.
         let unknown = judge(name, &trace, &truth);
-        assert!(unknown < 25, "{name}: {unknown} % is unknown");
+        // If all members stop at once, no line shows when.
+        assert!(unknown < 25 || name == "consul-all-down", "{name}: {unknown} % is unknown");
     }
 }
 
@@ -265,6 +267,12 @@ fn a_member_without_a_vote_does_not_count_for_the_majority() {
     let causes = causes(&open("consul-autopilot"));
     let cause = "m1 was down, so there was no majority. Only 2 of the 3 members had a vote.";
     assert!(causes.contains(cause), "{causes}");
+}
+
+#[test]
+fn if_all_members_stop_at_once_their_starts_show_it() {
+    let causes = causes(&open("consul-all-down"));
+    assert!(causes.contains("m1 and m2 had stopped, and started again."), "{causes}");
 }
 
 #[test]
