@@ -171,18 +171,18 @@ pub fn from_log(
     for (place, other) in incidents.iter().enumerate() {
         if place != chosen
             && other.gap.cluster == incident.gap.cluster
-            && let Ok(other) = other.with_timers(trace, timers.value).failover()
-            && are_alike(trace, failover, other)
+            && let Ok(alike) = other.with_timers(trace, timers.value).failover()
+            && are_alike(trace, failover, alike)
         {
-            others.push(length_of(other, timers));
+            others.push(length_of(other, alike, timers));
         }
     }
-    let length = length_of(failover, timers);
+    let length = length_of(&incident, failover, timers);
     Ok(text::write(&Plan { trace, failover, timers, fault, length, others }))
 }
 
-fn length_of(failover: &Failover, timers: Fact<Timers>) -> Fact<Length> {
-    let needs_timers = matches!(failover.onset.kind, OnsetKind::Silence | OnsetKind::LostMajority);
+fn length_of(incident: &Incident, failover: &Failover, timers: Fact<Timers>) -> Fact<Length> {
+    let needs_timers = incident.gap.failure.is_some();
     match failover.likely_length(timers.value) {
         Some(value) => Fact { value, origin: Origin::Assumed },
         None if needs_timers => Fact { value: failover.length, origin: timers.origin },

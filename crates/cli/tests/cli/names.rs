@@ -28,7 +28,13 @@ const OTHER_PROGRAMS: [&str; 16] = [
     "maelstrom",
 ];
 /// Options of other programs that the manual names without their program.
-const OTHER_OPTIONS: [&str; 2] = ["--logger-log-level", "--throttling.cpuSlowdownMultiplier"];
+const OTHER_OPTIONS: [&str; 5] = [
+    "--election-timeout",
+    "--heartbeat-interval",
+    "--pre-vote",
+    "--logger-log-level",
+    "--throttling.cpuSlowdownMultiplier",
+];
 /// Files that readers make, and files of other programs.
 const OTHER_FILES: [&str; 10] = [
     "conf.py",

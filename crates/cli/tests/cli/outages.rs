@@ -125,10 +125,11 @@ fn the_timers_of_the_user_make_the_bounds_narrower() {
     );
     assert_lines(
         &experiment(&logs, "--outage 1 --fault crash --timers 1s,4s,9s"),
+        // A refused connection gives the lower bound. Without timers, the upper one is 9.9 s.
         &[
             "nodes 3  # assumed",
             "set heartbeat 1s  # from you",
-            "observed 2.001265s to 9.001265s  # from you",
+            "observed 3.271852s to 9.001265s  # from you",
         ],
     );
 }

@@ -60,7 +60,7 @@ fn the_text_has_each_stretch_and_each_outage_of_the_json() {
     }
     assert_eq!(list(&timeline["without_leader"]).len(), 4);
     for outage in list(&timeline["without_leader"]) {
-        let line = times(&outage["possible"]) + text(&outage["text"]);
+        let line = times(&outage["certain"]) + text(&outage["text"]);
         assert!(said.contains(&line), "{line}: {said}");
     }
 }

@@ -204,3 +204,12 @@ fn a_member_that_was_away_does_not_know_the_present_leader() {
     assert_eq!(said(&[follows]), "The leader is a:1, at least since event 0.");
     assert_eq!(said(&[follows, "60 initial configuration: index=7"]), "a:1 was the leader at event 0.");
 }
+
+#[test]
+fn a_leader_that_wakes_up_does_not_replace_the_present_one() {
+    let woken = hashicorp(&[
+        "9 rejecting vote request since we have a leader: from=a:1 leader=b:1",
+        "9 entering follower state: follower=\"Node at b:1 [Follower]\" leader=",
+    ]);
+    assert_eq!(told(&open(&[&hashicorp(&[A_LEADS]), &woken])), ["a:1 leads"]);
+}

@@ -73,10 +73,14 @@ impl Production {
                     facts.old_leader = Some((me, values.number(Hole::OldTerm).map(Term::new)));
                 }
             }
-            Meaning::State | Meaning::RemembersLeader if leader == Some(me) => {
-                facts.role = Some(Role::Leader);
+            // A leader that wakes up still remembers itself.
+            Meaning::RemembersLeader => {
+                facts.is_guessed = true;
+                if leader == Some(me) {
+                    facts.role = Some(Role::Leader);
+                }
             }
-            Meaning::RemembersLeader => facts.is_guessed = true,
+            Meaning::State if leader == Some(me) => facts.role = Some(Role::Leader),
             Meaning::State if voted == Some(me) => facts.role = Some(Role::Candidate),
             Meaning::GetsEntries => facts.leader = leader.or(peer),
             // It asks for votes itself, so it has not heard from this leader for some time.
