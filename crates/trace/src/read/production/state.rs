@@ -114,8 +114,15 @@ impl Production {
             }
             _ => {}
         }
+        self.remember(*meaning, me, &facts);
+        facts.cluster = out.cluster;
+        *out.push(me, what) = facts;
+    }
+
+    /// Keeps the term and the role of a node, because its later lines do not repeat them.
+    fn remember(&mut self, meaning: Meaning, me: Node, facts: &Facts) {
         // A Pre-Vote names a term that the node has not reached.
-        if facts.term.is_some() && *meaning != Meaning::PreCandidate {
+        if facts.term.is_some() && meaning != Meaning::PreCandidate {
             self.memory(me).term = facts.term;
         }
         if facts.role.is_some() {
@@ -123,8 +130,6 @@ impl Production {
         } else if facts.leader.is_some() && !facts.is_guessed {
             self.memory(me).role = Some(Role::Follower);
         }
-        facts.cluster = out.cluster;
-        *out.push(me, what) = facts;
     }
 
     /// A follower of `HashiCorp`'s library logs each timeout. If it becomes a candidate without one, a leader has told it to.
