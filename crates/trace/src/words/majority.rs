@@ -35,10 +35,13 @@ fn restarts(trace: &Trace, timeline: &Timeline, gap: &Gap) -> Option<String> {
     let mut started = BTreeSet::new();
     let until = gap.until?;
     let earliest_us = trace.time_us(until)?.saturating_sub(gap.length?.max_us?);
-    let is_within = |event: &&Event| event.time_us.is_none_or(|us| us > earliest_us);
-    for event in trace.events()[..until].iter().rev().take_while(is_within) {
+    for (at, event) in trace.events()[..until].iter().enumerate().rev() {
+        if event.time_us.is_some_and(|us| us <= earliest_us) {
+            break;
+        }
         let is_member = timeline.bars.iter().any(|bar| bar.node == event.node);
-        if is_member && event.what == What::Restarted && event.ground(event.node) == Ground::Own {
+        let is_start = event.what == What::Restarted && event.ground(event.node) == Ground::Own;
+        if is_member && is_start && has_run_before(trace, event.node, at) {
             started.insert(event.node);
         }
     }
@@ -46,6 +49,14 @@ fn restarts(trace: &Trace, timeline: &Timeline, gap: &Gap) -> Option<String> {
         return None;
     }
     Some(t!("{nodes} had stopped, and started again.", nodes = with_and(trace, &Vec::from_iter(started))))
+}
+
+/// The first start in a log does not show that the node had stopped.
+fn has_run_before(trace: &Trace, node: Node, at: usize) -> bool {
+    let shows_life = |event: &Event| {
+        event.node == node && event.what != What::Restarted && event.ground(node) == Ground::Own
+    };
+    trace.events()[..at].iter().any(shows_life)
 }
 
 /// The time without a majority that has not ended, or else the longest one. `when` names the moment of an event.

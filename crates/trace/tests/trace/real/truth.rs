@@ -275,6 +275,13 @@ fn if_all_members_stop_at_once_their_starts_show_it() {
     assert!(causes.contains("m1 and m2 had stopped, and started again."), "{causes}");
 }
 
+/// The leader was killed less than a second after the cluster had started.
+#[test]
+fn a_first_start_does_not_show_that_a_member_had_stopped() {
+    let causes = causes(&read(&logs_in("logs", "etcd-3-plain")));
+    assert!(!causes.contains("started again"), "{causes}");
+}
+
 #[test]
 fn an_outage_begins_at_the_same_moment_wherever_the_logs_end() {
     let logs = logs_in("timelines", "etcd-two-down");
