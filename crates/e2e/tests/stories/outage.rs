@@ -82,8 +82,8 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         assert_eq!(page.all(".what-if .measures button")?.len(), 2, "these runs have no clients");
         assert_eq!(
             page.find("#what-if-story")?.text()?.matches("from you").count(),
-            5,
-            "timers, fault and bounds"
+            4,
+            "two timers, the fault and the bounds"
         );
 
         page.press(key::ESCAPE)?;
