@@ -18,7 +18,7 @@ use serde::Serialize;
 use crate::leader_search::LeaderSearch;
 use crate::queue::Ticket;
 use crate::rng::Rng;
-use crate::server::Server;
+use crate::servers::Servers;
 
 /// How long a client usually waits for a response before it sends the request again.
 pub const PATIENCE_US: u64 = 400_000;
@@ -160,13 +160,8 @@ impl Directory {
 
     /// Before edition 4: the node to ask about `key` without a hint. `nth` is the number of the search for the same request.
     /// The first is the known leader, then each member follows, and then each node of the run.
-    pub(crate) fn whom_to_ask(
-        &mut self,
-        key: &Text,
-        nth: u32,
-        everyone: &Table<NodeId, Server>,
-    ) -> Option<NodeId> {
-        let anyone = || everyone.keys().nth(nth as usize % everyone.len().max(1)).copied();
+    pub(crate) fn whom_to_ask(&mut self, key: &Text, nth: u32, everyone: &Servers) -> Option<NodeId> {
+        let anyone = || everyone.ids().nth(nth as usize % everyone.len().max(1));
         let Some(route) = self.route(key) else { return anyone() };
         match route.leader {
             Some(leader) if nth == 0 => Some(leader),

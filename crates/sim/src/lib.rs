@@ -63,6 +63,7 @@ pub mod requests;
 pub mod rng;
 pub mod run;
 pub mod server;
+mod servers;
 pub mod setup;
 pub mod stage;
 pub mod statistics;

@@ -76,7 +76,7 @@ impl World {
     /// then decides whether to accept the request.
     #[must_use]
     pub fn can_join(&self, cluster: ClusterId) -> NodeSet {
-        self.servers.keys().copied().filter(|&node| self.is_free(node, cluster)).collect()
+        self.servers.ids().filter(|&node| self.is_free(node, cluster)).collect()
     }
 
     /// Checks that the nodes of a change exist, and that the added nodes are in no other cluster.
@@ -95,7 +95,7 @@ impl World {
         leader: NodeId,
         request: &AdminRequest,
     ) -> Option<(Command, CommandError)> {
-        let cluster = self.servers.get(&leader)?.node.cluster()?;
+        let cluster = self.servers.get(leader)?.node.cluster()?;
         let (add, remove, command) = match request.clone() {
             AdminRequest::ChangeMembers { add, remove } => {
                 (add.clone(), remove.clone(), Command::ChangeMembers { cluster, add, remove })
@@ -117,7 +117,7 @@ impl World {
     /// cluster yet.
     fn counts_on(&self, cluster: &ClusterRecord, node: NodeId) -> bool {
         let within = || {
-            let nodes = self.servers.values().map(Server::node_or_disk);
+            let nodes = self.servers.iter().map(Server::node_or_disk);
             nodes.filter(|other| other.cluster() == Some(cluster.cluster))
         };
         if within().next().is_none() {

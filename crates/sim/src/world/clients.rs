@@ -129,7 +129,7 @@ impl World {
     fn next_to_ask(&mut self, id: ClientId, key: &Text) -> Option<NodeId> {
         let client = self.clients.get_mut(&id)?;
         match &mut client.search {
-            Some(search) => self.directory.next_of(search, key, &self.servers.keys().copied().collect()),
+            Some(search) => self.directory.next_of(search, key, &self.servers.ids().collect()),
             None => self.directory.whom_to_ask(key, client.searches, &self.servers),
         }
     }
@@ -140,7 +140,7 @@ impl World {
         let Some(client) = self.clients.get_mut(&id) else { return };
         let Some(outstanding) = &client.view.outstanding else { return };
         let key = outstanding.operation.key().clone();
-        let hint = client.hint.take().filter(|node| self.servers.contains_key(node));
+        let hint = client.hint.take().filter(|&node| self.servers.contains(node));
         if hint.is_none() {
             client.searches = client.searches.saturating_add(1);
         }

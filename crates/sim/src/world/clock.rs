@@ -64,7 +64,7 @@ impl World {
                 Some(held) => held.timers.get(&(node, timer)).copied(),
                 None => self
                     .servers
-                    .get(&node)
+                    .get(node)
                     .and_then(|server| server.ticket(timer))
                     .map(|ticket| ticket.due_us - self.now_us),
             };
@@ -88,7 +88,7 @@ impl World {
         let before = self.clocks.get(&node).copied().unwrap_or_default();
         self.clocks.insert(node, Clock { election: timeout, ..before });
         let settings = self.settings_of(node);
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.node.set_settings(settings);
         }
         if self.is_timer_set(node, Timer::Election) {

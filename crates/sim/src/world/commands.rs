@@ -122,7 +122,7 @@ impl World {
     }
 
     pub(super) fn existing(&self, node: NodeId) -> Result<&Server, CommandError> {
-        self.servers.get(&node).ok_or(CommandError::UnknownNode(node))
+        self.servers.get(node).ok_or(CommandError::UnknownNode(node))
     }
 
     pub(super) fn crash(&mut self, node: NodeId) -> Result<(), CommandError> {
@@ -142,7 +142,7 @@ impl World {
         self.abandon_write(node);
         self.forget_answers_in(node);
         self.changes += 1;
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.go_down();
         }
     }
@@ -154,7 +154,7 @@ impl World {
         if self.manager.has_stopped(node) {
             return Err(CommandError::NodeStopped(node));
         }
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.come_up();
         }
         self.start(node, true);
@@ -163,7 +163,7 @@ impl World {
 
     fn skip_no_op(&mut self, node: NodeId) -> Result<(), CommandError> {
         self.running(node)?;
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.node.skip_next_no_op();
         }
         Ok(())
@@ -182,7 +182,7 @@ impl World {
         self.settings = *settings;
         for node in self.everyone().iter() {
             let settings = self.settings_of(node);
-            if let Some(server) = self.servers.get_mut(&node) {
+            if let Some(server) = self.servers.get_mut(node) {
                 server.node.set_settings(settings);
             }
         }
@@ -203,7 +203,7 @@ impl World {
     }
 
     fn add_spare(&mut self, node: NodeId) -> Result<(), CommandError> {
-        if self.servers.contains_key(&node) {
+        if self.servers.contains(node) {
             return Err(CommandError::NodeExists(node));
         }
         if self.servers.len() >= MAX_NODES as usize {

@@ -110,7 +110,7 @@ impl World {
     }
 
     fn would_write(&self, node: NodeId, inputs: &[Waiting]) -> bool {
-        let Some(own) = self.servers.get(&node).and_then(Server::node) else { return false };
+        let Some(own) = self.servers.get(node).and_then(Server::node) else { return false };
         // Not the rules of `self.out`: they may be watched, and this step does not really happen.
         let rules = self.rules.clone().map(|rules| rules as _);
         let mut copy = own.clone();
@@ -144,7 +144,7 @@ impl World {
             paused.splice(..0, inputs.into_iter().chain(later).map(|waiting| waiting.input));
             return;
         }
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.node.note_pause();
         }
         self.handle_all(node, inputs);
@@ -162,7 +162,7 @@ impl World {
     }
 
     fn leads(&self, node: NodeId) -> bool {
-        self.servers.get(&node).is_some_and(|server| server.is_up() && server.node.is_leader())
+        self.servers.get(node).is_some_and(|server| server.is_up() && server.node.is_leader())
     }
 
     fn next_beat(&mut self, node: NodeId) -> Option<Ticket> {
@@ -174,7 +174,7 @@ impl World {
     /// A leader that waits for its disk repeats its last message to each follower.
     pub(super) fn beat_while_writing(&mut self, node: NodeId) {
         let at =
-            if self.is_paused(node) { None } else { self.servers.get(&node).map(|server| server.node.at()) };
+            if self.is_paused(node) { None } else { self.servers.get(node).map(|server| server.node.at()) };
         let own = |message: &&Message| message.from == node && Some(message.at) == at;
         for message in self.disks.last_appends.values().filter(own).cloned().collect::<Vec<_>>() {
             self.send(Endpoint::Node(node), Endpoint::Node(message.to), Cargo::Message(message));

@@ -19,7 +19,7 @@ impl World {
             self.crash(node)?;
         }
         let settings = self.settings_of(node);
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.node = Node::spare(node, settings).in_edition(self.setup.edition);
             self.checker.forget_node(node);
         }
@@ -44,7 +44,7 @@ impl World {
         if server.is_up() {
             self.crash(node)?;
         }
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.change_disk(|mut disk| {
                 disk.log.truncate(first);
                 disk

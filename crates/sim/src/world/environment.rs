@@ -92,7 +92,7 @@ impl World {
     /// A node has taken a step, before which it was [ready in](ready_in) the cluster `before`. If it is the highest
     /// member of a new cluster without a leader, its election timer runs out.
     pub(super) fn hurry_first_election(&mut self, node: NodeId, before: Option<ClusterId>) {
-        let now = self.servers.get(&node).and_then(|server| ready_in(&server.node));
+        let now = self.servers.get(node).and_then(|server| ready_in(&server.node));
         if now == before {
             return;
         }

@@ -51,7 +51,8 @@ impl World {
             self.queue.cancel(Some(ticket));
             ticket.due_us - self.now_us
         };
-        for (&id, server) in self.servers.iter_mut() {
+        for server in self.servers.iter_mut() {
+            let id = server.id();
             for timer in TIMERS {
                 if let Some(ticket) = server.set_timer(timer, None) {
                     held.timers.insert((id, timer), stop(ticket));
@@ -145,7 +146,7 @@ impl World {
         if timer == Timer::LeaderAlive {
             // The node may now vote, as if the shortest election timeout had passed. In this time, every lease
             // ends.
-            self.servers.values_mut().for_each(|server| server.node.note_pause());
+            self.servers.iter_mut().for_each(|server| server.node.note_pause());
         }
         self.set_timer(node, timer, None);
         self.feed(node, Input::Timer(timer));

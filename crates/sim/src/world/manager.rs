@@ -171,7 +171,7 @@ impl World {
             return;
         }
         let mut violations = Vec::new();
-        for server in sources.iter().filter_map(|node| self.servers.get(node)) {
+        for server in sources.iter().filter_map(|&node| self.servers.get(node)) {
             let sight = NodeView::of(&server.node, &[], self.last_seq + 1);
             violations.extend(self.checker.close(&sight, &before, &self.lineage, self.now_us));
         }
@@ -248,7 +248,7 @@ impl World {
 
     fn stop_node(&mut self, node: NodeId, job: JobId) -> Option<Done> {
         self.manager.hands.or_default(node).stopped_by = Some(job);
-        let server = self.servers.get(&node)?;
+        let server = self.servers.get(node)?;
         if server.is_up() {
             for (client, seq) in waiting(&server.node) {
                 self.refuse(node, client, seq);
@@ -256,7 +256,7 @@ impl World {
             self.record(|| What::Managed { step: Step::NodeStopped { node } });
             self.take_down(node);
         }
-        let disk = self.servers.get(&node)?.node_or_disk();
+        let disk = self.servers.get(node)?.node_or_disk();
         Some(Done::Stopped(Stopped {
             cluster: disk.cluster(),
             last: disk.log().last(),
@@ -267,14 +267,14 @@ impl World {
 
     /// The data of a stopped node after it has applied its whole log.
     fn state_of(&self, node: NodeId) -> Option<(ClusterId, Arc<Machine>)> {
-        let disk = self.servers.get(&node)?.node_or_disk();
+        let disk = self.servers.get(node)?.node_or_disk();
         let machine = baseline::settled(node, disk.durable(), self.settings);
         disk.cluster().map(|cluster| (cluster, Arc::new(machine)))
     }
 
     fn change_disk(&mut self, node: NodeId, change: impl FnOnce(Durable) -> Durable) {
         self.take_down(node);
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.change_disk(change);
         }
     }
@@ -283,7 +283,7 @@ impl World {
     fn finish_order(&mut self, node: NodeId, job: JobId, step: Step, restarted: bool) -> Option<Done> {
         self.manager.hands.insert(node, Hand { stopped_by: None, finished: job });
         self.record(|| What::Managed { step });
-        let server = self.servers.get_mut(&node)?;
+        let server = self.servers.get_mut(node)?;
         if !server.is_up() {
             server.come_up();
             self.start(node, restarted);

@@ -54,6 +54,7 @@ use crate::queue::{Happening, Queue};
 use crate::requests::Requests;
 use crate::rng::Rng;
 use crate::server::Server;
+use crate::servers::Servers;
 use crate::setup::{NetworkSetup, Setup};
 use crate::stage;
 use crate::statistics::Statistics;
@@ -81,7 +82,7 @@ pub struct World {
     now_us: u64,
     rng: Rng,
     queue: Queue,
-    servers: Table<NodeId, Server>,
+    servers: Servers,
     network: Network,
     flights: Flights,
     clients: Table<ClientId, Client>,
@@ -146,7 +147,7 @@ impl World {
             now_us: 0,
             rng: Rng::new(setup.seed),
             queue: Queue::default(),
-            servers: Table::new(),
+            servers: Servers::default(),
             network: Network::new(setup.network),
             flights: Flights::default(),
             clients: Table::new(),
@@ -204,7 +205,7 @@ impl World {
             self.add_server(Node::spare(id, setup.settings));
         }
         // The checks must have seen the followers when they look for the quorum of a leader's committed entries.
-        let mut everyone: Vec<NodeId> = self.servers.keys().copied().collect();
+        let mut everyone: Vec<NodeId> = self.servers.ids().collect();
         everyone.sort_by_key(|id| setup.stage.get(id).is_some_and(|stage| stage.leads));
         for id in everyone {
             self.start(id, false);
@@ -213,7 +214,7 @@ impl World {
 
     fn add_server(&mut self, node: Node) {
         if self.servers.len() < MAX_NODES as usize {
-            self.servers.or_insert_with(node.id(), || Server::new(node.in_edition(self.setup.edition)));
+            self.servers.add(Server::new(node.in_edition(self.setup.edition)));
         }
     }
 
@@ -279,7 +280,7 @@ impl World {
         let Some(Happening::Flight(id)) = self.queue.peek() else { return None };
         let flight = self.flights.get(id).filter(|flight| flight.fate == Fate::Arrives)?;
         match flight.to {
-            Endpoint::Node(node) => self.servers.get(&node).filter(|server| server.is_up()).map(|_| node),
+            Endpoint::Node(node) => self.servers.get(node).filter(|server| server.is_up()).map(|_| node),
             Endpoint::Client(_) | Endpoint::Manager => None,
         }
     }
@@ -307,7 +308,7 @@ impl World {
         match happening {
             Happening::Flight(id) => self.settle(id),
             Happening::Timer(node, timer) => {
-                if let Some(server) = self.servers.get_mut(&node) {
+                if let Some(server) = self.servers.get_mut(node) {
                     server.set_timer(timer, None);
                 }
                 self.feed(node, Input::Timer(timer));
@@ -334,18 +335,18 @@ impl World {
     }
 
     pub fn servers(&self) -> impl DoubleEndedIterator<Item = &Server> {
-        self.servers.values()
+        self.servers.iter()
     }
 
     #[must_use]
     pub fn server(&self, node: NodeId) -> Option<&Server> {
-        self.servers.get(&node)
+        self.servers.get(node)
     }
 
     /// All nodes, up or down.
     #[must_use]
     pub fn everyone(&self) -> NodeSet {
-        self.servers.keys().copied().collect()
+        self.servers.ids().collect()
     }
 
     /// The messages on their way, by id. Lost messages stay until the time at which they would have arrived.

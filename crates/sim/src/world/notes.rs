@@ -122,7 +122,7 @@ impl World {
 
     /// A node has left a cluster at its epoch boundary. The cluster ends when the first node does this.
     fn note_end(&mut self, node: NodeId, left: ClusterId) {
-        let passed = self.servers.get(&node).and_then(|server| server.durable().passed.get(&left));
+        let passed = self.servers.get(node).and_then(|server| server.durable().passed.get(&left));
         let Some(boundary) = passed.and_then(|passed| passed.log.get(passed.snapshot.last.index)).cloned()
         else {
             return;

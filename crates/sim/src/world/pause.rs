@@ -38,7 +38,7 @@ impl World {
             return Err(CommandError::NodeDown(node));
         }
         let waiting = self.paused.remove(&node).ok_or(CommandError::NodeUp(node))?;
-        if let Some(server) = self.servers.get_mut(&node) {
+        if let Some(server) = self.servers.get_mut(node) {
             server.node.note_pause();
         }
         for input in waiting {

@@ -55,7 +55,7 @@ impl World {
         right: &[RightStep],
         run: impl FnOnce(&mut Node, &Flights, &mut Output),
     ) {
-        let Some(server) = self.servers.get_mut(&id).filter(|server| server.is_up()) else { return };
+        let Some(server) = self.servers.get_mut(id).filter(|server| server.is_up()) else { return };
         let cluster = server.node.cluster();
         let ready = self.environment.first_election_at_once.then(|| ready_in(&server.node));
         let mut out = self.out.take().unwrap_or_default();
@@ -138,7 +138,7 @@ impl World {
         if !self.checking {
             return Vec::new();
         }
-        let Some(server) = self.servers.get(&id) else { return Vec::new() };
+        let Some(server) = self.servers.get(id) else { return Vec::new() };
         let sight = NodeView::of(&server.node, observations, self.last_seq + 1);
         self.checker.look(&sight, &self.lineage, self.now_us)
     }
@@ -148,7 +148,7 @@ impl World {
             let after_us = self.draw(delay);
             return self.run_timer(node, timer, self.by_clock(node, after_us));
         }
-        let earlier = self.servers.get_mut(&node).and_then(|server| server.set_timer(timer, None));
+        let earlier = self.servers.get_mut(node).and_then(|server| server.set_timer(timer, None));
         self.queue.cancel(earlier);
         if let Some(held) = &mut self.held {
             held.timers.remove(&(node, timer));
@@ -162,7 +162,7 @@ impl World {
             held.timers.insert((node, timer), after_us);
             return;
         }
-        let Some(server) = self.servers.get_mut(&node) else { return };
+        let Some(server) = self.servers.get_mut(node) else { return };
         let due_us = self.now_us.saturating_add(after_us);
         self.queue.cancel(server.ticket(timer));
         let ticket = self.queue.push(due_us, Happening::Timer(node, timer));
@@ -172,7 +172,7 @@ impl World {
     /// Whether a timer runs, or will run when the world is released.
     pub(super) fn is_timer_set(&self, node: NodeId, timer: Timer) -> bool {
         let held = self.held.as_ref().is_some_and(|held| held.timers.contains_key(&(node, timer)));
-        held || self.servers.get(&node).is_some_and(|server| server.ticket(timer).is_some())
+        held || self.servers.get(node).is_some_and(|server| server.ticket(timer).is_some())
     }
 
     pub(super) fn stop_timers(&mut self, node: NodeId) {
@@ -317,7 +317,7 @@ impl World {
         match flight.to {
             Endpoint::Node(node) => {
                 let machine = matches!(flight.cargo, Cargo::Order(..) | Cargo::Request(_));
-                (self.servers.get(&node).is_some_and(Server::is_up) && !self.is_clogged(node))
+                (self.servers.get(node).is_some_and(Server::is_up) && !self.is_clogged(node))
                     || (machine && self.manager.has_stopped(node))
             }
             Endpoint::Manager => self.manager.is_up(),
