@@ -198,13 +198,9 @@ pub fn reached(of: &NodeSet, need: usize, matched: impl Fn(NodeId) -> Index) -> 
     if need == 0 {
         return Index::MAX;
     }
-    let mut highest = 0;
-    for &index in &*indexes {
-        if index > highest && indexes.iter().filter(|&&other| other >= index).count() >= need {
-            highest = index;
-        }
-    }
-    highest
+    let Some(behind) = indexes.len().checked_sub(need) else { return 0 };
+    let (_, index, _) = indexes.select_nth_unstable(behind);
+    *index
 }
 
 #[cfg(test)]
