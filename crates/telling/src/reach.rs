@@ -36,7 +36,9 @@ impl Facts<'_> {
     /// Whether messages from one node reach another.
     #[must_use]
     pub fn reaches(&self, from: NodeId, to: NodeId) -> bool {
-        self.sides(&NodeSet::from_iter([from, to])).len() < 2 && !self.cut_links.contains(&(from, to))
+        let groups = self.partition.unwrap_or_default();
+        let sides = groups.iter().filter(|group| group.contains(from) || group.contains(to));
+        sides.count() < 2 && !self.cut_links.contains(&(from, to))
     }
 
     /// Whether messages pass between two nodes in both directions.

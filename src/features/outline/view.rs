@@ -8,7 +8,7 @@
 //!   if there is no leader; `data-members` is separated by spaces);
 //! - in it, a `<button data-node="n1" data-role="leader|follower|candidate|spare|down" data-cluster
 //!   data-epoch data-term data-commit data-log>` for each of its nodes; `data-log` is equal for equal logs;
-//!   the text has the same content in words;
+//!   the last two are left out while time passes under load; the text has the same content in words;
 //! - a `<section data-spares>` with the spare nodes;
 //! - a `<button data-client="k1">` for each client of the user, with what it asked and got;
 //! - a `<button data-message="m17">` for each message in flight while time is paused; `data-flights` on the
@@ -28,6 +28,7 @@ use crate::browser::{focus, focused_id};
 use crate::msg::Msg;
 use crate::session::{Action, Selection};
 use crate::ui::element::{Element, div, el, fragment, p};
+use crate::ui::memo::memo;
 use crate::ui::press::act;
 use crate::ui::words::target;
 
@@ -43,10 +44,30 @@ pub struct Props {
     pub on: Callback<Msg>,
 }
 
+/// What each item needs, so that it can be chosen.
+#[derive(Clone, PartialEq)]
+struct Choice {
+    /// The id of the item at which the Tab key stops.
+    stop: String,
+    selection: Option<Selection>,
+    on: Callback<Msg>,
+}
+
+/// The nodes of a cluster. They change far less often than the time, so they are rendered apart from it.
+#[derive(PartialEq)]
+struct Nodes {
+    nodes: Vec<NodeItem>,
+    choice: Choice,
+}
+
 pub fn outline(props: &Props) -> Html {
     let outline = &props.outline;
     let order = ids(outline);
-    let stop = first_stop(outline, props.selection).unwrap_or_default();
+    let choice = Choice {
+        stop: first_stop(outline, props.selection).unwrap_or_default(),
+        selection: props.selection,
+        on: props.on.clone(),
+    };
     let onkeydown = move |event: KeyboardEvent| walk(&event, &order);
     div("outline")
         .id("outline")
@@ -63,30 +84,30 @@ pub fn outline(props: &Props) -> Html {
             ))
         }))
         .child(props.advice.map(|advice| p("dim small").child(advice)))
-        .children(outline.clusters.iter().map(|cluster| cluster_section(cluster, &stop, props)))
+        .children(outline.clusters.iter().map(|cluster| cluster_section(cluster, &choice, &props.names)))
         .child((!outline.spares.is_empty()).then(|| {
             el("section")
                 .attr("data-spares", "true")
                 .label(t!("Spare nodes"))
                 .child(el("h3").child(t!("Spare nodes")))
-                .children(outline.spares.iter().map(|node| node_button(node, &stop, props)))
+                .children(outline.spares.iter().map(|node| node_button(node, &choice)))
         }))
-        .children(outline.others.iter().map(|node| node_button(node, &stop, props)))
+        .children(outline.others.iter().map(|node| node_button(node, &choice)))
         .child(outline.manager.map(|text| el("p").id("outline-manager").child(text)))
-        .child(clients(&outline.clients, &stop, props))
+        .child(clients(&outline.clients, &choice))
         .child(match &outline.alone {
-            Some((node, known)) => Some(item(Selection::Node(*node), known.clone(), &stop, props).into()),
-            None => outline.flights.map(|count| messages(count, outline, &stop, props)),
+            Some((node, known)) => Some(item(Selection::Node(*node), known.clone(), &choice).into()),
+            None => outline.flights.map(|count| messages(count, outline, &choice)),
         })
         .into()
 }
 
 /// Clients that can be selected are a section. The others are only sentences.
-fn clients(clients: &[ClientItem], stop: &str, props: &Props) -> Html {
+fn clients(clients: &[ClientItem], choice: &Choice) -> Html {
     let client = |ClientItem { id, text }: &ClientItem| match *id {
-        Some(id) => item(Selection::Client(id), text.clone(), stop, props)
-            .key(id.0)
-            .attr("data-client", id.to_string()),
+        Some(id) => {
+            item(Selection::Client(id), text.clone(), choice).key(id.0).attr("data-client", id.to_string())
+        }
         None => el("p").child(text),
     };
     if clients.iter().all(|client| client.id.is_none()) {
@@ -99,7 +120,7 @@ fn clients(clients: &[ClientItem], stop: &str, props: &Props) -> Html {
         .into()
 }
 
-fn cluster_section(cluster: &ClusterItem, stop: &str, props: &Props) -> Html {
+fn cluster_section(cluster: &ClusterItem, choice: &Choice, names: &NodeNames) -> Html {
     let view = &cluster.view;
     let config = &cluster.view.configuration;
     let members: Vec<String> = config.members.iter().map(|node| node.to_string()).collect();
@@ -111,28 +132,32 @@ fn cluster_section(cluster: &ClusterItem, stop: &str, props: &Props) -> Html {
         .attr("data-members", members.join(" "))
         .attr("data-quorum", config.quorum.to_string())
         .attr("data-ended", view.ended.to_string())
-        .label(cluster.line(&props.names))
-        .child(item(Selection::Cluster(view.cluster), cluster.line(&props.names), stop, props))
-        .children(cluster.nodes.iter().map(|node| node_button(node, stop, props)))
+        .label(cluster.line(names))
+        .child(item(Selection::Cluster(view.cluster), cluster.line(names), choice))
+        .child(memo(node_buttons, Nodes { nodes: cluster.nodes.clone(), choice: choice.clone() }))
         .into()
 }
 
-fn node_button(node: &NodeItem, stop: &str, props: &Props) -> Element {
+fn node_buttons(Nodes { nodes, choice }: &Nodes) -> Html {
+    fragment().children(nodes.iter().map(|node| node_button(node, choice))).into()
+}
+
+fn node_button(node: &NodeItem, choice: &Choice) -> Element {
     // Programs know the nodes of a run by their numbers. Only these have a disk.
-    let button = item(Selection::Node(node.id), node.line(), stop, props)
+    let button = item(Selection::Node(node.id), node.line(), choice)
         .key(node.id.0)
         .attr("data-node", if node.disk.is_some() { node.id.to_string() } else { node.name.clone() })
         .attr("data-role", node.role)
         .attr("data-term", node.term.clone());
     let Some(disk) = &node.disk else { return button };
-    button
+    let button = button
         .attr("data-cluster", disk.cluster.map_or_else(String::new, |cluster| cluster.to_string()))
-        .attr("data-epoch", disk.epoch.to_string())
-        .attr("data-commit", disk.commit.to_string())
-        .attr("data-log", disk.log.clone())
+        .attr("data-epoch", disk.epoch.to_string());
+    let Some(progress) = &disk.progress else { return button };
+    button.attr("data-commit", progress.commit.to_string()).attr("data-log", progress.log.clone())
 }
 
-fn messages(flights: usize, outline: &Outline, stop: &str, props: &Props) -> Html {
+fn messages(flights: usize, outline: &Outline, choice: &Choice) -> Html {
     if outline.messages.is_empty() {
         let text = match flights {
             0 => t!("No messages in flight.").to_string(),
@@ -147,21 +172,20 @@ fn messages(flights: usize, outline: &Outline, stop: &str, props: &Props) -> Htm
             el("div").key(flight.0).attr("data-message", flight.to_string()).child(item(
                 Selection::Flight(*flight),
                 text.clone(),
-                stop,
-                props,
+                choice,
             ))
         }))
         .into()
 }
 
-fn item(target: Selection, text: String, stop: &str, props: &Props) -> Element {
+fn item(target: Selection, text: String, choice: &Choice) -> Element {
     let id = id_of(target);
     el("button")
-        .attr("tabindex", if id == stop { "0" } else { "-1" })
+        .attr("tabindex", if id == choice.stop { "0" } else { "-1" })
         .id(id)
         .attr("data-roving", "true")
-        .attr("aria-current", (props.selection == Some(target)).to_string())
-        .on_click(act(&props.on, Action::Select(Some(target))))
+        .attr("aria-current", (choice.selection == Some(target)).to_string())
+        .on_click(act(&choice.on, Action::Select(Some(target))))
         .child(text)
 }
 

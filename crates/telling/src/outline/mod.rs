@@ -60,6 +60,13 @@ pub struct Disk {
     /// `None` for a node that has not entered any cluster.
     pub cluster: Option<ClusterId>,
     pub epoch: Epoch,
+    /// `None` while it changes too fast to read.
+    pub progress: Option<Progress>,
+}
+
+/// How far the log of a node has come.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Progress {
     /// The highest index that it knows to be committed.
     pub commit: Index,
     /// A fingerprint of its log: equal for equal logs.

@@ -22,7 +22,7 @@ use recraft_sim::world::World;
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
 use recraft_words::{NodeNames, t, tn};
 
-use super::{ClientItem, ClusterItem, Disk, NodeItem, Outline};
+use super::{ClientItem, ClusterItem, Disk, NodeItem, Outline, Progress};
 
 /// More entries would take too long to read out. The stage shows fewer.
 const ENTRIES_MAX: Index = 12;
@@ -95,8 +95,10 @@ fn node<'a>(
         details.push(t!("disk: {time}", time = span(*write)));
     }
     details.extend(waits(facts, node, is_moving));
+    let mut progress = None;
     // Under load, logs change too fast to read.
     if !is_moving || world.load().clients == 0 {
+        progress = Some(Progress { commit: node.commit, log: fingerprint(&NodeLog::of(node.disk)) });
         details.extend(log(facts, node));
         details.extend(commits(facts, node));
     }
@@ -106,12 +108,7 @@ fn node<'a>(
         role: roles::title_of(world.server(node.id)?, world),
         term: Some(node.at.term.to_string()),
         details,
-        disk: Some(Disk {
-            cluster: node.cluster,
-            epoch: node.at.epoch,
-            commit: node.commit,
-            log: fingerprint(&NodeLog::of(node.disk)),
-        }),
+        disk: Some(Disk { cluster: node.cluster, epoch: node.at.epoch, progress }),
     })
 }
 
