@@ -1,11 +1,14 @@
 //! An animation of a run. It plays in slow motion up to each caption, and stops there so that you can read.
+//!
+//! At a guided move, the targets glow as in the lab, and a mouse presses them.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Cue;
+use recraft_history::lesson::{Cue, MoveCue};
 use recraft_scene::animate::Animation;
 use recraft_scene::compose::frame;
+use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::motion::Motion;
-use recraft_scene::scene::Scene;
+use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::text::wrap;
 use recraft_scene::view::View;
 use recraft_script::Report;
@@ -28,6 +31,11 @@ const SETTLES_MS: u32 = 640;
 /// The time to read a caption, in milliseconds: a fixed part, and a part for each word.
 const LOOKS_MS: u32 = 700;
 const READS_MS: u32 = 210;
+/// The way of the mouse to a target, and its press, in pictures.
+const REACHES_FRAMES: u32 = 16;
+const PRESSES_FRAMES: u32 = 7;
+/// The radius to which the ring of a press grows, in pixels.
+const RIPPLE: f32 = 20.0;
 
 /// The text size of the captions.
 const LETTERS: f32 = 15.0;
@@ -63,6 +71,15 @@ struct Shooting<'a> {
     at_ms: u32,
     said: Option<&'a Caption>,
     lines: usize,
+    /// `None` unless the latest caption is a move.
+    mouse: Option<Mouse>,
+}
+
+#[derive(Clone, Copy)]
+struct Mouse {
+    tip: Point,
+    /// The radius of the ring around the tip, while it presses.
+    ripple: Option<f32>,
 }
 
 impl<'a> Shooting<'a> {
@@ -75,7 +92,20 @@ impl<'a> Shooting<'a> {
         let mut motion = Motion::new();
         motion.jump(&world, &view, &cue);
         let animation = Animation::new(view.width, view.height + band(lines));
-        Self { report, world, done, style, view, cue, motion, animation, at_ms: 0, said: None, lines }
+        Self {
+            report,
+            world,
+            done,
+            style,
+            view,
+            cue,
+            motion,
+            animation,
+            at_ms: 0,
+            said: None,
+            lines,
+            mouse: None,
+        }
     }
 
     /// Plays up to a moment. If it is far away, the time between is left out.
@@ -109,9 +139,38 @@ impl<'a> Shooting<'a> {
         let view = self.style.view_in(caption.layout, &self.world, &caption.cue);
         self.cue = caption.cue.clone();
         self.said = Some(caption);
-        self.view = View { terms: caption.terms, tidy: true, ..view };
+        self.view = View { terms: caption.terms, ..view }.in_story(&caption.presses);
+        if caption.presses.is_empty() {
+            self.mouse = None;
+        } else {
+            self.cue.your_move = Some(MoveCue::guided(caption.presses.clone()));
+        }
         let words = word_count(&caption.text) as u32;
         self.rest(LOOKS_MS + READS_MS * words);
+        for press in &caption.presses {
+            // A button below the stage is not in the picture.
+            if let Some(target) = self.scene(0).area_of(press.spot) {
+                self.press(target);
+            }
+        }
+    }
+
+    /// Moves the mouse to a target, and presses it.
+    fn press(&mut self, target: Rect) {
+        let corner = pt(0.85 * self.view.width, 0.85 * self.view.height);
+        let from = self.mouse.map_or(corner, |mouse| mouse.tip);
+        // In the middle, the arrow would cover what the press changes.
+        let tip = target.centre().plus(pt(0.25 * target.w, 0.25 * target.h));
+        for frame in 0..=REACHES_FRAMES {
+            let left = 1.0 - frame as f32 / REACHES_FRAMES as f32;
+            self.mouse = Some(Mouse { tip: tip.towards(from, left * left), ripple: None });
+            self.shoot(FRAME_MS);
+        }
+        for frame in 1..=PRESSES_FRAMES {
+            self.mouse = Some(Mouse { tip, ripple: Some(RIPPLE * frame as f32 / PRESSES_FRAMES as f32) });
+            self.shoot(FRAME_MS);
+        }
+        self.mouse = Some(Mouse { tip, ripple: None });
     }
 
     /// Stops the run for this long.
@@ -124,9 +183,18 @@ impl<'a> Shooting<'a> {
         self.shoot(FRAME_MS);
     }
 
+    /// The stage after this much more time.
+    fn scene(&mut self, ms: u32) -> Scene {
+        frame(&self.world, &self.view, &self.cue, &mut self.motion, ms as f32 / 1_000.0)
+    }
+
     /// Adds a picture with this duration.
     fn shoot(&mut self, ms: u32) {
-        let mut scene = frame(&self.world, &self.view, &self.cue, &mut self.motion, ms as f32 / 1_000.0);
+        let mut scene = self.scene(ms);
+        if let Some(Mouse { tip, ripple }) = self.mouse {
+            scene.marks.extend(ripple.map(|radius| Mark::Changed(tip, radius)));
+            scene.marks.push(Mark::Mouse(tip));
+        }
         self.write_below(&mut scene);
         self.animation.push(self.at_ms, &scene);
         self.at_ms += ms;
@@ -153,7 +221,10 @@ fn band(lines: usize) -> f32 {
 
 #[cfg(test)]
 mod tests {
+    use recraft_history::lesson::{Shown, Spot};
+    use recraft_protocol::types::NodeId;
     use recraft_script::{parse, play};
+    use recraft_sim::server::Server;
 
     use super::*;
 
@@ -168,6 +239,24 @@ mod tests {
             assert_eq!(shooting.world.servers().filter(|server| !server.is_up()).count(), given);
         }
         assert_eq!(captions.len(), 2);
+    }
+
+    #[test]
+    fn a_mouse_presses_the_target_of_a_move_before_its_command() {
+        let text = "recraft scenario 1\nnodes 3\nyour move \"Crash it.\"\ncrash n2\nafter 5ms\nsay \"Down.\"";
+        let report = play(&parse(text).unwrap());
+        let captions = captions(&report, 0, report.world.now_us());
+        let mut shooting = Shooting::new(&report, 0, Style::default(), &captions);
+        shooting.go_to(captions[0].at);
+        shooting.read(&captions[0]);
+        let target = shooting.scene(0).area_of(Spot::Node(NodeId(2))).unwrap();
+        assert!(target.holds(shooting.mouse.unwrap().tip));
+        assert!(shooting.cue.glows(Shown::Node(NodeId(2))));
+        assert!(shooting.world.servers().all(Server::is_up));
+
+        shooting.go_to(captions[1].at);
+        shooting.read(&captions[1]);
+        assert!(shooting.mouse.is_none());
     }
 
     #[test]

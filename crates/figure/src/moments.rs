@@ -1,7 +1,7 @@
 //! The moments of a run that are important enough for a picture.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Cue, Layout, Says, Shown, with_node_names};
+use recraft_history::lesson::{Cue, Layout, Press, Says, Shown, with_node_names};
 use recraft_script::Report;
 use recraft_script::lesson::script;
 use recraft_script::player::Telling;
@@ -16,6 +16,8 @@ pub(crate) struct Caption {
     pub(crate) cue: Cue,
     pub(crate) terms: bool,
     pub(crate) layout: Layout,
+    /// What a reader presses here, if it is their move.
+    pub(crate) presses: Vec<Press>,
 }
 
 /// Events with a smaller distance than this are shown as one moment, in microseconds.
@@ -50,6 +52,7 @@ pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption
                 cue,
                 terms: script.shows_terms_at(place),
                 layout: script.layout_at(place),
+                presses: beat.presses().to_vec(),
             });
         }
     }
@@ -77,6 +80,7 @@ fn events(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
                     cue: Cue { named, ..Cue::default() },
                     terms: false,
                     layout: report.layout,
+                    presses: Vec::new(),
                 });
             }
         }

@@ -137,12 +137,8 @@ impl Story {
         with_node_names(text, &self.lesson.script.run.setup.names)
     }
 
-    /// The presses of a guided move. Its outcome is in the script, so a film can show it.
     pub(crate) fn presses(&self, place: usize) -> &[Press] {
-        match self.beat(place).and_then(Beat::your_move) {
-            Some(YourMove::Guided(presses)) => presses,
-            _ => &[],
-        }
+        self.beat(place).map(Beat::presses).unwrap_or_default()
     }
 
     pub(crate) fn layout_at(&self, place: usize) -> Layout {

@@ -202,6 +202,15 @@ impl Beat {
         if let Says::Caption { your_move, .. } = &self.says { your_move.as_ref() } else { None }
     }
 
+    /// The presses of a guided move. Their outcome is in the script, so a film or an animation can show them.
+    #[must_use]
+    pub fn presses(&self) -> &[Press] {
+        match self.your_move() {
+            Some(YourMove::Guided(presses)) => presses,
+            _ => &[],
+        }
+    }
+
     /// The author's words for the button that goes on.
     #[must_use]
     pub fn button(&self) -> Option<&str> {

@@ -85,6 +85,8 @@ pub enum Mark {
     Changed(Point, f32),
     /// The switch of a rule that is off, with its middle and the size of the text beside it.
     Switch(Point, f32),
+    /// In an animation: the arrow of a reader's mouse, with its tip here.
+    Mouse(Point),
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -257,6 +257,7 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Loose(loose) => (format!("loose {}", loose.thing.value), loose.at),
         Mark::Changed(..) => (format!("{:?}", discriminant(mark)), Point::default()),
         Mark::Manager(manager) => ("manager".to_owned(), manager.frame.centre()),
+        Mark::Mouse(tip) => ("mouse".to_owned(), *tip),
         Mark::Tether(_) => ("tether".to_owned(), Point::default()),
         Mark::Refusal(words) => ("refusal".to_owned(), words.at),
         Mark::Region(..) => ("region".to_owned(), Point::default()),

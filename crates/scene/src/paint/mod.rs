@@ -17,6 +17,7 @@ mod hulls;
 mod lines;
 mod logs;
 mod manager;
+mod mouse;
 mod nodes;
 mod regions;
 mod things;
@@ -310,5 +311,6 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Loose(loose) => things::loose(loose, brush),
         Mark::Changed(at, radius) => brush.ring(*at, *radius, Stroke::new(Ink::Text, 2.5)),
         Mark::Switch(at, size) => words::switch(*at, *size, brush),
+        Mark::Mouse(tip) => mouse::mouse(*tip, brush),
     }
 }

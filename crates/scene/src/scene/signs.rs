@@ -69,6 +69,7 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         | Mark::Words(_)
         | Mark::Region(..)
         | Mark::Switch(..)
+        | Mark::Mouse(_)
         | Mark::Loose(_)
         | Mark::Changed(..)
         | Mark::Broken(_) => {}
