@@ -593,7 +593,7 @@ fn the_first_screen_outlasts_a_reload_and_becomes_a_run_only_in_the_sandbox() {
 fn the_names_of_nodes_come_and_go_with_their_run() {
     let tells = |lab: &mut Lab, name: &str| {
         lab.session.refresh();
-        lab.session.feed().lines.iter().any(|line| line.sentence.text.contains(name))
+        lab.session.feed().lines.iter().any(|line| line.sentence().text.contains(name))
     };
     let mut lab = Lab::new(Setting::Page);
     lab.open(of_text(&OWN_LESSON.replace("seed 4", "names n1 \"etcd-0\""), Asker::Reader));

@@ -40,8 +40,8 @@ struct Filter {
 
 impl Filter {
     fn shows(&self, line: &Line) -> bool {
-        (self.details || line.sentence.importance != Importance::Detail)
-            && (self.kinds.is_empty() || self.kinds.contains(&line.sentence.kind))
+        (self.details || line.importance != Importance::Detail)
+            && (self.kinds.is_empty() || self.kinds.contains(&line.kind))
     }
 }
 
@@ -146,7 +146,8 @@ struct LineProps {
 }
 
 fn event_line(props: &LineProps) -> Html {
-    let Line { event, sentence } = &*props.line;
+    let event = &props.line.event;
+    let sentence = props.line.sentence();
     let weight = match sentence.importance {
         Importance::Major => "major",
         Importance::Minor => "minor",

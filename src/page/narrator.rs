@@ -59,7 +59,7 @@ impl Narrator {
     /// Announces the last event at the moment to which the user has gone, however small it is.
     pub fn arrive(&mut self, lines: &[Rc<Line>]) {
         self.skip(lines);
-        self.say(lines.last().map_or(t!("This is the beginning of the run."), |line| &line.sentence.text));
+        self.say(lines.last().map_or(t!("This is the beginning of the run."), |line| &line.sentence().text));
     }
 
     /// Announces nothing of what has happened until now.
@@ -138,7 +138,7 @@ fn sentences(lines: &[Rc<Line>], names: &NodeNames) -> Vec<String> {
                 node,
                 observation: Observation::BecameLeader { how: Leadership::Elected { .. }, .. },
             } => {
-                candidates = candidates.without(&line.sentence.nodes.iter().copied().collect());
+                candidates = candidates.without(&line.sentence().nodes.iter().copied().collect());
                 leaders.insert(*node);
                 won = Some(line);
             }
@@ -146,7 +146,7 @@ fn sentences(lines: &[Rc<Line>], names: &NodeNames) -> Vec<String> {
         }
     }
     let text = |line: &Line| {
-        let whole = &line.sentence.text;
+        let whole = &line.sentence().text;
         match whole.split_once(signs().colon) {
             Some((fact, _reason)) if lines.len() > 1 && !is_urgent(line) => fact.to_owned(),
             _ => whole.clone(),

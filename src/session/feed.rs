@@ -1,28 +1,60 @@
-//! The event list, with one line for each event. Each line is written only once.
+//! The event list, with one line for each event. Each line is written at most once.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::table::SmallSet;
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::event::{Event, What};
-use recraft_telling::words::{Importance, Kind, Sentence, sentence};
+use recraft_telling::words::{Importance, Kind, Sentence, routine_kind, sentence};
 use recraft_words::NodeNames;
 
 /// An event with its sentence.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Line {
     pub event: Event,
-    pub sentence: Sentence,
+    pub kind: Kind,
+    pub importance: Importance,
+    /// A large cluster under load has hundreds of routine events in each frame, and few of them are ever shown. So their
+    /// sentences are written when they are first read.
+    sentence: OnceCell<Sentence>,
+    names: Rc<NodeNames>,
 }
+
+impl PartialEq for Line {
+    fn eq(&self, other: &Self) -> bool {
+        self.event == other.event && self.sentence() == other.sentence()
+    }
+}
+
+impl Eq for Line {}
 
 impl Line {
     pub fn of(event: &Event, names: &NodeNames) -> Self {
-        Self { event: event.clone(), sentence: sentence(event, names) }
+        Self::with_shared_names(event, Rc::new(names.clone()))
+    }
+
+    fn with_shared_names(event: &Event, names: Rc<NodeNames>) -> Self {
+        let event = event.clone();
+        if let Some(kind) = routine_kind(&event) {
+            return Self { event, kind, importance: Importance::Detail, sentence: OnceCell::new(), names };
+        }
+        let said = sentence(&event, &names);
+        Self { event, kind: said.kind, importance: said.importance, sentence: said.into(), names }
+    }
+
+    pub fn sentence(&self) -> &Sentence {
+        self.sentence.get_or_init(|| sentence(&self.event, &self.names))
+    }
+
+    /// The same line with other words.
+    pub fn with_text(&self, text: String) -> Self {
+        Self { sentence: Sentence { text, ..self.sentence().clone() }.into(), ..self.clone() }
     }
 
     pub fn is_major(&self) -> bool {
-        self.sentence.importance == Importance::Major
+        self.importance == Importance::Major
     }
 
     /// Whether it is the response to a request of the user. The clients of a load do not count.
@@ -74,9 +106,10 @@ impl Feed {
             return;
         }
         let lines = Rc::make_mut(&mut self.lines);
+        let names = Rc::new(names.clone());
         for event in events {
-            let line = Rc::new(Line::of(event, names));
-            self.kinds.insert(line.sentence.kind);
+            let line = Rc::new(Line::with_shared_names(event, names.clone()));
+            self.kinds.insert(line.kind);
             lines.push(line);
         }
         if lines.len() > Self::STEPS_KEPT + Self::OTHERS_KEPT + Self::SLACK {
@@ -106,6 +139,9 @@ fn shorten(lines: &mut Vec<Rc<Line>>, steps: usize, others: usize) {
 mod tests {
     use super::*;
     use recraft_protocol::types::NodeId;
+    use recraft_sim::command::Command;
+    use recraft_sim::presets::Preset;
+    use recraft_sim::world::World;
     use recraft_words::NUMBERS;
 
     fn line(seq: u64, importance: Importance) -> Rc<Line> {
@@ -120,8 +156,23 @@ mod tests {
             },
             NUMBERS,
         );
-        line.sentence.importance = importance;
+        line.importance = importance;
         Rc::new(line)
+    }
+
+    #[test]
+    fn a_line_that_is_written_later_has_the_kind_and_importance_of_its_sentence() {
+        let mut world = World::new(Preset::Five.run(1).setup);
+        world.command(Command::Load { clients: 3, pause_us: 10_000 }).unwrap();
+        world.run_until(1_000_000);
+        let mut unwritten = 0;
+        for event in world.events() {
+            let line = Line::of(event, NUMBERS);
+            unwritten += usize::from(line.sentence.get().is_none());
+            assert_eq!(line.sentence(), &sentence(event, NUMBERS));
+            assert_eq!((line.kind, line.importance), (line.sentence().kind, line.sentence().importance));
+        }
+        assert!(2 * unwritten > world.events().count(), "only {unwritten} events are routine");
     }
 
     #[test]

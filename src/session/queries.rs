@@ -34,7 +34,7 @@ impl Session {
         let answers =
             |what: &What| matches!(what, What::ClientAnswered { client: other, .. } if *other == client);
         let answered = self.record.feed.lines.iter().rev().find(|line| answers(&line.event.what));
-        answered.map(|line| line.sentence.text.clone())
+        answered.map(|line| line.sentence().text.clone())
     }
 
     /// How many requests of this page's clients are a part of the run at this moment. In a task, only those of the

@@ -87,7 +87,7 @@ fn put_in<'t, 'a>(text: &'t str, mut argument: impl FnMut(&'t str) -> Option<&'a
     let is_chinese = table::is_chinese();
     let mut seams = Vec::new();
     let mut rest = text;
-    while let Some(at) = rest.find(['{', '}']) {
+    while let Some(at) = rest.bytes().position(|byte| byte == b'{' || byte == b'}') {
         out.push_str(&rest[..at]);
         let brace = &rest[at..=at];
         rest = &rest[at + 1..];

@@ -166,8 +166,11 @@ fn suggestions_split_and_merge_a_cluster_as_in_figure_3() {
     assert_eq!(lines.len(), 2, "{lines:?}");
     for cluster in &outline.clusters {
         assert!(cluster.view.leader.is_some() && !cluster.view.ended, "{lines:?}");
-        let logs: Vec<&str> =
-            cluster.nodes.iter().map(|node| node.disk.as_ref().unwrap().log.as_str()).collect();
+        let logs: Vec<&str> = cluster
+            .nodes
+            .iter()
+            .map(|node| node.disk.as_ref().unwrap().progress.as_ref().unwrap().log.as_str())
+            .collect();
         assert!(logs.iter().all(|log| *log == logs[0]), "{lines:?}: {logs:?}");
     }
     assert!(panels_of(&mut session, Tab::Data).violations == 0);
@@ -303,8 +306,8 @@ fn lost_messages_do_not_hide_other_events_of_a_node() {
     play_for_ms(&mut session, 1000);
     session.act(Action::Select(Some(Selection::Node(node))));
     let Inspected::Node(card) = Inspected::of(&session) else { panic!("the node is selected") };
-    let lost = card.recent.iter().filter(|told| told.sentence.text.contains("is lost"));
-    let lost: Vec<&str> = lost.map(|told| told.sentence.text.as_str()).collect();
+    let lost = card.recent.iter().filter(|told| told.sentence().text.contains("is lost"));
+    let lost: Vec<&str> = lost.map(|told| told.sentence().text.as_str()).collect();
     assert!(matches!(lost.as_slice(), [one] if one.ends_with("more before it)")), "{lost:?}");
     assert!(card.recent.len() > 3, "{:?}", card.recent);
 }

@@ -49,7 +49,7 @@ fn after_a_seek_the_panels_match_a_run_without_seeks() {
         let (there, expected) = (panels_of(&mut session, tab), panels_of(&mut straight, tab));
         let last = |panels: &Panels, steps: bool| -> Vec<String> {
             let of = panels.feed.lines.iter().rev().filter(|line| line.is_major() == steps);
-            of.map(|line| format!("{} {}", line.event.seq, line.sentence.text))
+            of.map(|line| format!("{} {}", line.event.seq, line.sentence().text))
                 .take(if steps { 200 } else { 300 })
                 .collect()
         };

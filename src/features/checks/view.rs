@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::features::ViewProps;
 use crate::features::events::told;
 use crate::session::Selection;
-use crate::session::feed::Line;
 use crate::ui::element::{div, el, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::node_link;
@@ -61,10 +60,10 @@ fn violation(proof: &Proof, props: &ViewProps<Vec<CheckedProperty>>) -> Html {
                 ),
         )
         .child(el("ol").class("evidence").label(t!("The events that prove it")).children(
-            proof.evidence.iter().map(|Line { event, sentence }| {
-                let target = Selection::Event(event.seq);
+            proof.evidence.iter().map(|line| {
+                let target = Selection::Event(line.event.seq);
                 let selected = props.selection == Some(target);
-                el("li").child(told(target, event.at_us, &sentence.text, selected, &props.on))
+                el("li").child(told(target, line.event.at_us, &line.sentence().text, selected, &props.on))
             }),
         ))
         .into()

@@ -79,11 +79,11 @@ impl Words {
         let to_us = (from_us + window.span_us) as u64;
         let mut lines: Vec<Line> = Vec::new();
         let told = session.feed().lines.iter();
-        let told = told.filter(|line| line.sentence.importance != Importance::Detail || line.is_loss());
+        let told = told.filter(|line| line.importance != Importance::Detail || line.is_loss());
         lines.extend(told.filter(|line| (from_us as u64..=to_us).contains(&line.event.at_us)).map(|line| {
             Line {
                 at_us: line.event.at_us,
-                text: line.sentence.text.clone(),
+                text: line.sentence().text.clone(),
                 target: Selection::Event(line.event.seq),
             }
         }));

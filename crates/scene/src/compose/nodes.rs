@@ -2,7 +2,7 @@
 
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, EpochTerm};
+use recraft_protocol::types::{ClusterId, Epoch, EpochTerm};
 use recraft_telling::words::lists::time_in_brief;
 use recraft_words::t;
 
@@ -17,16 +17,20 @@ use crate::thing::Presence;
 use crate::view::{Target, View};
 
 /// The text at the bottom of a node.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Badge {
     full: String,
     /// For a node that is too small for the full text.
     brief: String,
 }
 
+/// The badges of terms that this picture has written. Nearly all nodes of a cluster have the same one.
+type TermBadges = Table<(Option<ClusterId>, Epoch, Option<u64>), Badge>;
+
 pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     // A spare node is smaller than a member, so each size has its own forms of the names.
     let mut names_by_room: Table<u32, ShortNames> = Table::new();
+    let mut terms = TermBadges::new();
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if !scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
@@ -39,8 +43,11 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
         let steps_back = scene.light.node_steps_back(node.id);
         let shows_term = view.terms || is_selected || (subject.cue.shows(Kind::Terms) && !steps_back);
         // On the board, the row has the term.
-        let badge =
-            if subject.board.is_some() { Badge::default() } else { badge(subject, view, node, shows_term) };
+        let badge = if subject.board.is_some() {
+            Badge::default()
+        } else {
+            badge(subject, view, node, shows_term, &mut terms)
+        };
         scene.marks.push(Mark::Node(NodeMark {
             id: node.id,
             name: names.get(node.id).unwrap_or_else(|| node.name.clone()),
@@ -69,8 +76,8 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
 }
 
 fn short_names(subject: &Subject, room: f32) -> ShortNames {
-    let has_own_names = subject.nodes.iter().any(|node| node.name != node.id.to_string());
-    if subject.names.written().is_empty() && has_own_names {
+    let has_own_names = || subject.nodes.iter().any(|node| node.name != node.id.to_string());
+    if subject.names.written().is_empty() && has_own_names() {
         ShortNames::fitting_in_log(room, LEAST_LETTERS, &subject.nodes)
     } else {
         ShortNames::fitting(room, LEAST_LETTERS, subject.names)
@@ -89,7 +96,7 @@ fn timer(subject: &Subject, node: &Node) -> Option<f32> {
     node.timer
 }
 
-fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge {
+fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool, terms: &mut TermBadges) -> Badge {
     if !view.terms {
         if node.role == Role::Learner {
             return Badge { full: t!("learner").to_owned(), brief: String::new() };
@@ -110,7 +117,9 @@ fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool) -> Badge
             Badge { full: text.to_owned(), brief: String::new() }
         }
         Role::Down | Role::Spare => Badge::default(),
-        _ if shows_term => term(subject, node),
+        _ if shows_term => {
+            terms.or_insert_with((node.cluster, node.epoch, node.term), || term(subject, node)).clone()
+        }
         _ => Badge::default(),
     }
 }

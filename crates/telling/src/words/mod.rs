@@ -37,7 +37,7 @@ pub mod turn;
 pub mod violations;
 pub mod worlds;
 
-use recraft_protocol::observation::Observation;
+use recraft_protocol::observation::{CommitEvidence, Observation};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::event::{Event, What};
 use recraft_words::{NodeNames, t};
@@ -164,6 +164,22 @@ pub fn sentence(event: &Event, names: &NodeNames) -> Sentence {
             of_this_run(observed(*node, observation, names), observation, event)
         }
         what => outside::sentence(what, names),
+    }
+}
+
+/// The kind of an event that each follower has for each entry. Its [`sentence`] is a [detail](Importance::Detail), and this
+/// says so without the work of writing it. `None` for all other events.
+#[must_use]
+pub fn routine_kind(event: &Event) -> Option<Kind> {
+    // A broken or changed rule makes any event important.
+    if event.is_overruled || event.rules.acted.is_some() {
+        return None;
+    }
+    let What::Observed { observation, .. } = &event.what else { return None };
+    match observation {
+        Observation::Appended { .. } => Some(Kind::Log),
+        Observation::Committed { how: CommitEvidence::ToldBy(_), .. } => Some(Kind::Commit),
+        _ => None,
     }
 }
 

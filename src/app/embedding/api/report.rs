@@ -96,7 +96,9 @@ fn of_lines(lines: &[Rc<Line>], after: u64, level: Level) -> Vec<Value> {
 
 fn event(line: &Line) -> Value {
     // Programs know the nodes by their numbers.
-    let Line { event, sentence } = &Line::of(&line.event, NUMBERS);
+    let line = Line::of(&line.event, NUMBERS);
+    let event = &line.event;
+    let sentence = line.sentence();
     Value::Record(vec![
         ("seq", Value::count(event.seq)),
         ("ms", Value::ms(event.at_us)),

@@ -154,7 +154,7 @@ fn peers(node: &Node, world: &World) -> Vec<Peer> {
 fn recent(id: NodeId, session: &Session) -> Vec<Rc<Line>> {
     let mut recent: Vec<Rc<Line>> = Vec::new();
     let mut lost = 0;
-    for line in session.feed().lines.iter().rev().filter(|line| line.sentence.nodes.first() == Some(&id)) {
+    for line in session.feed().lines.iter().rev().filter(|line| line.sentence().nodes.first() == Some(&id)) {
         lost += usize::from(line.is_loss());
         if line.is_loss() && lost > 1 {
             continue;
@@ -167,8 +167,8 @@ fn recent(id: NodeId, session: &Session) -> Vec<Rc<Line>> {
     if lost > 1
         && let Some(newest) = recent.iter_mut().find(|line| line.is_loss())
     {
-        let text = t!("{line} ({count} more before it)", line = newest.sentence.text, count = lost - 1);
-        Rc::make_mut(newest).sentence.text = text;
+        let text = t!("{line} ({count} more before it)", line = newest.sentence().text, count = lost - 1);
+        *newest = Rc::new(newest.with_text(text));
     }
     recent
 }

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::features::inspector::cards::{EntryCard, EventCard};
 use crate::features::rules::rule_behind;
 use crate::msg::{Msg, RulesMsg};
-use crate::session::feed::Line;
 use crate::session::{Action, Selection, Travel, time_fact};
 use crate::ui::element::{SLOT, button, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
@@ -18,7 +17,8 @@ use crate::ui::words::milliseconds;
 use super::parts::{heading, titled};
 
 pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
-    let Line { event, sentence } = &card.line;
+    let event = &card.line.event;
+    let sentence = card.line.sentence();
     let role = t!("event {seq}", seq = event.seq);
     let nodes = &sentence.nodes;
     let cluster = sentence.cluster;

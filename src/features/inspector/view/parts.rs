@@ -80,7 +80,13 @@ pub fn recent(lines: &[Rc<Line>], on: &Callback<Msg>) -> Html {
     titled(t!("Latest events"))
         .child(el("ol").class("recent").children(lines.iter().map(|line| {
             let event = Selection::Event(line.event.seq);
-            el("li").key(line.event.seq).child(told(event, line.event.at_us, &line.sentence.text, false, on))
+            el("li").key(line.event.seq).child(told(
+                event,
+                line.event.at_us,
+                &line.sentence().text,
+                false,
+                on,
+            ))
         })))
         .into()
 }
