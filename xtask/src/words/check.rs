@@ -47,9 +47,7 @@ pub struct Findings {
 pub fn translation(file: &Catalogue, template: &Catalogue) -> Findings {
     let mut found = Findings::default();
     let Some(rule) = rule(file) else {
-        found
-            .wrong
-            .push("the header has no Plural-Forms that the lab knows: see docs/translating.md".to_owned());
+        found.wrong.push("the header has no Plural-Forms that the lab knows: see words/README.md".to_owned());
         return found;
     };
     for message in &template.messages {

@@ -1,5 +1,5 @@
 //! `cargo xtask words`: updates the message files in `words/`, and creates the tables for the page. See
-//! `docs/translating.md`.
+//! `words/README.md`.
 
 pub mod check;
 pub mod gather;
@@ -101,7 +101,7 @@ pub fn test() -> Outcome {
     }
     let count = wrong.len();
     Err(Failure::new(format!("{count} things are wrong with the messages:\n  {}", wrong.join("\n  ")))
-        .advice("see docs/translating.md"))
+        .advice("see words/README.md"))
 }
 
 /// Adds the tables of all languages to the page in this folder.

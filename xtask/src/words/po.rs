@@ -62,7 +62,7 @@ impl Catalogue {
         let mut messages = Vec::new();
         for block in blocks(text) {
             let message = message(&block).map_err(|(line, what)| {
-                Failure::new(what).at(format!("{path}:{line}")).advice("see docs/translating.md")
+                Failure::new(what).at(format!("{path}:{line}")).advice("see words/README.md")
             })?;
             messages.extend(message);
         }
