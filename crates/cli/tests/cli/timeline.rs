@@ -99,3 +99,32 @@ fn a_log_without_times_has_no_timeline() {
         assert!(err(&refused).contains("this log has no timeline"), "{}", err(&refused));
     }
 }
+
+#[test]
+fn the_first_page_for_engineers_says_what_its_log_gives() {
+    let page = std::fs::read_to_string(crate::root().join("docs/for-engineers.md")).expect("there is a page");
+    let (_, rest) = page.split_once("```log\n").expect("the page has a log");
+    let (lines, prose) = rest.split_once("```").expect("the log ends");
+    let log = file("log-for-engineers", lines);
+    let assert_both_say = |said: &str, words: &str| {
+        assert!(said.contains(words), "{words}: {said}");
+        assert!(prose.contains(words), "the page does not say: {words}");
+    };
+
+    let story = out(&recraft(&["trace", &log, "--timeline-text"]));
+    for words in ["down (1.7 s)", "no leader for 1.6 s", "b0a19ae7c7324b21 had stopped"] {
+        assert_both_say(&story, words);
+    }
+
+    let play = |experiment: &str| out(&recraft(&["what-if", &file("outage-for-engineers", experiment)]));
+    let experiment = out(&recraft(&["trace", &log, "--experiment"]));
+    assert_both_say(&play(&experiment), "Your outage of 1,606 ms is usual for these timers.");
+
+    // The command line has no menu, so the test writes the two rows that the page compares.
+    let rows = "vary \"Election timeout\"\ncase \"unchanged\"\ncase \"shorter\"\n\
+                set heartbeat 50ms\nset election timeout 500ms to 1s\nend\nn2 times out";
+    let compared = play(&experiment.replace("n2 times out", rows));
+    for median in ["1,215 ms", "620 ms"] {
+        assert_both_say(&compared, median);
+    }
+}
