@@ -1,11 +1,10 @@
-//! The next step after a failed test. The advice comes from two tables, one in `advice.md` and one in the manual.
+//! The next step after a failed test. The advice comes from the tables in `advice.md`.
 
 use crate::student_raft::report::Failure;
 
 use super::output::{Clues, Incident};
 
-const TABLES: &str =
-    concat!(include_str!("advice.md"), "\n", include_str!("../../../../../docs/logs/courses.md"));
+const TABLES: &str = include_str!("advice.md");
 
 /// For a sentence that the table does not have.
 const LIMITS: &str = "The messages show elections and replication, but not what a server applies or saves.";
@@ -88,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_row_of_the_manual_is_found_by_each_of_its_keys() {
+    fn each_row_of_the_advice_is_found_by_each_of_its_keys() {
         assert!(table("Test").count() > 10 && table("The output says").count() > 10);
         for row in table("Test") {
             assert!(!row.keys.is_empty() && row.cells.len() == 1, "{:?}", row.cells);
