@@ -42,7 +42,7 @@ import { partsOf } from "./element/link.js";
   const BESIDE = { wide: 113, narrow: 161 };
   const CAPTIONS = 80;
   /** The lines of a scenario that are shown as captions. */
-  const SAYS = /^[^#"\n]*\b((say|ask)\s*["“]|you are\b)/im;
+  const SAYS = /^[^#"\n]*\b((say|ask|your move)\s*["“]|you are\b)/im;
   /** What Markdown tools leave in a text that they have taken for Markdown. */
   const MARKUP = /<\/?(p|br|em|strong|code|a|ul|ol|li|h\d)\b[^>]*>|&(quot|amp|lt|gt|#\d+);/;
   /** The npm package has the page inside. It leaves here how to open it: see npm/own-page.js. */
