@@ -6,7 +6,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use pulldown_cmark::{Parser, html};
+use pulldown_cmark::{Event, Parser, Tag, TagEnd, html};
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::{preview, project};
@@ -35,10 +35,24 @@ pub fn add_with_pictures(folder: &Path) -> Outcome {
 pub fn add(folder: &Path, text: &str) -> Outcome {
     let frame =
         fs::read_to_string(project::root().join("assets/essay.html")).or_fail("the essay cannot be read")?;
-    let mut body = String::new();
-    html::push_html(&mut body, Parser::new(text));
-    let page = preview::with_address(&frame.replace("<!-- text -->", &body))?;
+    let page = preview::with_address(&frame.replace("<!-- text -->", &as_html(text)))?;
     fs::write(folder.join(format!("{NAME}.html")), page).or_fail("the essay cannot be written")
+}
+
+/// A copy of the lab has no manual beside it, so a link to another page of the manual keeps only its words.
+fn as_html(text: &str) -> String {
+    let mut is_left_out = false;
+    let events = Parser::new(text).filter(|event| match event {
+        Event::Start(Tag::Link { dest_url, .. }) => {
+            is_left_out = dest_url.contains(".md") && !dest_url.contains("://");
+            !is_left_out
+        }
+        Event::End(TagEnd::Link) => !is_left_out,
+        _ => true,
+    });
+    let mut body = String::new();
+    html::push_html(&mut body, events);
+    body
 }
 
 /// Puts each picture into a live figure with its scenario. The options of a block are valid attributes.
@@ -58,4 +72,15 @@ fn with_labs(text: &str) -> Option<String> {
         out += &format!("<recraft-lab lang=en {options}>\n\n{script}{picture}</recraft-lab>{rest}");
     }
     (!out.contains("```recraft")).then_some(out)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_links_into_the_manual_become_plain_words() {
+        assert_eq!(
+            super::as_html("[Times](results.md#split) of [Raft](https://raft.example/a.md)"),
+            "<p>Times of <a href=\"https://raft.example/a.md\">Raft</a></p>\n"
+        );
+    }
 }
