@@ -4,6 +4,24 @@ use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser, in_each_browser_as
 
 use super::host::{ask, frame, open};
 
+/// The number of figures, and the places of three of them.
+const FIGURES: usize = 10;
+const WITHOUT_THE_AND: usize = 6;
+const WITH_THE_AND: usize = 7;
+const CHART: usize = 9;
+
+/// The map leads to the essay.
+fn open_essay(page: &Page) -> Outcome {
+    page.open_as_is("")?;
+    page.find_on_map("watch-a-split")?;
+    page.find("#start-essay")?.click()?;
+    page.wait_until("the pictures for readers without scripts", || {
+        let script =
+            "return [...document.images].filter((image) => image.naturalWidth > 0 && image.alt).length;";
+        Ok(page.script::<usize>(script).ok() == Some(FIGURES))
+    })
+}
+
 /// Waits until a script is true for the `document` of a figure. Chromium's driver does not answer inside the last frame of this
 /// page, so the page looks into its frames.
 fn in_figure(page: &Page, number: usize, script: &str) -> Outcome {
@@ -20,49 +38,78 @@ fn in_figure(page: &Page, number: usize, script: &str) -> Outcome {
     })
 }
 
+fn says(page: &Page, number: usize, text: &str) -> Outcome {
+    in_figure(page, number, &format!("document.body.innerText.includes('{text}')"))
+}
+
+/// A click from a script is like a key, so time waits for Run.
+fn press(page: &Page, number: usize, moves: &[&str]) -> Outcome {
+    for name in moves {
+        let buttons = format!("document.querySelectorAll('#move-{name}:not([aria-disabled])')");
+        in_figure(page, number, &format!("[...{buttons}].map((it) => it.click()).length"))?;
+    }
+    Ok(())
+}
+
 #[test]
-fn the_map_leads_to_the_essay_and_its_challenge_can_be_won() {
+fn the_first_screen_of_the_essay_has_a_whole_figure_in_which_the_reader_writes() {
+    for size in [Size { name: "laptop", width: 1280, height: 720 }, Size::PHONE] {
+        in_each_browser_as(&Look { size, ..Look::default() }, |page| {
+            open_essay(page)?;
+            says(page, 1, "It wants a green apple.")?;
+            let bottom: f64 = page.script(
+                "return document.querySelector('recraft-lab').getBoundingClientRect().bottom + scrollY;",
+            )?;
+            assert!(bottom <= f64::from(size.height), "{}: the figure ends at {bottom}", size.name);
+            press(page, 1, &["k1"])?;
+            says(page, 1, "Now choose a client yourself.")?;
+            press(page, 1, &["k2"])?;
+            says(page, 1, "put plum = yellow. Answer after")
+        });
+    }
+}
+
+#[test]
+fn the_same_cut_breaks_the_apple_only_without_the_and() {
     in_each_browser(|page| {
-        page.open_as_is("")?;
-        page.find_on_map("watch-a-split")?;
-        page.find("#start-essay")?.click()?;
-        page.wait_until("the pictures for readers without scripts", || {
-            let script =
-                "return [...document.images].filter((image) => image.naturalWidth > 0 && image.alt).length;";
-            Ok(page.script::<usize>(script).ok() == Some(8))
-        })?;
-        let says = |number, text: &str| {
-            in_figure(page, number, &format!("document.body.innerText.includes('{text}')"))
-        };
-        let press = |number, id: &str| {
-            in_figure(
-                page,
-                number,
-                &format!(
-                    "[...document.querySelectorAll('{id}:not([aria-disabled])')].map((it) => it.click()).length"
-                ),
-            )
-        };
-        says(1, "The leader is n1.")?;
-        says(7, "The median is lower for “ReCraft")?;
+        open_essay(page)?;
+        press(page, WITHOUT_THE_AND, &["n4", "run"])?;
+        says(page, WITHOUT_THE_AND, "Still one apple.")?;
+        press(page, WITHOUT_THE_AND, &["undo", "n1", "n3", "run"])?;
+        says(page, WITHOUT_THE_AND, "Both sides own the apple.")?;
+
+        press(page, WITH_THE_AND, &["n1", "n3", "run"])?;
+        says(page, WITH_THE_AND, "four votes of six, but it fails")?;
+        press(page, WITH_THE_AND, &["and", "run"])?;
+        says(page, WITH_THE_AND, "That is why both halves must agree.")?;
+        // The main button does not lead into another story.
+        in_figure(page, WITH_THE_AND, "document.querySelector('#lesson-next').textContent === 'Start again'")
+    });
+}
+
+#[test]
+fn the_chart_of_the_essay_has_both_kinds_of_election_and_does_not_take_the_focus() {
+    in_each_browser(|page| {
+        open_essay(page)?;
+        // The text below the chart says "a third" and "a quarter" of these.
+        says(
+            page,
+            CHART,
+            "at once” (142 ms) than for “ReCraft, waits for a timer” (329 ms) and “Manager, waits for a timer” (434 ms)",
+        )?;
         assert_eq!(page.script::<String>("return document.activeElement.localName;")?, "body");
-        for button in ["Cut it in two", "Write to both"] {
-            says(2, button)?;
-            // A caption ignores a press in its first moment, so this presses until the button has changed.
-            let next = "document.querySelector('#lesson-next')";
-            in_figure(page, 2, &format!("{next}.textContent !== '{button}' || {next}.click()"))?;
-        }
-        says(2, "One key now has two values.")?;
-        says(2, "Start again")?;
-        says(5, "a different apple")?;
-        press(5, "#move-n1")?;
-        press(5, "#move-n2")?;
-        // A click from a script is like a key, so time waits for Run.
-        press(5, "#move-run")?;
-        says(5, "fails at the AND")?;
-        press(5, "#move-and")?;
-        press(5, "#move-run")?;
-        says(5, "Solved")
+        Ok(())
+    });
+}
+
+#[test]
+fn a_figure_whose_only_caption_is_a_move_reserves_room_for_it() {
+    in_each_browser(|page| {
+        let code = "recraft scenario 1\nnodes 3\nyour move \"Crash n1.\"\ncrash n1";
+        open(page, "move", &format!("<recraft-lab id=a start=press code='{code}'></recraft-lab>"))?;
+        page.find("#a > iframe")?;
+        assert_eq!(page.script::<u32>("return document.querySelector('#a').offsetHeight;")?, 535);
+        Ok(())
     });
 }
 
