@@ -3,7 +3,7 @@
 //! At a guided move, the targets glow as in the lab, and a mouse presses them.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Cue, MoveCue};
+use recraft_history::lesson::{Cue, MoveCue, Spot};
 use recraft_scene::animate::Animation;
 use recraft_scene::compose::frame;
 use recraft_scene::geometry::{Point, Rect, pt};
@@ -55,7 +55,7 @@ pub fn animation(report: &Report, (from_us, to_us): (u64, u64), title: &str, sty
     } else {
         shooting.play(Moment::after(to_us));
     }
-    shooting.rest(LOOKS_MS);
+    shooting.end();
     shooting.animation.svg(shooting.at_ms, title, style.theme)
 }
 
@@ -71,7 +71,7 @@ struct Shooting<'a> {
     at_ms: u32,
     said: Option<&'a Caption>,
     lines: usize,
-    /// `None` unless the latest caption is a move.
+    /// `None` unless the latest caption is a move with a target in the picture.
     mouse: Option<Mouse>,
 }
 
@@ -140,10 +140,11 @@ impl<'a> Shooting<'a> {
         self.cue = caption.cue.clone();
         self.said = Some(caption);
         self.view = View { terms: caption.terms, ..view }.in_story(&caption.presses);
-        if caption.presses.is_empty() {
-            self.mouse = None;
-        } else {
+        if !caption.presses.is_empty() {
             self.cue.your_move = Some(MoveCue::guided(caption.presses.clone()));
+        }
+        if caption.presses.iter().all(|press| press.spot == Spot::Button) {
+            self.mouse = None;
         }
         let words = word_count(&caption.text) as u32;
         self.rest(LOOKS_MS + READS_MS * words);
@@ -152,7 +153,17 @@ impl<'a> Shooting<'a> {
             if let Some(target) = self.scene(0).area_of(press.spot) {
                 self.press(target);
             }
+            // The commands follow the last press. Until then, only the end of its glow shows that a press has counted.
+            if let Some(your_move) = &mut self.cue.your_move {
+                your_move.guided.retain(|open| open != press);
+            }
         }
+    }
+
+    /// Adds the last picture. Readers who ask for reduced motion see only this one.
+    fn end(&mut self) {
+        self.mouse = None;
+        self.rest(LOOKS_MS);
     }
 
     /// Moves the mouse to a target, and presses it.
@@ -221,7 +232,7 @@ fn band(lines: usize) -> f32 {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::{Shown, Spot};
+    use recraft_history::lesson::Shown;
     use recraft_protocol::types::NodeId;
     use recraft_script::{parse, play};
     use recraft_sim::server::Server;
@@ -251,7 +262,7 @@ mod tests {
         shooting.read(&captions[0]);
         let target = shooting.scene(0).area_of(Spot::Node(NodeId(2))).unwrap();
         assert!(target.holds(shooting.mouse.unwrap().tip));
-        assert!(shooting.cue.glows(Shown::Node(NodeId(2))));
+        assert!(!shooting.cue.glows(Shown::Node(NodeId(2))), "the press has counted");
         assert!(shooting.world.servers().all(Server::is_up));
 
         shooting.go_to(captions[1].at);
