@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::table::SmallSet;
+use recraft_protocol::types::NodeId;
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::event::{Event, What};
 use recraft_telling::words::{Importance, Kind, Sentence, routine_kind, sentence};
@@ -46,6 +47,14 @@ impl Line {
 
     pub fn sentence(&self) -> &Sentence {
         self.sentence.get_or_init(|| sentence(&self.event, &self.names))
+    }
+
+    /// The node that the sentence is about. This does not write the sentence.
+    pub fn first_node(&self) -> Option<NodeId> {
+        match (self.sentence.get(), &self.event.what) {
+            (None, What::Observed { node, .. }) => Some(*node),
+            _ => self.sentence().nodes.first().copied(),
+        }
     }
 
     /// The same line with other words.
@@ -138,7 +147,6 @@ fn shorten(lines: &mut Vec<Rc<Line>>, steps: usize, others: usize) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use recraft_protocol::types::NodeId;
     use recraft_sim::command::Command;
     use recraft_sim::presets::Preset;
     use recraft_sim::world::World;
@@ -169,6 +177,7 @@ mod tests {
         for event in world.events() {
             let line = Line::of(event, NUMBERS);
             unwritten += usize::from(line.sentence.get().is_none());
+            assert_eq!(line.first_node(), sentence(event, NUMBERS).nodes.first().copied());
             assert_eq!(line.sentence(), &sentence(event, NUMBERS));
             assert_eq!((line.kind, line.importance), (line.sentence().kind, line.sentence().importance));
         }

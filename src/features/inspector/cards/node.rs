@@ -154,7 +154,7 @@ fn peers(node: &Node, world: &World) -> Vec<Peer> {
 fn recent(id: NodeId, session: &Session) -> Vec<Rc<Line>> {
     let mut recent: Vec<Rc<Line>> = Vec::new();
     let mut lost = 0;
-    for line in session.feed().lines.iter().rev().filter(|line| line.sentence().nodes.first() == Some(&id)) {
+    for line in session.feed().lines.iter().rev().filter(|line| line.first_node() == Some(id)) {
         lost += usize::from(line.is_loss());
         if line.is_loss() && lost > 1 {
             continue;
