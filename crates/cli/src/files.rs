@@ -153,6 +153,19 @@ pub(crate) fn complain(path: &Path, bad: &Bad) -> Verdict {
     Verdict::BadInput
 }
 
+/// Shows the control characters of a text as `\u{1b}`. From someone else's file, they would be commands to the terminal.
+pub(crate) fn printable(text: &str) -> String {
+    let mut shown = String::with_capacity(text.len());
+    for c in text.chars() {
+        if c.is_control() && !matches!(c, '\n' | '\t') {
+            shown.extend(c.escape_unicode());
+        } else {
+            shown.push(c);
+        }
+    }
+    shown
+}
+
 /// Prints to the standard output. It ignores errors, because a program such as `head` can stop reading early.
 pub(crate) fn print(text: &str) {
     let _ = std::io::stdout().lock().write_all(text.as_bytes());

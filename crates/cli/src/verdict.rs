@@ -19,7 +19,7 @@ impl Verdict {
     /// The verdict of a command. If the command could not do its work, this prints the reason.
     pub(crate) fn of(result: Result<Self, String>) -> Self {
         result.unwrap_or_else(|why| {
-            eprintln!("recraft: {why}");
+            eprintln!("recraft: {}", crate::files::printable(&why));
             Self::BadInput
         })
     }

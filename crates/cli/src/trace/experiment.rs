@@ -50,7 +50,8 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
     let place = choose(analysis, &all, options.outage.as_deref())?;
     let incident = &all[place];
     let when = analysis.clock(incident.gap.from).map(|time| format!(", at {time}")).unwrap_or_default();
-    eprintln!("outage {} of {}{when}: {}", place + 1, all.len(), no_leader(trace, &incident.gap));
+    let what = crate::files::printable(&no_leader(trace, &incident.gap));
+    eprintln!("outage {} of {}{when}: {what}", place + 1, all.len());
 
     if broken(&analysis.findings).next().is_some() {
         eprintln!("this log breaks a rule of Raft; without --experiment, you see which");

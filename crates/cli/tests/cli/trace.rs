@@ -149,3 +149,14 @@ fn a_refused_file_shows_its_first_line_and_the_tried_formats() {
         assert!(err(&output).contains(part), "{}", err(&output));
     }
 }
+
+#[test]
+fn control_characters_of_a_log_do_not_reach_the_terminal() {
+    let log = r#"{"raft-trace":1}
+{"t":0,"node":"a\u001b[2J","event":"state","role":"leader","term":1,"cluster":"c\r\u009b"}
+{"t":1,"node":"b\u0007","event":"state","role":"leader","term":1,"cluster":"c\r\u009b"}
+"#;
+    let said = out(&recraft(&["trace", &file("control-characters", log)]));
+    assert!(said.contains(r"a\u{1b}[2J and b\u{7} were both leader"), "{said}");
+    assert!(!said.contains(|c: char| c.is_control() && c != '\n'), "{said:?}");
+}
