@@ -18,7 +18,7 @@ use crate::msg::{LogMsg, Msg, OutageMsg, Pane, WhatIfMsg};
 use crate::page::Page;
 use crate::session::log::Log;
 use crate::session::{Action, Travel};
-use crate::ui::element::{Element, button, div, el, p, span};
+use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::press::{press, send};
 
 const TIMER_IDS: [&str; 3] = ["outage-heartbeat", "outage-shortest", "outage-longest"];
@@ -123,13 +123,22 @@ pub fn offer(log: &Log, chosen: usize, asking: &Asking, on: &Callback<Msg>) -> O
         return None;
     }
     let next = match log.incidents.get(chosen)?.failover() {
-        Err(unplayable) => p("dim").id("outage-unplayable").child(unplayable.words()),
+        Err(unplayable) => fragment()
+            .child(p("dim").id("outage-unplayable").child(unplayable.words()))
+            .child(way_to_playable(log, on)),
         Ok(failover) if asking.is_open && !Questions::about(&log.trace, failover).is_empty() => {
             questions(log, failover, asking, on)
         }
         Ok(_) => play_button(on),
     };
     Some(div("trace-outage").child(outages(log, chosen, on)).child(next))
+}
+
+/// A log opens at its longest outage, which matters most, even if the lab can play only another one.
+fn way_to_playable(log: &Log, on: &Callback<Msg>) -> Option<Element> {
+    let travel = Action::Travel(Travel::ToEvent(log.playable_outage()?.try_into().ok()?));
+    let way = button("button").id("outage-playable").on_click(press(on, Msg::Act(travel)));
+    Some(way.child(t!("Choose one that it can play")))
 }
 
 fn play_button(on: &Callback<Msg>) -> Element {

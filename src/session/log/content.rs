@@ -89,6 +89,12 @@ impl Log {
         self.incidents.partition_point(|incident| incident.gap.from <= event).saturating_sub(1)
     }
 
+    /// The beginning of the outage that the command line would play.
+    pub fn playable_outage(&self) -> Option<usize> {
+        let main = main_incident(&self.incidents, |incident| incident.failover().is_ok())?;
+        Some(self.incidents[main].gap.from)
+    }
+
     /// The marks on the timeline, each with its event.
     pub fn marks(&self) -> &[(MarkKind, usize)] {
         &self.marks

@@ -112,3 +112,18 @@ fn no_link_is_copied_while_a_new_name_has_an_error() {
         page.wait_for_text("Correct the error first.")
     });
 }
+
+#[test]
+fn an_outage_that_cannot_be_played_leads_to_one_that_can() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=three&panels=0")?;
+        page.open_tool("#menu-trace")?;
+        // The log of m3, which wins after the second outage, is missing.
+        let folder = project::root().join("crates/trace/tests/real/logs/etcd-3-frozen-follower");
+        page.find("#trace-file")?.choose_files(&["m1.log.gz", "m2.log.gz"].map(|name| folder.join(name)))?;
+        page.find("#outage")?.choose("03:47:14.637: m1 had no leader for 873 ms")?;
+        page.find("#outage-unplayable")?;
+        page.find("#outage-playable")?.click()?;
+        page.find("#outage-play").map(drop)
+    });
+}
