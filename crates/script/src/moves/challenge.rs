@@ -75,6 +75,11 @@ impl Challenge {
         &self.lines.task
     }
 
+    /// The lab's own steps in each attempt.
+    pub(super) fn meanwhile(&self) -> &[Step] {
+        &self.lines.meanwhile
+    }
+
     /// A toy has no goal, so nobody wins or loses it.
     #[must_use]
     pub const fn is_toy(&self) -> bool {

@@ -4,7 +4,7 @@ use recraft_history::lesson::YourMove;
 use recraft_words::t;
 
 use super::{Challenge, Ending, presses};
-use crate::model::Scenario;
+use crate::model::{Instruction, Order, Scenario, Who};
 use crate::player::Telling;
 use crate::task::ActionKind;
 use crate::{Warning, play_in_its_edition};
@@ -34,6 +34,7 @@ pub fn review(scenario: &Scenario) -> Review {
     }
     for challenge in Challenge::all(scenario.in_edition(report.run.setup.edition)) {
         review.look_at_actions(&challenge);
+        review.look_at_nodes(&challenge);
         if challenge.is_toy() {
             review.look_at_toy(&challenge);
         } else {
@@ -56,6 +57,9 @@ impl Review {
     /// A kind of action needs a gesture of its own, or a command of the solution for its button.
     fn look_at_actions(&mut self, challenge: &Challenge) {
         let task = challenge.task();
+        if challenge.actions_max() == 0 {
+            self.warn(task.line, t!("with `at most 0 actions`, readers cannot do anything").into());
+        }
         let solution = challenge.solution().unwrap_or_default();
         for &kind in task.allowed.iter().filter(|kind| !kind.has_gesture()) {
             let mut own = solution.iter().filter(|timed| ActionKind::of(&timed.command) == kind);
@@ -65,6 +69,28 @@ impl Review {
                     do_it = kind.label()
                 );
                 self.warn(task.line, what);
+            }
+        }
+    }
+
+    /// In an attempt, a line with an unknown node does not fail. It only has no effect.
+    fn look_at_nodes(&mut self, challenge: &Challenge) {
+        // The solution and the lab's own steps can bring new nodes.
+        let played = challenge.play(challenge.solution().unwrap_or_default());
+        let mut run = challenge.run().clone();
+        run.commands.extend(played.commands);
+        let world = run.play(played.outlook.end_us);
+
+        let task = challenge.task();
+        let of_goals = task.goals.iter().chain(&task.never).map(|goal| (goal.line, goal.condition.nodes()));
+        let of_steps = challenge.meanwhile().iter().map(|step| (step.line, nodes_of(&step.instruction)));
+        for (line, nodes) in of_goals.chain(of_steps) {
+            for who in nodes {
+                if let Who::Node(id) = who
+                    && world.server(*id).is_none()
+                {
+                    self.warn(line, t!("there is no {id}", id = world.names().of(*id)));
+                }
             }
         }
     }
@@ -91,6 +117,25 @@ impl Review {
         if let Some(what) = why_solution_fails(challenge) {
             self.failures.push(Warning { line, what });
         }
+    }
+}
+
+/// The nodes for which a step waits, or to which it gives one of the usual faults.
+fn nodes_of(instruction: &Instruction) -> Vec<&Who> {
+    match instruction {
+        Instruction::Until { condition, .. } => condition.nodes(),
+        Instruction::Do { order, trying: false } => match order {
+            Order::Crash(nodes)
+            | Order::Restart(nodes)
+            | Order::Pause(nodes)
+            | Order::Resume(nodes)
+            | Order::LoseDisk(nodes)
+            | Order::TimeOut(nodes)
+            | Order::Isolate { nodes, .. } => nodes.iter().collect(),
+            Order::Partition(groups) => groups.iter().flatten().collect(),
+            _ => Vec::new(),
+        },
+        _ => Vec::new(),
     }
 }
 

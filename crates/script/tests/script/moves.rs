@@ -129,6 +129,10 @@ fn authors_hear_of_moves_that_readers_cannot_make_or_need_not_make() {
             "failure 11: the solution has more actions",
         ),
         (STOP_THEM.replace("    crash", "    restart"), "failure 10: the solution cannot be played: line 11"),
+        (STOP_THEM.replace("  goal", "meanwhile\nuntil n9 leads\ngoal"), "warning 10: there is no n9"),
+        (STOP_THEM.replace("  goal", "meanwhile\ncrash n8\ngoal"), "warning 10: there is no n8"),
+        (STOP_THEM.replace("  goal", "never n7 is down\ngoal"), "warning 9: there is no n7"),
+        ("your move \"\"\nallow crash\nat most 0 actions\nend".to_owned(), "warning 7: with `at most 0"),
         ("your move \"\"\nallow crash\nhint \"A\"\nend".to_owned(), "warning 7: without a `goal`"),
         (
             "your move \"\"\nallow crash\nsolution\ncrash n9\nend".to_owned(),
