@@ -31,6 +31,8 @@ import { partsOf } from "./element/link.js";
   /** What authors do not put inside a figure, but what follows it on a page. */
   const PAGE = "recraft-lab, h1, h2, main, nav, footer, script[src], p ~ p ~ p";
   const PATIENCE_MS = 30_000;
+  /** How long the program behind a film can load before the reader may try again. */
+  const STALL_MS = 60_000;
   /** How long a frame that has loaded can be silent. */
   const SILENCE_MS = 10_000;
   /** How long a script of the page can take to say what the lab shows. */
@@ -103,6 +105,9 @@ import { partsOf } from "./element/link.js";
     #isThere = false;
     #isHeard = false;
     #silence = 0;
+    #stall = 0;
+    /** Whether the program behind the film takes too long. It goes on loading until the reader tries again. */
+    #isStalled = false;
     /** Which events the page wants. A new frame has to hear it again. */
     #level = null;
     /** Adds the frame of the npm package, whose page is large, when the reader gets to the figure. */
@@ -363,10 +368,15 @@ import { partsOf } from "./element/link.js";
     async #loadProgram() {
       // The film can still be fading after the lab has taken over.
       if (!this.#player) return;
+      if (this.#isStalled) this.#closeFrame(new Error("The lab does not respond."));
       this.#player.say("loading");
       if (!this.#frame) this.#open();
       // The frame is not there if its address is wrong.
       if (!this.#frame) return;
+      this.#stall ||= setTimeout(() => {
+        this.#isStalled = true;
+        this.#player?.say("failed");
+      }, STALL_MS);
       try {
         await this.#wake();
         // Any request starts the program.
@@ -717,8 +727,10 @@ import { partsOf } from "./element/link.js";
       this.#undoFrame?.abort(error);
       this.#frame?.remove();
       clearTimeout(this.#silence);
+      clearTimeout(this.#stall);
+      this.#stall = 0;
       this.#frame = this.#reach = this.#told = this.#moment = this.#takingOver = null;
-      this.#isThere = this.#isHeard = this.#hasTold = this.#cannotStart = false;
+      this.#isThere = this.#isHeard = this.#hasTold = this.#cannotStart = this.#isStalled = false;
       for (const { reject } of this.#waiting.values()) reject(error);
       this.#waiting.clear();
     }

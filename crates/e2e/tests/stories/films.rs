@@ -236,6 +236,31 @@ fn a_question_loads_the_program_and_the_film_stays_usable_if_that_fails() {
 }
 
 #[test]
+fn a_program_that_stalls_loads_again_at_the_next_press() {
+    const STALLS_ONCE: &str = "if (!sessionStorage.stalled) WebAssembly.compileStreaming = () => {
+        sessionStorage.stalled = 1;
+        parent.postMessage('stalled', '*');
+        return new Promise(() => {});
+    };";
+    // The first timer of a minute runs out as soon as the program has stalled.
+    const HURRIES: &str = "const usual = setTimeout;
+        window.setTimeout = (then, ms) => {
+            if (ms === 60000) window.minute ??= then;
+            return usual(then, ms);
+        };
+        addEventListener('message', ({ data }) => data === 'stalled' && minute());";
+    in_each_browser(|page| {
+        let site = Site { first_script: Some(STALLS_ONCE), ..Site::new(tested_page()) };
+        Host { lab: site.start(0)?, script: HURRIES, ..Host::of("stalled", CRASH)? }.open(page)?;
+        wait_for_caption(page, "db is the primary.")?;
+        press(page, ".change")?;
+        wait(page, "part('.status').textContent.includes('did not load')")?;
+        press(page, ".change")?;
+        wait_for_lab(page)
+    });
+}
+
+#[test]
 fn a_page_that_waits_for_the_lab_gets_it_without_a_press() {
     const EARLY: &str = "const lab = document.querySelector('#a');
         lab.addEventListener('recraft-ready', async () => (lab.dataset.heard = (lab.dataset.heard ?? '') + (await lab.step('caption')).nodes.length));";
