@@ -226,6 +226,7 @@ impl Session {
         self.follow_moved_beat();
         self.restore_attempt(saved.attempt);
         self.catch_up_with_cursor();
+        self.recall_end_of_task();
         self.select(selection_of(&saved.selection));
         self.selected.leap(self.history.world());
         self.travel(Travel::Compare(saved.compared));

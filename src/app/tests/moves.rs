@@ -470,3 +470,21 @@ fn a_worksheet_has_the_caption_of_a_move() {
     let sheet = Sheet::of(OnStage { activity: &Activity::Example, session: &session, logs: None });
     assert!(sheet.question.contains("Cut n1 off from the others. What happens next?"), "{}", sheet.question);
 }
+
+#[test]
+fn a_lost_task_is_still_lost_after_a_reload_and_in_a_later_visit() {
+    let text = "recraft scenario 1\nseed 3\nnodes 5\nuntil everything is settled\n\
+        task \"Stop them.\"\nallow crash\nat most 2 actions\ngoal c1 has no leader for 2s";
+    let mut session = own_task(text);
+    press(&mut session, &[1, 2]);
+    for has_ended in [false, true] {
+        assert_eq!(card(&session).rests, has_ended);
+        let mut reloaded = own_task(text);
+        reloaded.restore(session.save(), session.history().clone());
+        assert_eq!(card(&reloaded).rests, has_ended);
+        let mut later = own_task(text);
+        later.continue_attempt(session.attempt().unwrap());
+        assert_eq!(card(&later).rests, has_ended);
+        watch(&mut session);
+    }
+}

@@ -1,5 +1,6 @@
 //! Presses in a task. Each gives an ordinary command, so the judge and the hand-in see the same run as after a form.
 
+use recraft_history::Moment;
 use recraft_history::lesson::{Press, Spot, Verb};
 use recraft_protocol::types::NodeSet;
 use recraft_script::moves::{Outlook, cut_around};
@@ -90,6 +91,18 @@ impl Session {
         if !side.is_empty() && side != self.world().everyone() {
             self.give_in_task(cut_around(side, self.world()));
         }
+    }
+
+    /// The outlook is not stored. Without it, an attempt that has ended would ask for Run again after a reload.
+    pub(in crate::session) fn recall_end_of_task(&mut self) {
+        let (Some(player), Some(last)) = (&self.task, self.history.last_command()) else { return };
+        let has_used_all = player.judge.task().actions_left(&player.verdict) == Some(0);
+        if !has_used_all || !self.can_act_in_task() {
+            return;
+        }
+        let mut history = self.history.clone();
+        history.seek(Moment { at_us: last.at_us, ..history.moment() });
+        self.expect(Outlook::of(history, &player.judge));
     }
 
     fn run_task(&mut self) {

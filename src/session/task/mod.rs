@@ -158,6 +158,7 @@ impl Session {
         self.history.play_to(end.at_us);
         self.history.seek(end);
         self.catch_up_with_cursor();
+        self.recall_end_of_task();
     }
 
     /// Judges the run at the present moment. If the last goal has just been reached, the run stops there.
