@@ -94,7 +94,8 @@ impl App {
         if self.page.is_sandbox() {
             return;
         }
-        if self.page.session.has_task() || self.page.session.has_lesson() {
+        let has_card = self.page.session.has_task() || self.page.session.has_lesson();
+        if has_card && !self.is_in_puzzle() {
             self.page.take_run_to_sandbox();
         } else if self.page.activities.own_run().is_some() {
             self.go_to_own_run();
@@ -107,10 +108,18 @@ impl App {
 
     /// The reader wants to change a node of a story, and to see what follows.
     pub fn play_in_sandbox(&mut self) {
+        if self.is_in_puzzle() {
+            return self.page.complain(t!("Finish the puzzle first. The Sandbox would show its mistake."));
+        }
         self.enter_sandbox();
         self.page.session.leave_script();
         self.page.session.act(Action::SetAutoSpeed);
         self.page.session.act(Action::TogglePlay);
+    }
+
+    /// Whether the reader still looks for the mistake of the run. The Sandbox would name it.
+    fn is_in_puzzle(&self) -> bool {
+        self.page.session.lesson().is_some_and(|card| card.lesson.is_puzzle() && !card.is_over())
     }
 
     /// Goes on with the run of the first screen in the Sandbox.
