@@ -137,7 +137,7 @@ impl Component for App {
         if self.student.is_none() {
             return false;
         }
-        let render = self.handle(msg);
+        let render = self.handle(msg) | self.page.warn_of_storage();
         if render {
             self.is_new.set(false);
         } else {

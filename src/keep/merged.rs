@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 
-use super::{Storage, Student, get, set};
+use super::{Storage, Student, get, note_unstored_work, set};
 
 #[derive(Clone, Copy)]
 pub struct MergedKey(pub(super) &'static str);
@@ -62,12 +62,14 @@ impl<T: Merge> Merged<T> {
     /// `change` returns whether it has changed something that must be stored.
     pub fn change(&mut self, change: impl FnOnce(&mut T) -> bool) {
         self.refresh();
-        if change(&mut self.value)
-            && !self.student.has_left()
-            && let Some(text) = self.value.write()
-            && set(Storage::Local, T::KEY.0, Some(&text))
-        {
+        if !change(&mut self.value) || self.student.has_left() {
+            return;
+        }
+        let Some(text) = self.value.write() else { return };
+        if set(Storage::Local, T::KEY.0, Some(&text)) {
             self.seen = Some(text);
+        } else {
+            note_unstored_work();
         }
     }
 }

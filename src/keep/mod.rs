@@ -9,7 +9,7 @@
 //! | [`Merged`] | the person | become one, by the rule of its [`Merge`] |
 //! | [`TypedText`] | the tab, and the person gets a copy | both stay: each tab shows its own, and can bring the other one back |
 //!
-//! The storage can be full or forbidden. Then everything works until the next reload.
+//! The storage can be full or forbidden. Then everything works until the next reload, and the page warns once.
 
 mod merged;
 mod of_tab;
@@ -20,6 +20,8 @@ pub mod test_storage;
 mod tests;
 mod things;
 mod typed_text;
+
+use std::cell::Cell;
 
 #[cfg(not(test))]
 use crate::browser::storage::{get, keys, set};
@@ -37,6 +39,19 @@ pub use typed_text::{TextKey, TypedText};
 
 /// Of a list of texts, the storage gets the latest ones up to this size, in bytes. Answers and runs need room there, too.
 pub const TEXTS_MAX: usize = 400_000;
+
+thread_local! {
+    static HAS_UNSTORED_WORK: Cell<bool> = const { Cell::new(false) };
+}
+
+/// The browser has refused something that the user would miss.
+pub fn note_unstored_work() {
+    HAS_UNSTORED_WORK.set(true);
+}
+
+pub fn has_unstored_work() -> bool {
+    HAS_UNSTORED_WORK.get()
+}
 
 /// One small value of the person, such as a choice in a menu.
 #[derive(Clone, Copy)]

@@ -4,6 +4,8 @@
 //! two tabs keep two runs. An address that the user opens gets a new entry without a name: it shows what it asks for, and
 //! never a stored run. An embedded lab has none of all this.
 
+use recraft_words::t;
+
 use crate::activity::Activity;
 use crate::browser::{self, Listener};
 use crate::keep::{self, BesideVisits, OfTab};
@@ -20,6 +22,7 @@ pub struct BrowserTab {
     key: String,
     /// The title of the page without that of a lesson.
     title: String,
+    has_warned_of_storage: bool,
     _back: Option<Listener>,
 }
 
@@ -41,6 +44,7 @@ impl Page {
         let tab = BrowserTab {
             key: stored.map_or_else(fresh, str::to_owned),
             title: browser::title(),
+            has_warned_of_storage: false,
             _back: browser::on_entry(move |entry| on.emit(Msg::Entry(entry))),
         };
         let visit = tab.visit_of(&entry).filter(|&number| self.activities.kept(number).is_some());
@@ -76,7 +80,22 @@ impl Page {
         if browser::entry().is_none() && !self.awaits_run && self.activities.has_work(&self.session) {
             self.enter_address(true);
         }
-        self.store();
+        if !self.store() && self.activities.has_work(&self.session) {
+            keep::note_unstored_work();
+        }
+    }
+
+    /// Says once that the browser does not take the user's work. Returns whether it has said so now.
+    pub fn warn_of_storage(&mut self) -> bool {
+        let Some(tab) = &mut self.tab else { return false };
+        if tab.has_warned_of_storage || self.notice.is_some() || !keep::has_unstored_work() {
+            return false;
+        }
+        tab.has_warned_of_storage = true;
+        self.complain(t!(
+            "The storage of your browser is full or blocked. If you reload or close this page, you can lose your work."
+        ));
+        true
     }
 
     /// Where this thing is stored. `None` in an embedded lab.

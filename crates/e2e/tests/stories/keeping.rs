@@ -184,6 +184,31 @@ fn storage_that_is_damaged_full_or_forbidden_costs_only_the_reload() {
 }
 
 #[test]
+fn a_full_storage_gives_one_warning() {
+    const WARNING: &str = "The storage of your browser is full";
+    for storage in ["sessionStorage", "localStorage"] {
+        in_each_browser(|page| {
+            page.open("lesson=stop-a-cluster")?;
+            page.find("#task")?;
+            crash(page, 1)?;
+            assert!(page.all("#notice")?.is_empty());
+            page.script::<()>(&format!(
+                "const {{ setItem }} = Storage.prototype;
+                 Storage.prototype.setItem = function (key, value) {{
+                     if (this === {storage}) throw new DOMException('', 'QuotaExceededError');
+                     setItem.call(this, key, value);
+                 }};"
+            ))?;
+            crash(page, 2)?;
+            page.wait_for_text(WARNING)?;
+            crash(page, 3)?;
+            assert!(page.all("#notice")?.is_empty());
+            Ok(())
+        });
+    }
+}
+
+#[test]
 fn an_embedded_figure_stores_nothing() {
     in_each_browser(|page| {
         page.open_as_is("embed=1&scenario=figure-8")?;
