@@ -9,11 +9,12 @@ use web_sys::{Element, HtmlElement};
 use super::dom::{document, element, target};
 use super::listen::Listener;
 
+/// Back does not get the focus of an answer or a target: the next Enter must lead on.
 const CONTROLS: &str =
-    ":is(button, input, select, textarea, summary, a[href]):not(:disabled, [tabindex='-1'])";
+    ":is(button, input, select, textarea, summary, a[href]):not(:disabled, [tabindex='-1'], #lesson-back)";
 /// After a click, a field must not get the focus: it would take the shortcuts, and open the keyboard of a phone. The
 /// outline would cover the stage.
-const BUTTONS: &str = "button:not(:disabled, [tabindex='-1'], .outline *)";
+const BUTTONS: &str = "button:not(:disabled, [tabindex='-1'], #lesson-back, .outline *)";
 const STAGE: &str = ".stage .view";
 
 /// Where the focus was last.

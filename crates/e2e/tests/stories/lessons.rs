@@ -377,3 +377,14 @@ fn the_sandbox_does_not_show_the_mistake_of_a_puzzle() {
         page.find("#lesson[data-place='2']").map(drop)
     });
 }
+
+#[test]
+fn after_a_click_on_an_answer_the_focus_goes_on_to_the_main_button() {
+    in_each_browser(|page| {
+        page.open_as_is("scenario=chapter-3&step=2")?;
+        choose(page, 0)?;
+        next_beat(page, "n")?;
+        next_beat(page, "n")?;
+        page.find("#lesson-next:focus").map(drop)
+    });
+}
