@@ -121,7 +121,7 @@ pub(super) fn problem(problem: &Problem, draft: &Draft) -> Element {
             .child(with_whole_logs(&objection.why)),
         Problem::Unreadable(Unreadable { line: number, what, wrong, right }) => {
             let lines = el("dl").child(line(t!("Wrong"), wrong));
-            div("refusal")
+            div("refusal unreadable")
                 .child(t!("Line {line}: {what}", line = number, what))
                 .child(lines.child(right.as_ref().map(|right| line(t!("Right"), right))))
         }

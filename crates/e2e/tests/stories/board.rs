@@ -86,6 +86,26 @@ fn the_history_of_a_slide_plays_after_one_paste_and_one_click() {
 }
 
 #[test]
+fn the_error_of_a_half_typed_line_waits_for_a_moment() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=three&seed=1&panels=0")?;
+        page.script::<()>(
+            "addEventListener('animationstart', ({ target }) => {
+                 if (!target.matches('.refusal')) return;
+                 target.getAnimations().forEach((animation) => (animation.currentTime = 0));
+                 window.firstOpacity = getComputedStyle(target).opacity;
+             });",
+        )?;
+        paste_logs(page, "1 1\n1 1 lea")?;
+        crate::keeping::wait_until(page, "window.firstOpacity === '0'")?;
+        crate::keeping::wait_until(
+            page,
+            "getComputedStyle(document.querySelector('.refusal')).opacity === '1'",
+        )
+    });
+}
+
+#[test]
 fn a_pasted_table_keeps_its_names_and_an_error_hides_the_answers() {
     in_each_browser(|page| {
         page.open_as_is("preset=three&seed=1&panels=0")?;
