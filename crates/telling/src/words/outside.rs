@@ -43,7 +43,7 @@ pub(super) fn sentence(what: &What, names: &NodeNames) -> Sentence {
         What::Crashed { node } => Sentence::major(
             Kind::Fault,
             nodes([*node]),
-            t!("{node} crashes: its disk is kept, but everything in memory is lost", node = names.of(node)),
+            t!("{node} crashes: everything that is not on its disk is lost", node = names.of(node)),
         ),
         What::EntriesLost { node, first, last } => Sentence::major(
             Kind::Fault,
