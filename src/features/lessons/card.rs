@@ -422,7 +422,7 @@ fn next_word(card: &LessonCard, has_gone_wrong: bool) -> &str {
     if !card.ends_side_road() {
         return word_for_next(&card.lesson, card.place);
     }
-    if has_gone_wrong { t!("Go back, and do it right") } else { t!("Rewind, and go on") }
+    if has_gone_wrong { t!("Go back, and do it right") } else { t!("Return to the story") }
 }
 
 /// The button with which the reader goes on with the run, without captions.

@@ -29,7 +29,7 @@ fn read_to_the_end(page: &Page) -> Outcome<String> {
 const BUTTONS: [&str; 17] = [
     "Add clients",
     "Show me",
-    "Rewind, and go on",
+    "Return to the story",
     "Try it",
     "Show me",
     "Go back, and do it right",
@@ -39,7 +39,7 @@ const BUTTONS: [&str; 17] = [
     "Show me",
     "Show me",
     "Show me",
-    "Rewind, and go on",
+    "Return to the story",
     "Next",
     "Show me",
     "Show me",

@@ -215,7 +215,7 @@ pub fn missing_rule(mistake: Mistake) -> &'static str {
         Mistake::ForgetLogAtRestart => t!("remember your log"),
         Mistake::MajorityOffByOne => t!("more than half must agree"),
         Mistake::ChangeBeforeCommitInTerm => t!("first commit, then change members"),
-        Mistake::AddWithoutLargerQuorum => t!("more members, more votes"),
+        Mistake::AddWithoutLargerQuorum => t!("add members in two steps"),
         Mistake::ElectSplitWithOldQuorum => t!("votes from every group"),
         Mistake::ElectByAppendedSplitNew => t!("no election before N is committed"),
         Mistake::CommitJointWithOneSub => t!("a majority must have J"),
