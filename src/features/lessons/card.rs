@@ -38,6 +38,8 @@ use crate::ui::notice::way_home;
 use crate::ui::press::{act, icon_button, press};
 use crate::ui::rows::{Room, Rows, Ways, are_short};
 
+use super::course::{is_on_path, stop_of};
+
 /// What the button at the end of a lesson does.
 #[derive(Clone, Copy)]
 pub enum After<'a> {
@@ -106,8 +108,11 @@ pub fn heading(card: &LessonCard, activity: &Activity, on: &Callback<Msg>) -> He
             .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
     });
     let title = match level::number(card) {
-        Some(number) => t!("Level {number}: {title}", number, title = card.lesson.title),
-        None => card.lesson.title.clone(),
+        // The path leads past the first levels, so a number would make the reader look for them.
+        Some(number) if !is_on_path(&card.lesson.name) => {
+            t!("Level {number}: {title}", number, title = card.lesson.title)
+        }
+        _ => card.lesson.title.clone(),
     };
     let progress = has_progress.then(|| Progress { page: (before + 1).min(pages), pages });
     Heading { title, progress, button: edit, close }
@@ -139,10 +144,7 @@ pub fn lesson(
         .id("lesson-says")
         .attr("aria-live", "polite")
         .attr("aria-atomic", "true")
-        .child(
-            card.is_between
-                .then(|| p("meanwhile").attr("aria-hidden", "true").child(t!("Playing: {what}", what = now))),
-        )
+        .child(meanwhile(card, activity, now))
         .child(match your_move {
             Some(your_move) => moves::words(your_move, said, names),
             None => fragment().child(said),
@@ -167,6 +169,20 @@ pub fn lesson(
         .class_if("answered", matches!(card.says(), Some(Says::Answer { .. })))
         .child(heading)
         .child(rows.draw())
+}
+
+/// What replaces the caption while the run plays on.
+fn meanwhile(card: &LessonCard, activity: &Activity, now: &str) -> Option<Element> {
+    if !card.is_between {
+        return None;
+    }
+    // The headline of the Sandbox has terms that the path has not taught.
+    let text = if stop_of(activity).is_some_and(is_on_path) {
+        t!("Playing…").to_owned()
+    } else {
+        t!("Playing: {what}", what = now)
+    };
+    Some(p("meanwhile").attr("aria-hidden", "true").child(text))
 }
 
 /// The buttons that lead out of the lesson.
