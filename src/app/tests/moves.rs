@@ -7,6 +7,7 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::view::View;
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
+use recraft_script::moves::{Choice, instruction};
 use recraft_script::task::Judge;
 use recraft_script::{parse, play};
 use recraft_sim::command::Command;
@@ -487,4 +488,12 @@ fn a_lost_task_is_still_lost_after_a_reload_and_in_a_later_visit() {
         assert_eq!(card(&later).rests, has_ended);
         watch(&mut session);
     }
+}
+
+#[test]
+fn the_instruction_of_a_challenge_names_its_clients_too() {
+    let session = at("chapter-3", lesson("chapter-3").script.beats.len());
+    let choice = Choice::Free { tool: Some(Verb::CutOff) };
+    let text = instruction(&card(&session).presses, choice, session.names()).unwrap().text;
+    assert_eq!(text, "Press a node to cut it off, or a client");
 }

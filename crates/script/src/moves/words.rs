@@ -104,6 +104,9 @@ pub fn instruction(presses: &[Press], choice: Choice, names: &NodeNames) -> Opti
         (Verb::SwitchRule, _) => t!("Press the AND to switch it").into(),
         (Verb::Other, _) => return None,
     };
+    if is_any_node && on_stage().any(|press| matches!(press.spot, Spot::Client(_))) {
+        return Some(Instruction { verb, text: t!("{press}, or a client", press = text) });
+    }
     Some(Instruction { verb, text })
 }
 
