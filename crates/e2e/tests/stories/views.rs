@@ -100,3 +100,24 @@ fn the_time_axis_of_the_charts_is_in_sight_on_a_laptop() {
         Ok(())
     });
 }
+
+#[test]
+fn all_tabs_and_the_clock_fit_beside_the_side_column() {
+    in_each_browser(|page| {
+        for language in ["en", "es"] {
+            page.open(&format!("preset=five&seed=1&lang={language}"))?;
+            for width in [900, 1000, 1280, 1600] {
+                page.resize(Size { name: "laptop", width, height: 700 })?;
+                page.wait_until(&format!("rows that fit at {width} px in {language}"), || {
+                    page.script(&format!(
+                        "const fits = (row) => row.scrollWidth <= row.clientWidth;
+                         const box = (css) => document.querySelector(css)?.getBoundingClientRect();
+                         const overlaps = box('.dock .strip').right > box('.beside-title')?.left + 1;
+                         return innerWidth === {width} && !overlaps && [...document.querySelectorAll('.dock .strip, .controls')].every(fits);"
+                    ))
+                })?;
+            }
+        }
+        Ok(())
+    });
+}
