@@ -216,7 +216,7 @@ fn sharing(lectures: &Lectures, on: &Callback<Msg>) -> Element {
                 text: text.clone(),
                 verb: t!("Copy link"),
                 is_primary: false,
-                next: None,
+                next: qr::warning_for_copy(text),
             };
             part = part
                 .child(p("dim").child(t!(

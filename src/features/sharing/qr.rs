@@ -62,6 +62,14 @@ pub(super) fn or_file(why: &'static str, form: &Form, page: &Page) -> Element {
         .child(p("said").role("status").child(&form.said))
 }
 
+/// What a teacher must know after copying a link for students.
+pub fn warning_for_copy(link: &str) -> Option<&'static str> {
+    if others_can_open(link) {
+        return None;
+    }
+    Some(t!("Copied. This link works only on your computer. For your students, put the lab on a web server."))
+}
+
 /// Whether the address leads to the same page on the phone of a student.
 fn others_can_open(link: &str) -> bool {
     let host = link.strip_prefix("https://").or(link.strip_prefix("http://"));
@@ -91,12 +99,13 @@ fn picture(code: &QrCode) -> Element {
 
 #[cfg(test)]
 mod tests {
-    use super::others_can_open;
+    use super::{others_can_open, warning_for_copy};
 
     #[test]
     fn only_an_address_on_a_web_server_has_a_qr_code() {
         for link in ["https://lab.example/?lesson=a", "http://192.0.2.7:8080/#scenario=localhost"] {
             assert!(others_can_open(link), "{link}");
+            assert_eq!(warning_for_copy(link), None);
         }
         for link in [
             "http://localhost:8080/",
@@ -107,6 +116,7 @@ mod tests {
             "blob:https://lab.example/1",
         ] {
             assert!(!others_can_open(link), "{link}");
+            assert!(warning_for_copy(link).is_some_and(|text| text.contains("only on your computer")));
         }
     }
 }

@@ -57,7 +57,7 @@ pub(super) fn section(link: &AttrValue, they_get: &'static str, on: &Callback<Ms
         text: link.clone(),
         verb: t!("Copy link"),
         is_primary: false,
-        next: None,
+        next: qr::warning_for_copy(link),
     };
     let code = match qr::code(&Link::Made(link.clone())) {
         Ok(code) => el("details").child(el("summary").id("show-qr").child(t!("Show a QR code"))).child(code),

@@ -350,7 +350,7 @@ fn codes(code: &str, on: &Callback<Msg>) -> Element {
             button("button")
                 .id("hand-in-save")
                 .on_click(press(on, Msg::HandIn(HandInMsg::Save)))
-                .child(t!("Save as file")),
+                .child(t!("Save as a file")),
         )
         .child(field(
             "hand-in-link",

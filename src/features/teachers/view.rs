@@ -7,6 +7,7 @@ use recraft_worker::Exam;
 use yew::prelude::*;
 
 use crate::browser::{self, Home, value_of};
+use crate::features::sharing::qr;
 use crate::msg::{Dialog, Msg, TeachersMsg};
 use crate::page::library::Library;
 use crate::ui::checkbox::checkbox;
@@ -97,13 +98,14 @@ fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
     let has_address = browser::home() != Home::Package;
     let link = if has_address { state.link(library.templates().len()) } else { None };
     let link = link.map(|link| {
+        let link = browser::address() + &link;
         component::<CopyField>(copy_field::Props {
             id: "teachers-link",
             label: t!("The link for your students"),
-            text: (browser::address() + &link).into(),
+            next: qr::warning_for_copy(&link),
+            text: link.into(),
             verb: t!("Copy link"),
             is_primary: true,
-            next: None,
         })
     });
     let is_level = library
