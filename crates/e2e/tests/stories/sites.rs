@@ -40,7 +40,7 @@ fn with_copied_lab(generator: &str, name: &str, place: &str) -> Outcome<PathBuf>
 
 /// A command of the manual, in a folder where the package is installed.
 fn npx(folder: &Path, line: &str) -> Command {
-    let words = line.strip_prefix("npx ./recraft-lab.tgz ").expect("it is a command of the package");
+    let (_, words) = line.split_once(" ./recraft-lab.tgz ").expect("it is a command of the package");
     let mut node = command("node");
     node.arg("node_modules/recraft-lab/bin/recraft-lab.js").args(words.split(' ')).current_dir(folder);
     node
@@ -207,7 +207,8 @@ fn the_steps_for_authors_give_a_film() {
         let commands = blocks(FOR_AUTHORS, "sh");
         run_aside(&mut npx(&folder, commands[0]))?;
         write(&folder, &[("crash.scenario", blocks(FOR_AUTHORS, "recraft text")[0])])?;
-        let printed = npx(&folder, commands[1]).output().or_fail("Node does not start")?;
+        let film = commands[1].strip_suffix(" > element.txt").expect("the element goes into a file");
+        let printed = npx(&folder, film).output().or_fail("Node does not start")?;
         assert!(printed.status.success(), "{}", String::from_utf8_lossy(&printed.stderr));
         let figure = format!("<link rel=icon href='data:,'>{}", String::from_utf8_lossy(&printed.stdout));
         let html = blocks(FOR_AUTHORS, "html")[0].replace("<!-- Paste the element here. -->", &figure);
