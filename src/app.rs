@@ -137,7 +137,9 @@ impl Component for App {
         if self.student.is_none() {
             return false;
         }
-        let render = self.handle(msg) | self.page.warn_of_storage();
+        let has_changed = self.handle(msg);
+        let has_warned = self.page.warn_of_unstored_work();
+        let render = has_changed || has_warned;
         if render {
             self.is_new.set(false);
         } else {

@@ -86,7 +86,7 @@ impl Page {
     }
 
     /// Says once that the browser does not take the user's work. Returns whether it has said so now.
-    pub fn warn_of_storage(&mut self) -> bool {
+    pub fn warn_of_unstored_work(&mut self) -> bool {
         let Some(tab) = &mut self.tab else { return false };
         if tab.has_warned_of_storage || self.notice.is_some() || !keep::has_unstored_work() {
             return false;
