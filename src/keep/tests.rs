@@ -109,6 +109,17 @@ fn a_full_storage_costs_no_text_of_another_tab_and_none_of_this_page() {
 }
 
 #[test]
+fn only_a_typed_text_that_is_not_stored_calls_for_a_warning() {
+    let mut editor = editor_in(0);
+    editor.set("stored".to_owned());
+    make_full(true);
+    editor.replace("an example".to_owned());
+    assert!(!has_unstored_work());
+    editor.set("an example, and more".to_owned());
+    assert!(has_unstored_work());
+}
+
+#[test]
 fn the_storage_gets_the_latest_texts_that_fit() {
     let texts = ["a".repeat(TEXTS_MAX - 10), "b".repeat(20), "c".into()];
     assert_eq!(those_that_fit(&texts), [&texts[0], "c"]);

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 
 use recraft_sim::code_of_record;
 
-use super::{OfTab, Storage, get, set, those_that_fit};
+use super::{OfTab, Storage, get, note_unstored_work, set, those_that_fit};
 
 /// Separates the earlier texts in the storage. A keyboard does not type it.
 const BETWEEN: &str = "\u{1e}";
@@ -180,6 +180,9 @@ impl TypedText {
             set(Storage::Local, &self.key.0, latest);
         }
         self.seen = Shared::read(&self.key);
+        if self.shown.is_work() && !self.seen.has(&self.shown.text) {
+            note_unstored_work();
+        }
     }
 }
 
