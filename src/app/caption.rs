@@ -75,9 +75,7 @@ impl App {
             _ if self.panels.task.is_some() => {
                 tasks::card::heading(&self.page.session.title(), self.page.activity(), on)
             }
-            Some(card) if !self.page.session.has_chosen_node() => {
-                card::heading(card, self.page.activity(), on)
-            }
+            Some(card) if !self.page.session.has_chosen_node() => card::heading(card, &self.page),
             _ => you::card::heading(self.page.session.you()?, self.page.session.names()),
         };
         Some(heading.draw(self.page.places.presenting, on))

@@ -117,9 +117,8 @@ impl App {
         self.page.session.act(Action::TogglePlay);
     }
 
-    /// Whether the reader still looks for the mistake of the run. The Sandbox would name it.
     fn is_in_puzzle(&self) -> bool {
-        self.page.session.lesson().is_some_and(|card| card.lesson.is_puzzle() && !card.is_over())
+        self.page.session.lesson().is_some_and(|card| card.hides_mistake())
     }
 
     /// Goes on with the run of the first screen in the Sandbox.

@@ -27,6 +27,7 @@ use crate::features::introductions;
 use crate::features::moves::card as moves;
 use crate::features::you::level;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
+use crate::page::Page;
 use crate::page::library::scenario;
 use crate::page::opening::FORWARD;
 use crate::session::{Action, LessonCard, LessonStep, MoveCard, MoveKind, MoveStep};
@@ -90,7 +91,9 @@ pub struct Around<'a> {
     pub names: Names<'a>,
 }
 
-pub fn heading(card: &LessonCard, activity: &Activity, on: &Callback<Msg>) -> Heading {
+pub fn heading(card: &LessonCard, page: &Page) -> Heading {
+    let activity = page.activity();
+    let on = &page.on;
     let (label, title) = if activity.question().is_some() {
         (t!("Stop practising"), t!("Stop practising; the run stays open"))
     } else if activity.is_scenario() {
@@ -98,8 +101,11 @@ pub fn heading(card: &LessonCard, activity: &Activity, on: &Callback<Msg>) -> He
     } else {
         (t!("Close the lesson"), t!("Close the lesson; its run stays open"))
     };
-    let close =
-        Close { id: "lesson-close", label, title, sends: Msg::Act(Action::Lesson(LessonStep::Close)) };
+    let close = if card.hides_mistake() && page.embedded.is_none() {
+        Close { id: "lesson-close", label, title: label, sends: Msg::Sandbox }
+    } else {
+        Close { id: "lesson-close", label, title, sends: Msg::Act(Action::Lesson(LessonStep::Close)) }
+    };
     let (before, pages) = pages(card);
     let has_progress = pages > 0 && activity.question().is_none();
     let edit = (activity.asker() == Some(Asker::Author)).then(|| {

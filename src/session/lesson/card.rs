@@ -45,6 +45,11 @@ impl LessonCard {
         !self.left && self.place >= self.lesson.script.beats.len()
     }
 
+    /// Whether the reader of a puzzle still looks for the mistake of its run. The Sandbox would name it.
+    pub fn hides_mistake(&self) -> bool {
+        self.lesson.is_puzzle() && !self.is_over()
+    }
+
     /// Whether the shown caption is the last one, and neither the run nor a text or a task follows it.
     pub fn has_nothing_more(&self) -> bool {
         !self.left && self.lesson.ends_with(self.place) && self.fork.is_none() && self.task.is_none()

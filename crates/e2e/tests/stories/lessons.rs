@@ -370,11 +370,14 @@ fn the_sandbox_does_not_show_the_mistake_of_a_puzzle() {
     in_each_browser(|page| {
         page.open("lesson=20-puzzle-two-leaders&step=3")?;
         page.find("#lesson[data-place='2']")?;
-        page.find("#sandbox-button")?.click()?;
-        page.find("#sandbox-button[aria-current]")?;
-        assert!(page.all("#mistaken")?.is_empty());
-        crate::keeping::go(page, -1)?;
-        page.find("#lesson[data-place='2']").map(drop)
+        for way_out in ["#sandbox-button", "#lesson-close"] {
+            page.find(way_out)?.click()?;
+            page.find("#sandbox-button[aria-current]")?;
+            assert!(page.all("#mistaken")?.is_empty(), "{way_out}");
+            crate::keeping::go(page, -1)?;
+            page.find("#lesson[data-place='2']")?;
+        }
+        Ok(())
     });
 }
 
