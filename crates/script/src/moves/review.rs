@@ -1,10 +1,12 @@
 //! Tells authors what is wrong with their moves. Only the run shows it, so this plays the scenario and each solution.
 
 use recraft_history::lesson::YourMove;
+use recraft_protocol::types::NodeId;
+use recraft_sim::command::Command;
 use recraft_words::t;
 
 use super::{Challenge, Ending, presses};
-use crate::model::{Instruction, Order, Scenario, Who};
+use crate::model::{Instruction, Order, Scenario, Step, Who};
 use crate::player::Telling;
 use crate::task::ActionKind;
 use crate::{Warning, play_in_its_edition};
@@ -81,6 +83,9 @@ impl Review {
         run.commands.extend(played.commands);
         let world = run.play(played.outlook.end_us);
 
+        // A step that the solution does not reach can still bring a node in another attempt.
+        let added: Vec<NodeId> = challenge.meanwhile().iter().filter_map(new_spare).collect();
+
         let task = challenge.task();
         let of_goals = task.goals.iter().chain(&task.never).map(|goal| (goal.line, goal.condition.nodes()));
         let of_steps = challenge.meanwhile().iter().map(|step| (step.line, nodes_of(&step.instruction)));
@@ -88,6 +93,7 @@ impl Review {
             for who in nodes {
                 if let Who::Node(id) = who
                     && world.server(*id).is_none()
+                    && !added.contains(id)
                 {
                     self.warn(line, t!("there is no {id}", id = world.names().of(*id)));
                 }
@@ -120,7 +126,14 @@ impl Review {
     }
 }
 
-/// The nodes for which a step waits, or to which it gives one of the usual faults.
+fn new_spare(step: &Step) -> Option<NodeId> {
+    match step.instruction {
+        Instruction::Do { order: Order::Plain(Command::AddSpare { node }), .. } => Some(node),
+        _ => None,
+    }
+}
+
+/// The nodes for which a step waits, which it asks, or to which it gives one of the usual faults.
 fn nodes_of(instruction: &Instruction) -> Vec<&Who> {
     match instruction {
         Instruction::Until { condition, .. } => condition.nodes(),
@@ -133,6 +146,10 @@ fn nodes_of(instruction: &Instruction) -> Vec<&Who> {
             | Order::TimeOut(nodes)
             | Order::Isolate { nodes, .. } => nodes.iter().collect(),
             Order::Partition(groups) => groups.iter().flatten().collect(),
+            Order::Links { links, .. } => {
+                links.iter().flat_map(|link| link.to.iter().chain([&link.from])).collect()
+            }
+            Order::AskAt { node, .. } => vec![node],
             _ => Vec::new(),
         },
         _ => Vec::new(),

@@ -106,6 +106,8 @@ fn authors_hear_of_moves_that_readers_cannot_make_or_need_not_make() {
         all.collect::<Vec<_>>().join("\n")
     };
     assert_eq!(told(STOP_THEM), "");
+    let in_another_attempt = "meanwhile\nuntil n5 is down\nadd spare n6\nuntil n6 is spare\ngoal";
+    assert_eq!(told(&STOP_THEM.replace("  goal", in_another_attempt)), "");
     for (lines, what) in [
         ("your move \"\"\nafter 1s\ncrash n1".to_owned(), "warning 7: this move has no gesture"),
         ("your move \"\"\nhold everything".to_owned(), "warning 7: this move has no gesture"),
@@ -131,6 +133,8 @@ fn authors_hear_of_moves_that_readers_cannot_make_or_need_not_make() {
         (STOP_THEM.replace("    crash", "    restart"), "failure 10: the solution cannot be played: line 11"),
         (STOP_THEM.replace("  goal", "meanwhile\nuntil n9 leads\ngoal"), "warning 10: there is no n9"),
         (STOP_THEM.replace("  goal", "meanwhile\ncrash n8\ngoal"), "warning 10: there is no n8"),
+        (STOP_THEM.replace("  goal", "meanwhile\nk1 puts a = b at n7\ngoal"), "warning 10: there is no n7"),
+        (STOP_THEM.replace("  goal", "meanwhile\ncut n1 -> n7\ngoal"), "warning 10: there is no n7"),
         (STOP_THEM.replace("  goal", "never n7 is down\ngoal"), "warning 9: there is no n7"),
         ("your move \"\"\nallow crash\nat most 0 actions\nend".to_owned(), "warning 7: with `at most 0"),
         ("your move \"\"\nallow crash\nhint \"A\"\nend".to_owned(), "warning 7: without a `goal`"),
