@@ -495,5 +495,5 @@ fn the_instruction_of_a_challenge_names_its_clients_too() {
     let session = at("chapter-3", lesson("chapter-3").script.beats.len());
     let choice = Choice::Free { tool: Some(Verb::CutOff) };
     let text = instruction(&card(&session).presses, choice, session.names()).unwrap().text;
-    assert_eq!(text, "Press a node to cut it off, or a client");
+    assert_eq!(text, "Press a node to cut it off. You can also press a client");
 }

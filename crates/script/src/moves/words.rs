@@ -105,7 +105,7 @@ pub fn instruction(presses: &[Press], choice: Choice, names: &NodeNames) -> Opti
         (Verb::Other, _) => return None,
     };
     if is_any_node && on_stage().any(|press| matches!(press.spot, Spot::Client(_))) {
-        return Some(Instruction { verb, text: t!("{press}, or a client", press = text) });
+        return Some(Instruction { verb, text: t!("{press}. You can also press a client", press = text) });
     }
     Some(Instruction { verb, text })
 }
