@@ -180,6 +180,8 @@ fn expect_lesson(page: &Page, tab: u32) -> Outcome {
 
 fn play_lesson(page: &Page, tab: u32) -> Outcome {
     write_lesson(page, tab)?;
+    // On a busy machine, the editor can still show the error of a half-typed line.
+    page.wait_until("a text that can be played", || page.find("#writing-play")?.is_enabled())?;
     page.find("#writing-play")?.click()?;
     expect_played_lesson(page, tab)
 }
