@@ -106,7 +106,7 @@ fn authors_hear_of_moves_that_readers_cannot_make_or_need_not_make() {
         all.collect::<Vec<_>>().join("\n")
     };
     assert_eq!(told(STOP_THEM), "");
-    let in_another_attempt = "meanwhile\nuntil n5 is down\nadd spare n6\nuntil n6 is spare\ngoal";
+    let in_another_attempt = "meanwhile\nuntil n5 is down\nadd spare n7\nuntil n7 is spare\ngoal";
     assert_eq!(told(&STOP_THEM.replace("  goal", in_another_attempt)), "");
     for (lines, what) in [
         ("your move \"\"\nafter 1s\ncrash n1".to_owned(), "warning 7: this move has no gesture"),
