@@ -41,6 +41,7 @@ pub use typed_text::{TextKey, TypedText};
 pub const TEXTS_MAX: usize = 400_000;
 
 thread_local! {
+    /// The storage is one for the whole page, and the editors that write to it cannot reach the page's notice.
     static HAS_UNSTORED_WORK: Cell<bool> = const { Cell::new(false) };
 }
 

@@ -83,7 +83,7 @@ pub(super) fn statement(line: &mut Line<'_>) -> Read<Statement> {
     wrong(line, from, why.into())
 }
 
-/// `"Consul"`, `an unknown program`
+/// Reads the program of a real outage: a name such as `"Consul"`, or `an unknown program` if its log did not show one.
 fn program(line: &mut Line<'_>) -> Read<RealProgram> {
     if has(line, "an unknown program") {
         return Ok(RealProgram::Unknown);

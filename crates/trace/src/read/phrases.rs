@@ -20,7 +20,7 @@ pub const PREFIX: &str = "phrase:";
 /// How many phrases a log can have. Each line is compared with all of them.
 pub const PHRASES_MAX: usize = 1_000;
 
-/// Stands for any text.
+/// In a phrase, this matches the parts of a line that vary and mean nothing to the lab.
 const GAP: &str = "...";
 
 #[derive(Clone, Debug)]
