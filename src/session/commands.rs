@@ -95,14 +95,7 @@ impl Session {
     /// Why an action is not possible now: the task on the stage does not allow it, or the run cannot carry it out.
     pub fn refusal(&self, action: &Action) -> Option<String> {
         if let Action::Do(command) = action {
-            let fails = || {
-                let mut world = self.world().clone();
-                let seq = self.world().last_seq();
-                world
-                    .command(command.clone())
-                    .map_or_else(|error| Some(complaint(&error, self.names())), |()| refused(&world, seq))
-            };
-            return self.task_refuses(ActionKind::of(command)).or_else(fails);
+            return self.task_refuses(ActionKind::of(command)).or_else(|| self.failure_of(command));
         }
         self.task_refuses(match action {
             Action::Write { .. } => ActionKind::Write,
@@ -112,6 +105,18 @@ impl Session {
             Action::Edit(Some((_, Editor::Merge(_)))) => ActionKind::Merge,
             _ => return None,
         })
+    }
+
+    /// Why the run would not carry out a command now.
+    fn failure_of(&self, command: &Command) -> Option<String> {
+        if let Some(result) = self.world().predict(command) {
+            return result.err().map(|error| complaint(&error, self.names()));
+        }
+        let mut trial = self.world().clone();
+        match trial.command(command.clone()) {
+            Ok(()) => refused(&trial, self.world().last_seq()),
+            Err(error) => Some(complaint(&error, self.names())),
+        }
     }
 
     /// Isolates a node from all others, or connects it again.

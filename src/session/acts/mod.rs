@@ -93,7 +93,7 @@ impl Session {
 
     /// One of these acts, by its id.
     pub fn act_on(&self, item: Option<Selection>, id: &str) -> Option<Act> {
-        // Only this one is checked, because a check tries the command on a copy of the world.
+        // Only this one is checked, because a check may try the command on a copy of the world.
         self.unchecked(item).into_iter().find(|act| act.id == id).map(|act| self.checked(act))
     }
 

@@ -147,3 +147,22 @@ fn a_cluster_of_five_can_split_but_not_merge() {
     session.act(managed);
     assert_eq!(act(&session, None, "manager").title, "Crash the manager");
 }
+
+#[test]
+fn the_buttons_of_a_run_and_its_nodes_need_no_copy_of_the_world() {
+    let mut session = Session::new(Preset::Five, 1);
+    session.act(Action::SetAutoSpeed);
+    session.act(Action::TogglePlay);
+    for _ in 0..750 {
+        session.advance(20.0);
+    }
+    let nodes = (1..=5).map(|node| Some(Selection::Node(NodeId(node))));
+    let mut commands = 0;
+    for act in nodes.chain([None]).flat_map(|item| session.unchecked(item)) {
+        if let Ok(Action::Do(command)) = &act.does {
+            assert!(session.world().predict(command).is_some(), "{}", act.id);
+            commands += 1;
+        }
+    }
+    assert!(commands > 40, "only {commands} buttons have a command");
+}

@@ -26,6 +26,15 @@ const HOPS: u32 = 3;
 /// clusters again, because the leader may be cut off while the merged cluster has started without it.
 const MERGE_WAITS: u32 = 8;
 
+const MAX_LOAD_CLIENTS: u32 = MAX_CLIENTS / 2;
+
+pub(super) const fn check_load(clients: u32) -> Result<(), CommandError> {
+    if clients > MAX_LOAD_CLIENTS {
+        return Err(CommandError::TooMuchLoad { limit: MAX_LOAD_CLIENTS });
+    }
+    Ok(())
+}
+
 impl World {
     pub(super) fn request(
         &mut self,
@@ -47,12 +56,9 @@ impl World {
     }
 
     pub(super) fn set_load(&mut self, load: Load) -> Result<(), CommandError> {
-        let limit = MAX_CLIENTS / 2;
-        if load.clients > limit {
-            return Err(CommandError::TooMuchLoad { limit });
-        }
+        check_load(load.clients)?;
         self.load = Load { pause_us: load.pause_us.clamp(1_000, LONGEST_US), ..load };
-        for n in 0..limit {
+        for n in 0..MAX_LOAD_CLIENTS {
             let id = ClientId(FIRST_LOAD_CLIENT.0 + n);
             if n < load.clients {
                 self.clients.or_insert_with(id, || Client::new(id));

@@ -53,10 +53,7 @@ impl World {
     }
 
     pub(super) fn set_clock(&mut self, node: NodeId, speed_ppm: u32) -> Result<(), CommandError> {
-        self.existing(node)?;
-        if !(USUAL_PPM / FACTOR_MAX..=USUAL_PPM * FACTOR_MAX).contains(&speed_ppm) {
-            return Err(CommandError::BadClock);
-        }
+        self.check_clock(node, speed_ppm)?;
         let before = self.clocks.get(&node).copied().unwrap_or_default();
         self.clocks.insert(node, Clock { speed_ppm, ..before });
         for timer in TIMERS {
@@ -76,15 +73,20 @@ impl World {
         Ok(())
     }
 
+    pub(super) fn check_clock(&self, node: NodeId, speed_ppm: u32) -> Result<(), CommandError> {
+        self.existing(node)?;
+        if !(USUAL_PPM / FACTOR_MAX..=USUAL_PPM * FACTOR_MAX).contains(&speed_ppm) {
+            return Err(CommandError::BadClock);
+        }
+        Ok(())
+    }
+
     pub(super) fn set_election_timeout(
         &mut self,
         node: NodeId,
         timeout: Option<Delay>,
     ) -> Result<(), CommandError> {
-        self.existing(node)?;
-        if timeout.is_some_and(is_bad) {
-            return Err(CommandError::BadTiming(TimeSetting::ElectionTimeout));
-        }
+        self.check_election_timeout(node, timeout)?;
         let before = self.clocks.get(&node).copied().unwrap_or_default();
         self.clocks.insert(node, Clock { election: timeout, ..before });
         let settings = self.settings_of(node);
@@ -93,6 +95,18 @@ impl World {
         }
         if self.is_timer_set(node, Timer::Election) {
             self.set_timer(node, Timer::Election, Some(settings.timing.election));
+        }
+        Ok(())
+    }
+
+    pub(super) fn check_election_timeout(
+        &self,
+        node: NodeId,
+        timeout: Option<Delay>,
+    ) -> Result<(), CommandError> {
+        self.existing(node)?;
+        if timeout.is_some_and(is_bad) {
+            return Err(CommandError::BadTiming(TimeSetting::ElectionTimeout));
         }
         Ok(())
     }

@@ -126,12 +126,17 @@ impl World {
     }
 
     pub(super) fn crash(&mut self, node: NodeId) -> Result<(), CommandError> {
-        if !self.existing(node)?.is_up() {
-            return Err(CommandError::NodeDown(node));
-        }
+        self.check_crash(node)?;
         self.take_down(node);
         self.statistics.crashes += 1;
         self.record(|| What::Crashed { node });
+        Ok(())
+    }
+
+    pub(super) fn check_crash(&self, node: NodeId) -> Result<(), CommandError> {
+        if !self.existing(node)?.is_up() {
+            return Err(CommandError::NodeDown(node));
+        }
         Ok(())
     }
 
@@ -148,16 +153,21 @@ impl World {
     }
 
     pub(super) fn restart(&mut self, node: NodeId) -> Result<(), CommandError> {
+        self.check_restart(node)?;
+        if let Some(server) = self.servers.get_mut(node) {
+            server.come_up();
+        }
+        self.start(node, true);
+        Ok(())
+    }
+
+    pub(super) fn check_restart(&self, node: NodeId) -> Result<(), CommandError> {
         if self.existing(node)?.is_up() {
             return Err(CommandError::NodeUp(node));
         }
         if self.manager.has_stopped(node) {
             return Err(CommandError::NodeStopped(node));
         }
-        if let Some(server) = self.servers.get_mut(node) {
-            server.come_up();
-        }
-        self.start(node, true);
         Ok(())
     }
 
@@ -203,15 +213,20 @@ impl World {
     }
 
     fn add_spare(&mut self, node: NodeId) -> Result<(), CommandError> {
+        self.check_spare(node)?;
+        self.add_server(Node::spare(node, self.settings));
+        self.network.join_rest(node);
+        self.start(node, false);
+        Ok(())
+    }
+
+    pub(super) fn check_spare(&self, node: NodeId) -> Result<(), CommandError> {
         if self.servers.contains(node) {
             return Err(CommandError::NodeExists(node));
         }
         if self.servers.len() >= MAX_NODES as usize {
             return Err(CommandError::TooManyNodes { limit: MAX_NODES });
         }
-        self.add_server(Node::spare(node, self.settings));
-        self.network.join_rest(node);
-        self.start(node, false);
         Ok(())
     }
 
@@ -221,11 +236,16 @@ impl World {
         named: &[NodeId],
         change: impl FnOnce(&mut Network),
     ) -> Result<(), CommandError> {
+        self.check_all_exist(named)?;
+        change(&mut self.network);
+        self.judge_flights();
+        Ok(())
+    }
+
+    pub(super) fn check_all_exist(&self, named: &[NodeId]) -> Result<(), CommandError> {
         for &node in named {
             self.existing(node)?;
         }
-        change(&mut self.network);
-        self.judge_flights();
         Ok(())
     }
 

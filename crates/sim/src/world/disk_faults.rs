@@ -12,9 +12,7 @@ use crate::world::World;
 
 impl World {
     pub(super) fn lose_disk(&mut self, node: NodeId) -> Result<(), CommandError> {
-        if self.manager.has_stopped(node) {
-            return Err(CommandError::NodeStopped(node));
-        }
+        self.check_disk_fault(node)?;
         if self.existing(node)?.is_up() {
             self.crash(node)?;
         }
@@ -26,19 +24,17 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn lose_entries(&mut self, node: NodeId, count: Index) -> Result<(), CommandError> {
+    pub(super) fn check_disk_fault(&self, node: NodeId) -> Result<(), CommandError> {
         if self.manager.has_stopped(node) {
             return Err(CommandError::NodeStopped(node));
         }
+        self.existing(node)?;
+        Ok(())
+    }
+
+    pub(super) fn lose_entries(&mut self, node: NodeId, count: Index) -> Result<(), CommandError> {
+        self.check_lose_entries(node, count)?;
         let server = self.existing(node)?;
-        // A spare node has also stored that it has left its cluster. That would not fit a log without the reason for it.
-        if server.durable().spare {
-            return Err(CommandError::NodeSpare(node));
-        }
-        let most = losable_entries(server.node_or_disk());
-        if !(1..=most).contains(&count) {
-            return Err(CommandError::CannotLoseEntries { node, most });
-        }
         let last = server.durable().log.last().index;
         let first = last + 1 - count;
         if server.is_up() {
@@ -53,6 +49,20 @@ impl World {
         }
         self.counted.note_lost_entries(node);
         self.record(|| What::EntriesLost { node, first, last });
+        Ok(())
+    }
+
+    pub(super) fn check_lose_entries(&self, node: NodeId, count: Index) -> Result<(), CommandError> {
+        self.check_disk_fault(node)?;
+        let server = self.existing(node)?;
+        // A spare node has also stored that it has left its cluster. That would not fit a log without the reason for it.
+        if server.durable().spare {
+            return Err(CommandError::NodeSpare(node));
+        }
+        let most = losable_entries(server.node_or_disk());
+        if !(1..=most).contains(&count) {
+            return Err(CommandError::CannotLoseEntries { node, most });
+        }
         Ok(())
     }
 }

@@ -38,7 +38,7 @@ impl World {
         Ok(())
     }
 
-    fn check_change(&self, change: &Change) -> Result<(), CommandError> {
+    pub(super) fn check_change(&self, change: &Change) -> Result<(), CommandError> {
         let time = |delay: Option<Delay>, what| {
             if delay.is_some_and(is_bad) { Err(CommandError::BadTiming(what)) } else { Ok(()) }
         };

@@ -43,9 +43,7 @@ impl World {
     }
 
     pub(super) fn hold(&mut self) -> Result<(), CommandError> {
-        if self.held.is_some() {
-            return Err(CommandError::HeldAlready);
-        }
+        self.check_hold()?;
         let mut held = Held::default();
         let mut stop = |ticket: Ticket| {
             self.queue.cancel(Some(ticket));
@@ -77,10 +75,15 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn release(&mut self) -> Result<(), CommandError> {
-        if !self.holds_anything() {
-            return Err(CommandError::NothingHeld);
+    pub(super) fn check_hold(&self) -> Result<(), CommandError> {
+        if self.held.is_some() {
+            return Err(CommandError::HeldAlready);
         }
+        Ok(())
+    }
+
+    pub(super) fn release(&mut self) -> Result<(), CommandError> {
+        self.check_release()?;
         let held = self.held.take().unwrap_or_default();
         for ((id, timer), left_us) in held.timers {
             self.run_timer(id, timer, left_us);
@@ -95,6 +98,13 @@ impl World {
             if self.flights.unsettled(id).is_some_and(|aloft| aloft.held) {
                 self.go_on(id);
             }
+        }
+        Ok(())
+    }
+
+    pub(super) fn check_release(&self) -> Result<(), CommandError> {
+        if !self.holds_anything() {
+            return Err(CommandError::NothingHeld);
         }
         Ok(())
     }

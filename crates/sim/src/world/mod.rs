@@ -22,6 +22,7 @@ mod hold;
 mod manager;
 mod notes;
 mod pause;
+mod preconditions;
 mod right_step;
 mod traffic;
 mod turns;

@@ -14,6 +14,7 @@ mod managed;
 mod membership;
 mod merges;
 mod mistakes;
+mod predictions;
 mod random;
 mod record;
 mod replay;
