@@ -142,18 +142,18 @@ impl Component for App {
         let render = has_changed || has_warned;
         if render {
             self.is_new.set(false);
-        } else {
-            self.clock.stopwatch.stop();
         }
         render
     }
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
+        self.clock.stopwatch.time_rendering();
         self.is_new.set(true);
         fragment().child(self.layout()).child(lectures::sheet::note(&self.lectures)).into()
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
+        self.clock.stopwatch.time_rendering();
         self.after_rendering(Rendering::Complete);
         if first {
             self.page.frames.request();
@@ -165,7 +165,6 @@ impl Component for App {
             self.embedding.report(&mut self.page);
             self.embedding.ready();
         }
-        self.clock.stopwatch.stop();
     }
 }
 

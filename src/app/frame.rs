@@ -34,7 +34,7 @@ impl Clock {
 impl App {
     /// Draws a frame. Returns whether the page must be rendered.
     pub fn frame(&mut self, time_ms: f64) -> bool {
-        self.clock.stopwatch.start();
+        let _measure = self.clock.stopwatch.time_frame();
         self.after_rendering(Rendering::Begun);
         let arrived = self.let_runs_arrive();
         let real_ms = self.clock.frame_at_ms.map_or(0.0, |before| time_ms - before);

@@ -54,52 +54,6 @@ impl Drop for FrameLoop {
     }
 }
 
-/// Measures the script time of each frame, if it is enabled. The performance entry is called `recraft-frame`.
-pub struct Stopwatch {
-    enabled: bool,
-    running: Cell<bool>,
-}
-
-const ENTRY: &str = "recraft-frame";
-const START: &str = "recraft-frame-start";
-
-impl Stopwatch {
-    pub const fn new(enabled: bool) -> Self {
-        Self { enabled, running: Cell::new(false) }
-    }
-
-    /// Call this when the work of a frame starts.
-    pub fn start(&self) {
-        if self.enabled
-            && let Some(clock) = performance()
-        {
-            self.running.set(clock.mark(START).is_ok());
-        }
-    }
-
-    /// Call this when the work of a frame is done, including the rendering of the panels.
-    pub fn stop(&self) {
-        if self.running.take()
-            && let Some(clock) = performance()
-        {
-            let _ = clock.measure_with_start_mark(ENTRY, START);
-            clock.clear_marks_with_mark_name(START);
-        }
-    }
-}
-
-/// Runs some work, and records its duration as a performance measure with this name.
-pub fn timed(name: &str, work: &mut dyn FnMut()) {
-    let clock = performance();
-    if let Some(clock) = &clock {
-        let _ = clock.mark(START);
-    }
-    work();
-    if let Some(clock) = &clock {
-        let _ = clock.measure_with_start_mark(name, START);
-    }
-}
-
 pub(super) fn performance() -> Option<web_sys::Performance> {
     web_sys::window()?.performance()
 }

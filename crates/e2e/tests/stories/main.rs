@@ -49,6 +49,7 @@ mod share;
 mod sites;
 mod smoke;
 mod stage;
+mod stopwatch;
 mod tasks;
 mod texts;
 mod time;

@@ -1,11 +1,12 @@
-//! Measures the script time of each frame, which the page records as `recraft-frame`. The frames per second also show the time
-//! in which the browser lays out the page and fills in the pixels.
+//! Measures the script time of each frame, which the page records in `src/browser/stopwatch.rs`. The gaps between the frames also
+//! include the time in which the browser lays out the page and paints it.
 
 use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant};
 
 use recraft_e2e::{Failure, Outcome, Page};
+use serde::Deserialize;
 use xtask::site::Site;
 
 use crate::table::{Goal, Row, Table, quantile};
@@ -47,9 +48,28 @@ const WARM_UP: Duration = Duration::from_secs(5);
 const ENOUGH: usize = 20;
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// The script times of all frames since the last reset, in milliseconds.
-pub const FRAMES: &str =
-    "return performance.getEntriesByName('recraft-frame').map((entry) => entry.duration);";
+/// Returns each [`Frame`] since the last reset. A rendering belongs to the frame before it.
+pub const FRAMES: &str = "
+    const frames = [];
+    for (const { name, startTime, duration } of performance.getEntriesByType('measure')) {
+        if (name === 'recraft-frame') frames.push({ start_ms: startTime, update_ms: duration, rendering_ms: 0 });
+        if (name === 'recraft-rendering' && frames.length > 0) frames.at(-1).rendering_ms += duration;
+    }
+    return frames;";
+
+#[derive(Deserialize)]
+pub struct Frame {
+    start_ms: f64,
+    update_ms: f64,
+    /// It is 0 in most frames, because the panels change only a few times a second.
+    rendering_ms: f64,
+}
+
+impl Frame {
+    pub fn script_ms(&self) -> f64 {
+        self.update_ms + self.rendering_ms
+    }
+}
 
 /// How often each run is measured. If only one round is slow, the machine was busy.
 const ROUNDS: usize = 3;
@@ -75,13 +95,7 @@ pub fn measure(page: &Page, seconds: u64, beside: Option<&Path>, table: &mut Tab
             ratios.push(board.ms(0.5) / ring.ms(0.5));
             rounds.push(ring);
         }
-        let mut add = |which: &str, share: f64, goal| {
-            let values: Vec<f64> = rounds.iter().map(|frames| frames.ms(share)).collect();
-            table.add(Row::of(&format!("a frame, {} under load, {which}", size.what), &values, "ms", goal));
-        };
-        add("median", 0.5, Goal::Under(size.median_ms));
-        add("95 of 100 under", 0.95, size.p95_ms.map_or(Goal::None, Goal::Under));
-        add("longest", 1.0, Goal::None);
+        add_times(size, &rounds, table);
         let rates: Vec<f64> = rounds.iter().map(|frames| frames.per_second).collect();
         table.add(Row::of(&format!("frames, {}", size.what), &rates, "per second", Goal::None));
         table.add(Row::of(
@@ -100,15 +114,44 @@ pub fn measure(page: &Page, seconds: u64, beside: Option<&Path>, table: &mut Tab
     Ok(())
 }
 
+fn add_times(size: &Size, rounds: &[Frames], table: &mut Table) {
+    let mut add = |what: &str, time: fn(&Frames) -> f64, goal| {
+        let values: Vec<f64> = rounds.iter().map(time).collect();
+        table.add(Row::of(&what.replace("{size}", size.what), &values, "ms", goal));
+    };
+    let p95 = size.p95_ms.map_or(Goal::None, Goal::Under);
+    add("a frame, {size} under load, median", |frames| frames.ms(0.5), Goal::Under(size.median_ms));
+    add("a frame, {size} under load, 95 of 100 under", |frames| frames.ms(0.95), p95);
+    add("a frame, {size} under load, longest", |frames| frames.ms(1.0), Goal::None);
+    add("its update, {size}, 95 of 100 under", |frames| frames.quantile(0.95, |it| it.update_ms), Goal::None);
+    add(
+        "its rendering, {size}, 95 of 100 under",
+        |frames| frames.quantile(0.95, |it| it.rendering_ms),
+        Goal::None,
+    );
+    add("the gap between frames, {size}, median", |frames| frames.gap_ms(0.5), Goal::None);
+    add("the gap between frames, {size}, 95 of 100 under", |frames| frames.gap_ms(0.95), Goal::None);
+    add("the gap between frames, {size}, longest", |frames| frames.gap_ms(1.0), Goal::None);
+}
+
 struct Frames {
-    script_ms: Vec<f64>,
+    all: Vec<Frame>,
     per_second: f64,
 }
 
 impl Frames {
     /// The script time that is enough for this share of the frames.
     fn ms(&self, share: f64) -> f64 {
-        quantile(self.script_ms.clone(), share)
+        self.quantile(share, Frame::script_ms)
+    }
+
+    fn quantile(&self, share: f64, time: fn(&Frame) -> f64) -> f64 {
+        quantile(self.all.iter().map(time).collect(), share)
+    }
+
+    /// A quantile of the times from the start of one frame to the start of the next.
+    fn gap_ms(&self, share: f64) -> f64 {
+        quantile(self.all.windows(2).map(|pair| pair[1].start_ms - pair[0].start_ms).collect(), share)
     }
 }
 
@@ -119,10 +162,10 @@ fn frames(page: &Page, url: &str, query: &str, time: Duration) -> Outcome<Frames
     let began = Instant::now();
     loop {
         thread::sleep(time);
-        let frames: Vec<f64> = page.script(FRAMES)?;
+        let frames: Vec<Frame> = page.script(FRAMES)?;
         if frames.len() >= ENOUGH {
             let per_second = frames.len() as f64 / began.elapsed().as_secs_f64();
-            return Ok(Frames { script_ms: frames, per_second });
+            return Ok(Frames { all: frames, per_second });
         }
         if began.elapsed() > PATIENCE {
             return Err(Failure::new("the page measured too few frames").at(query).advice(

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use recraft_e2e::{Outcome, Page};
 
-use crate::frames::FRAMES;
+use crate::frames::{FRAMES, Frame};
 use crate::history::HELD;
 use crate::table::{Goal, Row, Table};
 
@@ -31,10 +31,10 @@ pub fn measure(page: &Page, minutes: u64, table: &mut Table) -> Outcome {
     let mut most = 0_f64;
     while Instant::now() < until {
         thread::sleep(BETWEEN);
-        let times: Vec<f64> = page.script(FRAMES)?;
+        let times: Vec<Frame> = page.script(FRAMES)?;
         page.script::<()>("performance.clearMeasures();")?;
         frames += times.len();
-        longest = times.into_iter().fold(longest, f64::max);
+        longest = times.iter().map(Frame::script_ms).fold(longest, f64::max);
         most = most.max(page.script::<f64>(HELD)? / 1e6);
     }
     let of = |what: &str| format!("{minutes} min at twenty times the speed: {what}");
