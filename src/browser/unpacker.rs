@@ -4,7 +4,7 @@
 use std::io::{self, BufReader, Read, Seek, SeekFrom};
 
 use recraft_marks::Piece;
-use recraft_marks::containers::Unpacker;
+use recraft_unpacker::Unpacker;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::js_sys::Uint8Array;

@@ -47,6 +47,12 @@ impl fmt::Display for Failure {
 
 impl std::error::Error for Failure {}
 
+impl From<recraft_translations::Error> for Failure {
+    fn from(error: recraft_translations::Error) -> Self {
+        Self::new(error.what).at(error.location).advice("see words/README.md")
+    }
+}
+
 /// Converts an outcome to an exit code. Prints a failure first.
 pub fn exit_code(outcome: Outcome) -> ExitCode {
     match outcome {

@@ -4,8 +4,8 @@
 //! library, to find the installed tools and to serve the built page.
 //!
 //! - [`setup`] finds or installs every tool;
-//! - [`page`] builds the page when its [`page_sources`] have changed: [`assemble`] follows `index.html`, and [`complete`] adds the files that are made
-//!   of the sources, such as the [`essay`];
+//! - [`page`] builds the page when its [`page_sources`] have changed: [`compile`] runs Cargo, [`assemble`] follows `index.html`,
+//!   and [`complete`] adds the files that are made of the sources, such as the [`essay`];
 //! - [`site`] serves a folder, and [`serve`] builds and serves the page;
 //! - [`test`] runs each part of the test suite as a [`part_process`], and shows its [`progress`]. [`native`] runs the lints
 //!   and the native tests, [`stories`] runs the browser tests, [`scripts`] checks the
@@ -23,6 +23,7 @@ pub mod book;
 pub mod book_pages;
 pub mod browser_tools;
 pub mod bundle;
+pub mod compile;
 pub mod complete;
 pub mod controls;
 pub mod digest;

@@ -7,13 +7,13 @@ use std::time::SystemTime;
 
 use serde_json::Value;
 
-use crate::assemble::PACKAGE;
+use crate::compile::PACKAGE;
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::process::{cargo, output};
 use crate::project;
 
 /// The sources that Cargo does not name as crates.
-const OTHERS: [&str; 22] = [
+const OTHERS: [&str; 23] = [
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -22,6 +22,7 @@ const OTHERS: [&str; 22] = [
     "Trunk.toml",
     "assets",
     "crates/figure",
+    "crates/translations",
     "docs/how-a-cluster-splits",
     "docs/how-a-cluster-splits.md",
     "experiments",
@@ -52,12 +53,17 @@ impl Sources {
     }
 }
 
-/// The folders of the project's crates that the page uses, also through other crates. They are sorted.
-pub fn crates() -> Outcome<BTreeSet<PathBuf>> {
+/// What `cargo metadata` says about the packages of the workspace.
+pub(crate) fn metadata() -> Outcome<Value> {
     let text = output(cargo().args(["metadata", "--no-deps", "--format-version", "1"])).ok_or_else(|| {
         Failure::new("Cargo cannot list the crates of the project").advice("`cargo check` says what is wrong")
     })?;
-    let metadata: Value = serde_json::from_str(&text).or_fail("the list of crates cannot be read")?;
+    serde_json::from_str(&text).or_fail("the list of crates cannot be read")
+}
+
+/// The folders of the project's crates that the page uses, also through other crates. They are sorted.
+pub fn crates() -> Outcome<BTreeSet<PathBuf>> {
+    let metadata = metadata()?;
     let mut folders = BTreeSet::new();
     let mut unvisited = vec![PACKAGE];
     while let Some(name) = unvisited.pop() {

@@ -33,10 +33,10 @@ pub fn cargo_without_comparisons(verb: &str) -> Command {
     cargo
 }
 
-/// The same for the packages that need no browser.
+/// Cargo for the default members of the workspace, as in a plain `cargo test`. They need no browser.
 pub fn cargo_natively(verb: &str) -> Command {
-    let mut cargo = cargo_without_comparisons(verb);
-    cargo.args(["--exclude", "recraft-e2e"]);
+    let mut cargo = cargo();
+    cargo.args(verb.split(' '));
     cargo
 }
 

@@ -6,3 +6,4 @@
 mod commands;
 mod protocol_crate;
 mod tidy;
+mod workspace;

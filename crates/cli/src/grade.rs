@@ -7,12 +7,12 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use clap::Args;
-use recraft_marks::containers::{self, Unpacker};
 use recraft_marks::table::{self, Points};
 use recraft_marks::{
     Assignment, Class, ClassList, Course, Filling, Finder, Found, Gradebook, Host, Marks, Reading, counting,
     tally,
 };
+use recraft_unpacker::Unpacker;
 
 use crate::files::{Bad, load, print, read};
 use crate::verdict::Verdict;
@@ -180,8 +180,8 @@ fn show_progress(done: usize, all: usize) {
 /// The texts that the class list can be. A file that is no list is refused now, before the teacher pastes any codes.
 fn class_readings(path: &Path, encoding: Option<&str>) -> Result<Vec<Reading>, String> {
     let in_file = |why: String| format!("{}: {why}", path.display());
-    let bytes = read(path, containers::BYTES_MAX).map_err(|error| in_file(error.to_string()))?;
-    let readings = containers::table_of(&bytes, encoding).map_err(in_file)?;
+    let bytes = read(path, recraft_unpacker::BYTES_MAX).map_err(|error| in_file(error.to_string()))?;
+    let readings = recraft_unpacker::table_of(&bytes, encoding).map_err(in_file)?;
     ClassList::read(&readings[0].text).map_err(in_file)?;
     Ok(readings)
 }
@@ -265,7 +265,7 @@ fn add_files(path: &Path, root: &Path, folders: &mut BTreeSet<PathBuf>, unpacker
     let place = path.strip_prefix(root).ok().filter(|path| !path.as_os_str().is_empty());
     let place = place.map_or_else(|| path.file_name().unwrap_or_default().into(), Path::to_path_buf);
     let place = place.to_string_lossy();
-    let whole = || read(path, containers::BYTES_MAX).map(Cursor::new);
+    let whole = || read(path, recraft_unpacker::BYTES_MAX).map(Cursor::new);
     if path.as_os_str() == "-" {
         unpacker.add_file("standard input", whole());
     } else if path.is_dir() {

@@ -12,7 +12,7 @@ use crate::names::{are_same, likeness, sorted_words};
 use crate::table::one_line;
 
 /// The byte order mark.
-pub(crate) const BOM: char = '\u{feff}';
+pub const BOM: char = '\u{feff}';
 /// The head is among so many lines at the beginning.
 const HEAD_WITHIN: usize = 30;
 /// The words in the head of a column, in several languages. `*` stands for more letters.
@@ -199,8 +199,14 @@ fn is_head_of_names(head: &str) -> bool {
 }
 
 impl ClassList {
+    /// Ranks the sheets of a workbook: a known head counts most, and then the number of students.
+    #[must_use]
+    pub fn plausibility(&self) -> impl Ord + use<> {
+        (self.has_known_head, self.rows.len())
+    }
+
     /// Reads a table whose cells are separated by commas, semicolons or tabs.
-    /// [`table_of`](crate::containers::table_of) gives the text of a file.
+    /// `recraft_unpacker::table_of` gives the text of a file.
     ///
     /// # Errors
     /// Says what is wrong with it.

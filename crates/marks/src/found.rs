@@ -44,7 +44,7 @@ impl fmt::Display for NoHandIn {
     }
 }
 
-/// What the [unpacker](crate::containers::Unpacker) has taken out of a file. `place` and `sender` are those of [`Found`].
+/// What `recraft_unpacker` has taken out of a file. `place` and `sender` are those of [`Found`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece {
     Text {

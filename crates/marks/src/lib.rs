@@ -1,6 +1,6 @@
 //! Marks for what students hand in.
 //!
-//! 1. [`containers`] takes the texts out of mails, documents, tables and zips, and [`Finder`] finds the codes in them.
+//! 1. `recraft_unpacker` takes the texts out of mails, documents, tables and zips, and [`Finder`] finds the codes in them.
 //! 2. [`Course`] has the tasks and lessons of the teacher, and [`ClassList`] the students. [`counting`] says what counts.
 //! 3. [`grade`] decides who is who, plays each run again, and collects the [`Marks`].
 //! 4. [`table`] writes them as text and as CSV, and [`gradebook`] for learning platforms. [`tally`] counts the answers.
@@ -9,15 +9,10 @@
 //!
 //! One bad file never costs another student the mark: whatever cannot be read is a remark. Each run has a limit, which is
 //! a number of events and not a time, so all machines give the same marks.
-//!
-//! The tables of text encodings are large. Only [`containers`] may use the module `encoding` and its libraries, so that the
-//! tables stay in the unpacker, which the page loads on request. All other code gets text, or the [`Reading`]s of a class list.
 
 mod class;
-pub mod containers;
 pub mod counting;
 mod course;
-mod encoding;
 pub mod exam;
 mod found;
 mod gradebook;
@@ -32,7 +27,7 @@ mod students;
 pub mod table;
 pub mod tally;
 
-pub use class::ClassList;
+pub use class::{BOM, ClassList};
 pub use course::{Assignment, Course};
 pub use found::{Finder, Found, NoHandIn, Piece};
 pub use gradebook::{Filling, Gradebook, gradebook};

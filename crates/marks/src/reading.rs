@@ -26,7 +26,9 @@ pub struct Reading {
 code_of_record!(Reading { guessed_encoding, text });
 
 impl Reading {
-    pub(crate) const fn certain(text: String) -> Self {
+    /// A text whose encoding did not have to be guessed.
+    #[must_use]
+    pub const fn certain(text: String) -> Self {
         Self { guessed_encoding: None, text }
     }
 

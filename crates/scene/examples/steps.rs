@@ -25,7 +25,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         if option == "--dark" {
             theme = Theme::Dark;
         } else if let Some(language) = option.strip_prefix("--lang=") {
-            let scenarios = xtask::words::speak(language)?;
+            let scenarios = recraft_translations::speak(language)?;
             let mut told = course(Entry::read(&scenarios));
             told.extend(library(Entry::read(&scenarios)));
             all = Box::new(steps::of(told, practice(Entry::read(&scenarios))));

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use recraft_translations::po::{Catalogue, Message};
+use recraft_translations::scenarios::{Translations, references};
+use recraft_translations::table::with_arguments;
 use recraft_words::table::Rule;
 use recraft_words::wide::is_wide;
-
-use super::po::{Catalogue, Message};
-use super::scenarios::{Translations, references};
 
 /// The errors in the English messages: two messages with the same key, or a message that a table cannot
 /// contain.
@@ -14,7 +14,7 @@ pub fn messages(messages: &[Message]) -> Vec<String> {
     let mut wrong = Vec::new();
     let mut keys: BTreeMap<u32, &Message> = BTreeMap::new();
     for message in messages {
-        if let Some(other) = keys.insert(key(message), message) {
+        if let Some(other) = keys.insert(message.key(), message) {
             wrong.push(format!(
                 "“{}” and “{}” have the same key: say one of them in other words",
                 other.id, message.id
@@ -25,13 +25,6 @@ pub fn messages(messages: &[Message]) -> Vec<String> {
         }
     }
     wrong
-}
-
-pub fn key(message: &Message) -> u32 {
-    match &message.context {
-        Some(context) => recraft_words::key_with_context(context, &message.id),
-        None => recraft_words::key(&message.id),
-    }
 }
 
 /// The problems in a translation.
@@ -46,7 +39,7 @@ pub struct Findings {
 /// Compares a translation with the template.
 pub fn translation(file: &Catalogue, template: &Catalogue) -> Findings {
     let mut found = Findings::default();
-    let Some(rule) = rule(file) else {
+    let Some(rule) = file.plural_rule() else {
         found.wrong.push("the header has no Plural-Forms that the lab knows: see words/README.md".to_owned());
         return found;
     };
@@ -142,22 +135,18 @@ fn has_same_spaces(english: &str, translation: &str) -> bool {
 /// The names of the arguments in a text. `None` if its braces are not valid.
 pub fn arguments(text: &str) -> Option<BTreeSet<String>> {
     let mut names = BTreeSet::new();
-    super::tables::with_arguments(text, |name| {
+    with_arguments(text, |name| {
         names.insert(name.to_owned());
         String::new()
     })?;
     Some(names)
 }
 
-/// The plural rule of a language, from the header that the tools of gettext also use.
-pub fn rule(file: &Catalogue) -> Option<Rule> {
-    super::plural::rule(file.field("Plural-Forms")?)
-}
-
 #[cfg(test)]
 mod tests {
+    use recraft_translations::po::BRACES;
+
     use super::*;
-    use crate::words::gather::BRACES;
 
     fn message(id: &str, plural: Option<&str>, translations: &[&str]) -> Message {
         let flags = if id.contains('{') || plural.is_some() { vec![BRACES.to_owned()] } else { Vec::new() };

@@ -6,15 +6,11 @@ use std::iter;
 use std::path::{Path, PathBuf};
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
+use recraft_translations::po::{BRACES, Message};
 use syn::LitStr;
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::{page_sources, project};
-
-use super::po::Message;
-
-/// The flag of texts with arguments. The tools of gettext know this flag, and check the arguments.
-pub const BRACES: &str = "python-brace-format";
 
 /// The folders with texts of the page, in the order in which a translator reads them.
 fn folders() -> Outcome<Vec<PathBuf>> {

@@ -4,10 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use super::Language;
-use super::po::Message;
-use super::scenarios::references;
-use super::tables::with_arguments;
+use recraft_translations::Language;
+use recraft_translations::po::Message;
+use recraft_translations::scenarios::references;
+use recraft_translations::table::with_arguments;
 
 /// The codes of these languages in the Unicode project. The second is written from right to left.
 const NAMES: [&str; 2] = ["en-XA", "ar-XB"];

@@ -18,7 +18,7 @@ fn found(hand_in: HandIn) -> Found {
 
 /// The points of each student, as the page gives them in this language.
 fn points_in(language: &str) -> Vec<u32> {
-    let scenarios = xtask::words::speak(language).expect("a language");
+    let scenarios = recraft_translations::speak(language).expect("a language");
     let templates = Quiz::named(QUIZ).expect("a name").texts(&practice(Entry::read(&scenarios)));
     let mut all = vec![Assignment::quiz(QUIZ.into(), QUIZ.into(), templates.expect("a quiz"))];
     for entry in course(Entry::read(&scenarios)) {
@@ -32,7 +32,7 @@ fn points_in(language: &str) -> Vec<u32> {
 
 /// What a student hands in after a right answer to each kind of question.
 fn answers_in(language: &str) -> Vec<Practised> {
-    let scenarios = xtask::words::speak(language).expect("a language");
+    let scenarios = recraft_translations::speak(language).expect("a language");
     let answer = |kind: &Entry| {
         let asked = question(&kind.text(), 1).expect("a question");
         Practised {

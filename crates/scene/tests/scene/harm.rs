@@ -116,7 +116,7 @@ fn shows_the_overwritten_rows(mistake: &Mistake, value: &str, what: &str) {
 fn a_wrong_commit_in_level_4_is_lost_in_exactly_the_overwritten_rows() {
     for seed in 1..=4 {
         if seed == 4 {
-            xtask::words::speak("es").expect("Spanish");
+            recraft_translations::speak("es").expect("Spanish");
         }
         let all = mistakes("level-4-leader", seed, Answer::Commit(true));
         assert!(!all.is_empty(), "seed {seed}");

@@ -109,12 +109,12 @@ fn with_all_marks() {
 
 #[test]
 fn in_spanish() {
-    xtask::words::speak("es").expect("Spanish");
+    recraft_translations::speak("es").expect("Spanish");
     Pass::Spanish.run();
 }
 
 #[test]
 fn in_chinese() {
-    xtask::words::speak("zh").expect("Chinese");
+    recraft_translations::speak("zh").expect("Chinese");
     Pass::Chinese.run();
 }

@@ -150,7 +150,7 @@ fn faults_at_turns() -> Vec<String> {
 fn no_text_covers_anything_at_the_turns_of_levels() {
     assert_eq!(faults_at_turns(), [""; 0]);
     for language in ["es", "zh"] {
-        xtask::words::speak(language).expect("a language");
+        recraft_translations::speak(language).expect("a language");
         assert_eq!(faults_at_turns(), [""; 0], "{language}");
     }
 }

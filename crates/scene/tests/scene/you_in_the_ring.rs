@@ -245,7 +245,7 @@ fn no_text_covers_anything_in_the_ring_of_a_level() {
     let mut wrong = Vec::new();
     for language in ["en", "es", "zh"] {
         if language != "en" {
-            xtask::words::speak(language).expect("a language");
+            recraft_translations::speak(language).expect("a language");
         }
         for step in &steps {
             for size in STAGES {

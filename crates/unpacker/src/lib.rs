@@ -1,16 +1,19 @@
 //! Looks into the containers that students send and learning platforms export: mails, documents and zips.
 //!
-//! The command line and the page use this code. The page loads it on request, as a program of its own.
+//! The command line and the page use this code. The page loads it on request, as a program of its own, because the
+//! libraries and their tables of text encodings are large. [`recraft_marks`] gets only text.
+
+mod encoding;
 
 use std::io::{self, Cursor, Read, Seek};
 
 use calamine::Reader;
 use mail_parser::mailbox::mbox::{Message, MessageIterator};
 use mail_parser::{Address, MessageParser, PartType};
+use recraft_marks::{ClassList, Piece, Reading};
 use recraft_words::t;
 
-use crate::encoding::{self, text_of};
-use crate::{ClassList, Piece, Reading};
+use crate::encoding::text_of;
 
 /// Larger files are not read. A file with all hand-ins of a class is far smaller.
 pub const BYTES_MAX: u64 = 32_000_000;
@@ -257,7 +260,7 @@ fn best_sheet(bytes: &[u8]) -> Result<String, String> {
         let quoted = |cell: &calamine::Data| format!("\"{}\"", cell.to_string().replace('"', "\"\""));
         let text: String =
             cells.rows().map(|row| row.iter().map(quoted).collect::<Vec<_>>().join(",") + "\n").collect();
-        let fit = ClassList::read(&text).ok().map(|class| (class.has_known_head, class.rows.len()));
+        let fit = ClassList::read(&text).ok().map(|class| class.plausibility());
         if fit > best_fit {
             best = text;
             best_fit = fit;

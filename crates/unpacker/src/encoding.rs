@@ -1,15 +1,10 @@
 //! Turns the bytes of a file into text. Excel and old programs write the encoding of their system, and do not name it.
-//!
-//! The tables of the encodings are large. Only [`containers`](crate::containers) may use this module, so that they are in no
-//! other program of the page.
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::Encoding;
+use recraft_marks::{BOM, Reading};
 use recraft_share::hand_in::MARK;
 use recraft_words::t;
-
-use crate::Reading;
-use crate::class::BOM;
 
 /// The detector is slow, and so many bytes are enough for it.
 const DETECTED_BYTES: usize = 64 * 1024;

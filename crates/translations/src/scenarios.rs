@@ -4,10 +4,8 @@
 //! scenarios are translated, and the solutions of tasks are left out. `crates/script/src/library.rs` reads them.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 
-use crate::failure::{OrFail, Outcome};
-use crate::project;
+use crate::{Error, files};
 
 /// The folders of each text.
 pub const LIBRARY: [&str; 5] =
@@ -36,7 +34,7 @@ const FOR_READERS: [&str; 13] = [
 pub type Translations = BTreeMap<String, String>;
 
 /// All texts for readers in English. Scenarios of deliberate mistakes have none: the page describes them itself.
-pub fn texts() -> Outcome<BTreeSet<String>> {
+pub fn texts() -> Result<BTreeSet<String>, Error> {
     let mut texts = BTreeSet::new();
     let mut folders = [&LIBRARY[..], &COURSE].concat();
     folders.retain(|folder| *folder != "scenarios/mistakes");
@@ -50,7 +48,7 @@ pub fn texts() -> Outcome<BTreeSet<String>> {
 }
 
 /// The scenarios in these folders as one text. Texts without a translation stay in English.
-pub fn file(folders: &[&str], translations: &Translations) -> Outcome<String> {
+pub fn file(folders: &[&str], translations: &Translations) -> Result<String, Error> {
     let translated = |(path, source): (String, String)| {
         format!("{path}\n{}{ENDS}", with_texts_of(&path, &source, |text| translations.get(text)))
     };
@@ -58,21 +56,17 @@ pub fn file(folders: &[&str], translations: &Translations) -> Outcome<String> {
 }
 
 /// The paths and texts of the scenarios in these folders, without the solutions of tasks. “Show me” needs those of challenges.
-fn sources(folders: &[&str]) -> Outcome<Vec<(String, String)>> {
+fn sources(folders: &[&str]) -> Result<Vec<(String, String)>, Error> {
     let mut found = Vec::new();
     for folder in folders {
-        let place = project::root().join(folder);
-        let mut files = project::files(&place)?;
-        files.retain(|file| file.parent() == Some(&*place));
-        files.sort();
-        for file in files {
-            let text = fs::read_to_string(&file).or_fail("a scenario cannot be read")?;
+        for file in files::list(folder)? {
+            let text = files::read(&file)?;
             let mut is_in_task = false;
             let lines = text.lines().take_while(|line| {
                 is_in_task |= line.trim_start().starts_with("task ");
                 !(is_in_task && line.trim() == "solution")
             });
-            found.push((project::shown(&file), lines.map(|line| format!("{line}\n")).collect()));
+            found.push((file, lines.map(|line| format!("{line}\n")).collect()));
         }
     }
     Ok(found)

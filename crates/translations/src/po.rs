@@ -5,7 +5,12 @@
 
 use std::fmt::Write as _;
 
-use crate::failure::{Failure, Outcome};
+use recraft_words::table::Rule;
+
+use crate::{Error, files, plural};
+
+/// The flag of texts with arguments. The tools of gettext know this flag, and check the arguments.
+pub const BRACES: &str = "python-brace-format";
 
 /// A message with its translation, if there is one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,6 +32,14 @@ pub struct Message {
 }
 
 impl Message {
+    /// The number by which the program finds this message in a table.
+    pub fn key(&self) -> u32 {
+        match &self.context {
+            Some(context) => recraft_words::key_with_context(context, &self.id),
+            None => recraft_words::key(&self.id),
+        }
+    }
+
     /// Identifies the message: its context and its text.
     pub fn name(&self) -> (Option<&str>, &str) {
         (self.context.as_deref(), &self.id)
@@ -57,13 +70,22 @@ impl Catalogue {
         self.messages.iter().find(|message| message.name() == name)
     }
 
-    /// Reads a message file. Errors contain `path`.
-    pub fn read(text: &str, path: &str) -> Outcome<Self> {
+    /// The plural rule of the language, from the header that the tools of gettext also use.
+    pub fn plural_rule(&self) -> Option<Rule> {
+        plural::rule(self.field("Plural-Forms")?)
+    }
+
+    /// Reads the message file with this path from the root of the repository.
+    pub fn open(path: &str) -> Result<Self, Error> {
+        Self::read(&files::read(path)?, path)
+    }
+
+    /// Reads the text of a message file. Errors contain `path`.
+    pub fn read(text: &str, path: &str) -> Result<Self, Error> {
         let mut messages = Vec::new();
         for block in blocks(text) {
-            let message = message(&block).map_err(|(line, what)| {
-                Failure::new(what).at(format!("{path}:{line}")).advice("see words/README.md")
-            })?;
+            let message =
+                message(&block).map_err(|(line, what)| Error::new(what, format!("{path}:{line}")))?;
             messages.extend(message);
         }
         let mut catalogue = Self { messages, ..Self::default() };
