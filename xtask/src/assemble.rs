@@ -7,46 +7,43 @@
 
 use std::cell::RefCell;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use lol_html::html_content::{ContentType, Element};
 use lol_html::{RewriteStrSettings, comments, element, rewrite_str};
 use wasm_bindgen_cli_support::Bindgen;
 
+use crate::compile::{self, PACKAGE};
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
-use crate::process::{cargo, command, run_aside};
+use crate::process::{command, run_aside};
 use crate::{digest, project, setup};
 
-const TARGET: &str = "wasm32-unknown-unknown";
-pub const PACKAGE: &str = "recraft-lab";
-
-/// The checks of a debug build would make the quick page slow and large. A profile could switch them off, too. But each
-/// profile has its own folder, and would compile the libraries for macros again.
-const QUICK_FLAGS: [&str; 3] = ["-Cdebug-assertions=off", "-Coverflow-checks=off", "-Ccodegen-units=16"];
+/// A program of the page, as its tag in `index.html` describes it.
+pub struct Program {
+    pub name: String,
+    /// The arguments for wasm-opt, if the release page uses it.
+    optimisation: Option<String>,
+}
 
 /// The names of a program's files in the page.
-struct Program {
+struct Files {
     script: String,
     wasm: String,
 }
 
-/// Makes the page in an empty folder.
+/// Makes the page in an empty folder, with its main program, which must be compiled. The workers are left out.
 pub fn assemble(form: Form, folder: &Path) -> Outcome {
-    let source =
-        fs::read_to_string(project::root().join("index.html")).or_fail("index.html cannot be read")?;
-    let compiled = compile(form)?;
     let preload = RefCell::new(String::new());
     let settings = RewriteStrSettings::new()
         .append_element_content_handler(element!("link[data-trunk][rel=rust]", |link| {
-            let program = program(link, form, &compiled, folder)?;
             if link.get_attribute("data-type").as_deref() == Some("worker") {
                 link.remove();
                 return Ok(());
             }
-            let program = with_hash(&program, folder)?;
-            link.replace(&pattern("pattern_script", &program)?, ContentType::Html);
-            preload.replace(pattern("pattern_preload", &program)?);
+            let files = with_hash(&Program::of(link).write(form, folder)?, folder)?;
+            link.replace(&pattern("pattern_script", &files)?, ContentType::Html);
+            preload.replace(pattern("pattern_preload", &files)?);
             Ok(())
         }))
         .append_element_content_handler(element!("link[data-trunk]:not([rel=rust])", |link| {
@@ -56,63 +53,80 @@ pub fn assemble(form: Form, folder: &Path) -> Outcome {
             comment.remove();
             Ok(())
         }));
-    let page = rewrite_str(&source, settings).or_fail("index.html cannot be followed")?;
+    let page = rewrite_str(&source()?, settings).or_fail("index.html cannot be followed")?;
     let page = page.replacen("</head>", &format!("{}</head>", preload.take()), 1);
     fs::write(folder.join("index.html"), page).or_fail("the page cannot be written")
 }
 
-/// Compiles the programs of the page. Returns the folder that has them.
-fn compile(form: Form) -> Outcome<PathBuf> {
-    let mut build = cargo();
-    build.args(["build", "--target", TARGET, "--package", PACKAGE]);
-    let profile_folder = match form {
-        Form::Release => {
-            build.arg("--release");
-            "release"
+/// The programs that the page loads on request.
+pub fn workers() -> Outcome<Vec<Program>> {
+    let mut workers = Vec::new();
+    let settings = RewriteStrSettings::new().append_element_content_handler(element!(
+        "link[data-type=worker]",
+        |link| {
+            workers.push(Program::of(link));
+            Ok(())
         }
-        Form::Quick => {
-            build.arg("--config").arg(format!("target.{TARGET}.rustflags = {QUICK_FLAGS:?}"));
-            "debug"
-        }
-    };
-    run_aside(&mut build)?;
-    Ok(project::build_folder().join(TARGET).join(profile_folder))
+    ));
+    rewrite_str(&source()?, settings).or_fail("index.html cannot be followed")?;
+    Ok(workers)
 }
 
-/// Writes the compiled program of this tag and its JavaScript into the folder.
-fn program(link: &Element, form: Form, compiled: &Path, folder: &Path) -> Outcome<Program> {
-    let name = link.get_attribute("data-bin").unwrap_or_default();
-    eprintln!("Preparing {name} for the browser");
-    let compiled = compiled.join(&name).with_extension("wasm");
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(compiled).out_name(&name).typescript(false).omit_default_module_path(false);
-    // Only the alternate form of the error has its causes.
-    let written =
-        bindgen.web(true).and_then(|web| web.generate(folder)).map_err(|error| format!("{error:#}"));
-    written.or_fail("the program cannot be prepared for the browser")?;
-    let program = Program { script: format!("{name}.js"), wasm: format!("{name}_bg.wasm") };
-    if let Some(level) = link.get_attribute("data-wasm-opt")
-        && form == Form::Release
-    {
-        let options = link.get_attribute("data-wasm-opt-params").unwrap_or_default();
-        optimise(&folder.join(&program.wasm), &level, &options)?;
+/// Writes the compiled workers into the folder.
+pub fn add_workers(workers: &[Program], form: Form, folder: &Path) -> Outcome {
+    for worker in workers {
+        worker.write(form, folder)?;
     }
-    Ok(program)
+    Ok(())
+}
+
+fn source() -> Outcome<String> {
+    fs::read_to_string(project::root().join("index.html")).or_fail("index.html cannot be read")
+}
+
+impl Program {
+    fn of(link: &Element) -> Self {
+        let options = link.get_attribute("data-wasm-opt-params").unwrap_or_default();
+        Self {
+            name: link.get_attribute("data-bin").unwrap_or_default(),
+            optimisation: link.get_attribute("data-wasm-opt").map(|level| format!("-O{level} {options}")),
+        }
+    }
+
+    /// Writes the compiled program and its JavaScript into the folder.
+    fn write(&self, form: Form, folder: &Path) -> Outcome<Files> {
+        let name = &self.name;
+        eprintln!("Preparing {name} for the browser");
+        let mut bindgen = Bindgen::new();
+        bindgen.input_path(compile::output(form, name));
+        bindgen.out_name(name).typescript(false).omit_default_module_path(false);
+        // Only the alternate form of the error has its causes.
+        let written =
+            bindgen.web(true).and_then(|web| web.generate(folder)).map_err(|error| format!("{error:#}"));
+        written.or_fail("the program cannot be prepared for the browser")?;
+        let files = Files { script: format!("{name}.js"), wasm: format!("{name}_bg.wasm") };
+        if let Some(arguments) = &self.optimisation
+            && form == Form::Release
+        {
+            optimise(&folder.join(&files.wasm), arguments)?;
+        }
+        Ok(files)
+    }
 }
 
 /// A new program has a new name, so that browsers never start it with the script of another build.
-fn with_hash(program: &Program, folder: &Path) -> Outcome<Program> {
+fn with_hash(program: &Files, folder: &Path) -> Outcome<Files> {
     let script = folder.join(&program.script);
     let wasm = folder.join(&program.wasm);
     let read = |file: &Path| fs::read(file).or_fail("the program cannot be read");
     let hash = digest::short([read(&script)?, read(&wasm)?].concat());
-    let names = Program { script: format!("{PACKAGE}-{hash}.js"), wasm: format!("{PACKAGE}-{hash}_bg.wasm") };
+    let names = Files { script: format!("{PACKAGE}-{hash}.js"), wasm: format!("{PACKAGE}-{hash}_bg.wasm") };
     fs::rename(script, folder.join(&names.script)).or_fail("the program cannot be named")?;
     fs::rename(wasm, folder.join(&names.wasm)).or_fail("the program cannot be named")?;
     Ok(names)
 }
 
-fn optimise(wasm: &Path, level: &str, options: &str) -> Outcome {
+fn optimise(wasm: &Path, arguments: &str) -> Outcome {
     if !setup::is_optimising() {
         eprintln!(
             "wasm-opt is missing, so the program is about a third larger. Install npm, and build again."
@@ -121,8 +135,8 @@ fn optimise(wasm: &Path, level: &str, options: &str) -> Outcome {
     }
     eprintln!("Making it smaller (this can take minutes, without any output)");
     let mut wasm_opt = command("wasm-opt");
-    wasm_opt.arg("--output").arg(wasm).arg(format!("-O{level}")).arg(wasm);
-    run_aside(wasm_opt.args(options.split_whitespace()))
+    wasm_opt.arg("--output").arg(wasm).arg(wasm);
+    run_aside(wasm_opt.args(arguments.split_whitespace()))
 }
 
 /// Does what Trunk does for a tag that names a file.
@@ -149,7 +163,7 @@ pub(crate) fn apply_link(link: &mut Element, folder: &Path) -> Outcome {
 }
 
 /// A tag from `Trunk.toml`, with the names of the program's files.
-fn pattern(name: &str, program: &Program) -> Outcome<String> {
+fn pattern(name: &str, program: &Files) -> Outcome<String> {
     let settings =
         fs::read_to_string(project::root().join("Trunk.toml")).or_fail("Trunk.toml cannot be read")?;
     let line = settings

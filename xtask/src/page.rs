@@ -8,7 +8,7 @@ use std::time::SystemTime;
 
 use crate::failure::{OrFail, Outcome};
 use crate::page_sources::{Sources, changed_at};
-use crate::{assemble, complete, preview, project, setup, words};
+use crate::{assemble, compile, complete, preview, project, setup, words};
 
 /// The two forms of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,14 +39,6 @@ impl Form {
         [Self::Release, Self::Quick].into_iter().find(|form| form.name() == name)
     }
 
-    /// How long the first build takes. Later builds need a fraction of that.
-    fn first_build(self) -> String {
-        setup::shown_time(match self {
-            Self::Release => 480,
-            Self::Quick => 120,
-        })
-    }
-
     pub fn name(self) -> &'static str {
         match self {
             Self::Release => "release",
@@ -57,34 +49,93 @@ impl Form {
 
 /// Builds the page, unless it was already built from the same sources with the same tools.
 pub fn build(form: Form) -> Outcome {
+    build_and_show(form, || Ok(()))
+}
+
+/// Builds the page, and calls `show` as soon as a browser can open it. The quick page gets its workers after that.
+pub fn build_and_show(form: Form, show: impl FnOnce() -> Outcome) -> Outcome {
     let stamp = project::root().join("target").join(format!("{}-page-is-built", form.name()));
     if is_current(form, &stamp, &Sources::find()?) {
         eprintln!("The page is built already, from these sources.");
-        return Ok(());
+        return show();
     }
-    eprintln!(
-        "Building the page. The first time, this takes about {} on two processors.",
-        form.first_build()
-    );
+    eprintln!("Building the {} page. The first build takes much longer than later ones.", form.name());
     let _ = fs::remove_file(&stamp);
     let begin = SystemTime::now();
-    // The old page stays until the new one is complete.
-    let making = project::root().join("target").join(format!("{}-page-in-progress", form.name()));
-    let _ = fs::remove_dir_all(&making);
-    fs::create_dir_all(&making).or_fail("the folder for the page cannot be made")?;
-    // A small change is compiled on one processor, so another one is free for the texts.
-    thread::scope(|threads| {
-        let texts = threads.spawn(|| words::add(&making));
-        assemble::assemble(form, &making).and(texts.join().unwrap_or_else(|panic| resume_unwind(panic)))
-    })?;
-    complete::complete(form, &making)?;
-    let folder = form.folder();
-    let _ = fs::remove_dir_all(&folder);
-    fs::rename(&making, &folder).or_fail("the built page cannot be moved to its place")?;
+    match form {
+        Form::Release => {
+            build_release()?;
+            show()?;
+        }
+        Form::Quick => {
+            build_quick()?;
+            show()?;
+            add_quick_workers()?;
+        }
+    }
     fs::write(&stamp, built_with(form)).or_fail("the build cannot be noted")?;
     // Sources that were changed during the build belong to the next one.
     let note = fs::File::options().append(true).open(&stamp).or_fail("the build cannot be noted")?;
     note.set_modified(begin).or_fail("the build cannot be noted")
+}
+
+fn build_release() -> Outcome {
+    let form = Form::Release;
+    let staging = empty_staging_folder(form)?;
+    let workers = assemble::workers()?;
+    let mut programs = vec![compile::PACKAGE];
+    programs.extend(workers.iter().map(|worker| worker.name.as_str()));
+    in_parallel(|| compile::release(&programs), || words::add(&staging))?;
+    in_parallel(|| assemble::assemble(form, &staging), || assemble::add_workers(&workers, form, &staging))?;
+    complete::complete(form, &staging)?;
+    replace_page(form, &staging)
+}
+
+/// Builds the quick page without its workers.
+fn build_quick() -> Outcome {
+    let form = Form::Quick;
+    let staging = empty_staging_folder(form)?;
+    // A small change is compiled on one processor, so another one is free for the texts.
+    in_parallel(compile::quick_main, || words::add(&staging))?;
+    assemble::assemble(form, &staging)?;
+    complete::complete(form, &staging)?;
+    replace_page(form, &staging)
+}
+
+fn add_quick_workers() -> Outcome {
+    let form = Form::Quick;
+    let staging = empty_staging_folder(form)?;
+    let workers = assemble::workers()?;
+    let names: Vec<&str> = workers.iter().map(|worker| worker.name.as_str()).collect();
+    eprintln!("Building the workers for logs, searches and marks. The rest of the page works without them.");
+    compile::quick_workers(&names)?;
+    assemble::add_workers(&workers, form, &staging)?;
+    for file in project::files(&staging)? {
+        let destination = form.folder().join(file.file_name().unwrap_or_default());
+        fs::rename(&file, destination).or_fail("a worker cannot be moved into the page")?;
+    }
+    Ok(())
+}
+
+/// Files are written here first, so that a browser never gets half of a file, and a failed build leaves the old page.
+fn empty_staging_folder(form: Form) -> Outcome<PathBuf> {
+    let staging = project::root().join("target").join(format!("{}-page-in-progress", form.name()));
+    let _ = fs::remove_dir_all(&staging);
+    fs::create_dir_all(&staging).or_fail("the folder for the page cannot be made")?;
+    Ok(staging)
+}
+
+fn replace_page(form: Form, staging: &Path) -> Outcome {
+    let folder = form.folder();
+    let _ = fs::remove_dir_all(&folder);
+    fs::rename(staging, &folder).or_fail("the built page cannot be moved to its place")
+}
+
+fn in_parallel(one: impl FnOnce() -> Outcome, other: impl FnOnce() -> Outcome + Send) -> Outcome {
+    thread::scope(|threads| {
+        let other = threads.spawn(other);
+        one().and(other.join().unwrap_or_else(|panic| resume_unwind(panic)))
+    })
 }
 
 fn is_current(form: Form, stamp: &Path, sources: &Sources) -> bool {

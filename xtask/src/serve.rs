@@ -25,15 +25,21 @@ pub fn serve(port: Option<u16>, watch: bool) -> Outcome {
     setup::for_page(Form::Quick)?;
     let mut sources = Sources::find()?;
     let mut built = sources.last_change();
-    page::build(Form::Quick)?;
-    if watch {
-        reload_after_builds()?;
-    }
-    let running = start(port)?;
-    println!("\n  ReCraft Lab is at  {}\n  Ctrl-C stops it.\n", running.url());
+    let site = Site::new(Form::Quick.folder());
+    let mut url = String::new();
+    build(&site, || {
+        if watch {
+            reload_after_builds()?;
+        }
+        url = start(&site, port)?.url();
+        println!("\n  ReCraft Lab is at  {url}\n  Ctrl-C stops it.\n");
+        Ok(())
+    })?;
+    // The output of the workers' build can push the URL out of the terminal.
+    eprintln!("The build is complete. Serving {url}");
     loop {
         if watch {
-            build_if_changed(&mut built, sources.last_change(), || build_again(&mut sources));
+            build_if_changed(&mut built, sources.last_change(), || build_again(&site, &mut sources));
             thread::sleep(Duration::from_millis(300));
         } else {
             thread::park();
@@ -41,8 +47,13 @@ pub fn serve(port: Option<u16>, watch: bool) -> Outcome {
     }
 }
 
-fn start(port: Option<u16>) -> Outcome<Running> {
-    let site = Site::new(Form::Quick.folder());
+/// Builds the page. A browser that asks for a worker too early waits for it.
+fn build(site: &Site, show: impl FnOnce() -> Outcome) -> Outcome {
+    let _building = site.building.lock();
+    page::build_and_show(Form::Quick, show)
+}
+
+fn start(site: &Site, port: Option<u16>) -> Outcome<Running> {
     let mut last = Failure::new("no port was tried");
     for port in port.map_or(USUAL_PORT..=USUAL_PORT + 19, |port| port..=port) {
         match site.clone().start(port) {
@@ -63,12 +74,12 @@ fn build_if_changed<T: PartialEq>(built: &mut T, changed: T, build: impl FnOnce(
 }
 
 /// Builds the page again. A mistake in the sources is only printed: the next change may correct it.
-fn build_again(sources: &mut Sources) {
+fn build_again(site: &Site, sources: &mut Sources) {
     // The change may have added a crate.
     if let Ok(found) = Sources::find() {
         *sources = found;
     }
-    if let Err(failure) = page::build(Form::Quick).and_then(|()| reload_after_builds()) {
+    if let Err(failure) = build(site, reload_after_builds) {
         eprintln!("{failure}");
     }
 }

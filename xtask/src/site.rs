@@ -9,8 +9,8 @@ use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
@@ -36,6 +36,8 @@ pub struct Site {
     pub first_script: Option<&'static str>,
     /// While this is set, the server does not respond, as if there were no network.
     pub down: Arc<AtomicBool>,
+    /// While this is locked, a request for a missing file waits, because a build may still add the file.
+    pub building: Arc<Mutex<()>>,
 }
 
 /// A running server. It stops when the program ends.
@@ -60,6 +62,7 @@ impl Site {
             headers: Vec::new(),
             first_script: None,
             down: Arc::default(),
+            building: Arc::default(),
         }
     }
 
@@ -117,7 +120,7 @@ impl Site {
         {
             return Reply { status: 200, kind: kind(Path::new(path)), body: script.into() };
         }
-        match self.file(path).and_then(|file| Some((fs::read(&file).ok()?, kind(&file)))) {
+        match self.file(path).and_then(|file| Some((self.read(&file)?, kind(&file)))) {
             Some((body, kind)) if kind == HTML && self.first_script.is_some() => {
                 let tag = format!("<head><script src=\"{}{FIRST_SCRIPT}\"></script>", self.under);
                 let page = String::from_utf8_lossy(&body).replacen("<head>", &tag, 1);
@@ -126,6 +129,14 @@ impl Site {
             Some((body, kind)) => Reply { status: 200, kind, body },
             None => Reply::text(404, "Not Found"),
         }
+    }
+
+    fn read(&self, file: &Path) -> Option<Vec<u8>> {
+        if let Ok(content) = fs::read(file) {
+            return Some(content);
+        }
+        let _after_build = self.building.lock();
+        fs::read(file).ok()
     }
 
     /// The file for a path relative to `under`. `None` for paths that leave the folder.
@@ -218,7 +229,29 @@ fn kind(file: &Path) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::{Site, decoded};
+    use super::*;
+
+    #[test]
+    fn during_a_build_only_requests_for_missing_files_wait() {
+        let folder = std::env::temp_dir().join(format!("recraft-site-{}", std::process::id()));
+        fs::create_dir_all(&folder).unwrap();
+        fs::write(folder.join("index.html"), "page").unwrap();
+        let site = Site::new(&folder);
+        thread::scope(|threads| {
+            let building = site.building.lock();
+            let worker = threads.spawn(|| site.reply("GET", "/worker.js"));
+            let unknown = threads.spawn(|| site.reply("GET", "/unknown.js"));
+            assert_eq!(site.reply("GET", "/").body, b"page");
+            // A server that does not wait would answer in this time.
+            thread::sleep(Duration::from_millis(50));
+            fs::write(folder.join("staged"), "worker").unwrap();
+            fs::rename(folder.join("staged"), folder.join("worker.js")).unwrap();
+            drop(building);
+            assert_eq!(worker.join().unwrap().body, b"worker");
+            assert_eq!(unknown.join().unwrap().status, 404);
+        });
+        fs::remove_dir_all(folder).unwrap();
+    }
 
     #[test]
     fn paths_are_decoded() {

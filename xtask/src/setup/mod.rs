@@ -134,7 +134,7 @@ fn ensure(needs: impl IntoIterator<Item = Need>) -> Outcome {
 }
 
 /// A time that is only roughly known.
-pub fn shown_time(seconds: u32) -> String {
+fn shown_time(seconds: u32) -> String {
     match seconds {
         0..60 => format!("{seconds} seconds"),
         60..90 => "a minute".to_owned(),
