@@ -149,15 +149,19 @@ const showFirstMoment = () => {
     setTimeout(done, document.hidden ? 0 : 1000);
   });
 };
-// The id of the button that the reader has pressed before the program was there. The program gets this press when it starts.
-let earlyPress = "";
-// Films move while the program loads. A page that the service worker has stored starts too soon for them.
-const hasFilm = (language) =>
-  document.body.dataset.films?.split(" ").includes(`${posterName()}.${language}`) &&
-  (window.origin === "null" || !navigator.serviceWorker?.controller);
+// Whether the reader has pressed Start, and neither the film nor the program has taken this press yet.
+let isStartPending = false;
+/**
+ * The files of a film. Films move while the program loads. A page that the service worker has stored starts too soon for them.
+ * @param {string} name @param {string} language
+ */
+const filesOfFilm = (name, language) => {
+  if (window.origin !== "null" && navigator.serviceWorker?.controller) return [];
+  return (document.body.dataset.films ?? "").split(" ").filter((file) => file.startsWith(`${name}.${language}.`));
+};
 // The cluster of the first screen. The program goes on from the moment that the visitor has reached (src/features/first_screen/mod.rs).
 const playFirstScreen = (language) => {
-  if (!isFirstScreen || !hasFilm(language) || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+  if (!isFirstScreen || filesOfFilm(posterName(), language).length === 0 || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   const film = new Image();
   film.alt = "";
   film.src = `films/${posterName()}.${language}.${scheme()}.svg`;
@@ -167,45 +171,60 @@ const playFirstScreen = (language) => {
     if (stage) document.documentElement.dataset.filmBegan = String(performance.now());
   });
 };
-// The reader can go through the first captions of a linked story until the program is there. It then begins at their caption.
-const playStory = async (language, program) => {
-  const name = posterName();
-  if (isFirstScreen || !asksOnlyFor("scenario", "story") || !hasFilm(language)) return;
-  const stage = document.querySelector(".placeholder-stage");
-  const load = async () => {
-    // On a fast line, the film would only flash.
-    await new Promise((done) => setTimeout(done, 300));
-    const { FilmPlayer, loadFilm } = await import(address("./film-player.js"));
-    const film = await loadFilm(`films/${name}.${language}.svg`, stage.clientWidth - 2);
-    const player = new FilmPlayer(film, { step: 1, onNeed: () => player.say("loading") });
-    return player;
-  };
-  const player = await Promise.race([load().catch(() => undefined), program.then(() => undefined)]);
-  if (!player) return;
-  const box = document.createElement("div");
-  const root = box.attachShadow({ mode: "open" });
-  root.adoptedStyleSheets = player.sheets;
-  root.append(player.element);
-  player.element.style.colorScheme = scheme();
-  stage.replaceChildren(box);
-  stage.parentElement.classList.add("with-film");
-  await program;
-  await player.whenStill();
-  if (player.wantsNext) earlyPress = "lesson-next";
-  if (player.stop.step <= 1) return;
-  options.set("step", String(player.stop.step));
-  history.replaceState(null, "", `?${options}`);
+/** @typedef {import("./story-film.js").StoryFilm} StoryFilm */
+const FIRST_CHAPTER = "chapter-1";
+// The name of the first screen's entry in the history. Back to an entry with an unknown name makes the program open its URL (src/page/browser_tab.rs).
+const FIRST_SCREEN_ENTRY = "first-screen";
+const hasBegunCourse = /=[^0]/.test(recall("recraft-lessons") ?? "");
+// The story whose first captions the reader can go through until the program is there, if there is one.
+const storyOfFilm = () => {
+  // After a reload, the program restores what the reader was doing.
+  if (history.state !== null && history.state !== FIRST_SCREEN_ENTRY) return undefined;
+  // Films have no colours for high contrast.
+  if (document.documentElement.dataset.theme === "contrast") return undefined;
+  if (matchMedia("(prefers-contrast: more), (forced-colors: active)").matches) return undefined;
+  // In a frame, the program would take the URL of the chapter for a teacher's assignment.
+  if (isFirstScreen) return hasBegunCourse || parent !== window ? undefined : FIRST_CHAPTER;
+  return asksOnlyFor("scenario", "story", "step") ? posterName() : undefined;
 };
+/** @param {string} language @returns {Promise<StoryFilm | undefined>} */
+const loadStoryFilm = async (language) => {
+  const story = storyOfFilm();
+  const files = story ? filesOfFilm(story, language) : [];
+  if (files.length === 0) return undefined;
+  // On a fast connection, the film of a link would only flash.
+  if (!isFirstScreen) await new Promise((done) => setTimeout(done, 300));
+  const { StoryFilm } = await import(address("./story-film.js"));
+  return StoryFilm.load(files, { t, usesLetters: recall("recraft-keys-off") === null });
+};
+/** The film of the story, if it has arrived before the program. @type {StoryFilm | undefined} */
+let storyFilm;
 // The button that leads into the course.
-const earlyButton = () => {
-  const button = document.createElement("button");
-  button.className = "first-button";
-  button.textContent = /=[^0]/.test(recall("recraft-lessons") ?? "") ? t("Continue") : t("Start");
-  button.addEventListener("click", () => {
-    earlyPress = "start";
-    button.textContent = t("Starting…");
-  });
-  return button;
+const startButton = document.createElement("button");
+startButton.className = "first-button";
+const labelStartButton = () => {
+  if (isStartPending) startButton.textContent = t("Starting…");
+  else startButton.textContent = hasBegunCourse ? t("Continue") : t("Start");
+};
+const pressStart = () => {
+  isStartPending = !storyFilm || storyFilm.isFrozen;
+  labelStartButton();
+  if (isStartPending) return;
+  history.replaceState(FIRST_SCREEN_ENTRY, "");
+  storyFilm.enter(FIRST_CHAPTER);
+};
+startButton.addEventListener("click", pressStart);
+/**
+ * Offers the film until the program has loaded. The program can start when this ends.
+ * @param {Promise<StoryFilm | undefined>} film @param {Promise<unknown>} program
+ */
+const playStory = async (film, program) => {
+  storyFilm = await Promise.race([film, program.then(() => undefined)]);
+  if (!storyFilm) return;
+  if (isStartPending) pressStart();
+  else storyFilm.followUrl();
+  await program;
+  await storyFilm.freeze();
 };
 /** @type {(text: string, values?: Record<string, unknown>) => string} */
 let t = (text, values) => text.replace("{error}", () => String(values?.error));
@@ -223,22 +242,25 @@ try {
     show(t("one apple."), "apple");
     show(t("They keep the same data, even when two of them crash. Could you be one of them?"), "words");
     show(t("Loading…"), "text");
-    document.querySelector(".first-ways")?.append(earlyButton());
+    labelStartButton();
+    document.querySelector(".first-ways")?.append(startButton);
     // The program must not delay the picture, either.
     const firstMoment = showFirstMoment();
     playFirstScreen(language.code());
     await Promise.all([firstMoment, firstPaint()]);
+    // Without its film, a story waits for the program.
+    const film = loadStoryFilm(language.code()).catch(() => undefined);
     const compiled = compile();
     const loaded = Promise.all([compiled, language.words()]);
-    await start(compiled, Promise.all([loaded, playStory(language.code(), loaded)]));
-    if (earlyPress) document.getElementById(earlyPress)?.click();
+    await start(compiled, Promise.all([loaded, playStory(film, loaded)]));
+    await storyFilm?.handOver();
+    if (isStartPending) document.getElementById("start")?.click();
     // What is needed without a network is fetched when the reader no longer waits for anything.
     if (location.protocol !== "blob:") setTimeout(() => keepForLater(language.code()).catch(() => {}), 3000);
   }
 } catch (error) {
-  show(
-    t("The lab could not start: {error}. Reload the page. If that does not help, try a newer browser.", { error: error?.message ?? error }),
-    "text",
-  );
+  const why = t("The lab could not start: {error}. Reload the page. If that does not help, try a newer browser.", { error: error?.message ?? error });
+  show(why, "text");
+  storyFilm?.fail(why);
   throw error;
 }

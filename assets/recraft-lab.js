@@ -16,7 +16,8 @@ import { COMMON, flag, FLAGS, milliseconds, mistakes, OPTIONS, RUNS, suggestion,
 import { DeckSteps } from "./element/deck.js";
 import { NARROW } from "./element/film-file.js";
 import { watchFilm } from "./element/film-loader.js";
-import { FilmPlayer, wantsNoMotion } from "./element/film-player.js";
+import { wantsNoMotion } from "./element/film-parts.js";
+import { FilmPlayer } from "./element/film-player.js";
 import { allowsFilm, isFilmOf } from "./element/film-wish.js";
 import { isDark, settled } from "./element/host-page.js";
 import { partsOf } from "./element/link.js";

@@ -9,11 +9,11 @@
 /** @typedef {{ sign: Sign, area: { x: number, y: number, width: number, height: number, round: boolean } | null }} Target */
 /**
  * @typedef {{ step: number, hash: string, reelMs: number, meanwhile: string, title?: string, says: Words[], learned?: Words[][], next: string,
- *   isLast?: boolean, needsProgram?: "here" | "next", yourMove?: { how: Sign | null, targets: Target[] }, outline: string[] }} Stop
+ *   isLong?: boolean, isLast?: boolean, needsProgram?: "here" | "next", yourMove?: { how: Sign | null, targets: Target[] }, outline: string[] }} Stop
  */
 /**
  * @typedef {{ fingerprint: number, language: string, languageTag: string, direction: string, title: string, width: number, height: number,
- *   fonts: string, ground: Colour, colours: Record<string, Colour>, firstStep: number, startStep: number, stops: Stop[],
+ *   fonts: string, ground: Colour, colours: Record<string, Colour>, firstStep: number, startStep: number, pages?: number, stops: Stop[],
  *   reels: Shape[], words: Record<"back" | "skip" | "change" | "loading" | "failed" | "ready" | "learned" | "outline" | "yourMove", string> }} Film
  */
 
@@ -59,9 +59,9 @@ const fetchSvg = (address) =>
     request.send();
   });
 
-/** Loads the film for a stage of this width. `address` is that of the wide one. @param {string} address @param {number} width @returns {Promise<Film>} */
-export const loadFilm = async (address, width) => {
-  const file = await fetchSvg(width < NARROW ? address.replace(/\.svg(?=$|[?#])/, ".narrow.svg") : address);
+/** @param {string} address @returns {Promise<Film>} */
+export const fetchFilm = async (address) => {
+  const file = await fetchSvg(address);
   const metadata = file?.querySelector("metadata");
   if (!metadata) throw new Error("it is no film");
   const film = JSON.parse(metadata.textContent);
@@ -70,3 +70,6 @@ export const loadFilm = async (address, width) => {
   if (film.reels.length === 0 || film.reels.length !== film.stops.length) throw new Error("it is incomplete");
   return film;
 };
+
+/** Loads the film for a stage of this width. `address` is that of the wide one. @param {string} address @param {number} width */
+export const loadFilm = (address, width) => fetchFilm(width < NARROW ? address.replace(/\.svg(?=$|[?#])/, ".narrow.svg") : address);

@@ -4,7 +4,7 @@ import { ANIMATIONS } from "./film-file.js";
 /** @import { Colour, Film, Shape, Sign } from "./film-file.js" */
 
 /** @param {string} tag @param {Record<string, string | number>} attributes @param {(Node | string)[]} children */
-const svgElement = (tag, attributes, children = []) => {
+export const svgElement = (tag, attributes, children = []) => {
   const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
   element.append(...children);
@@ -44,6 +44,17 @@ export const movingPicture = (film, place) => pictureOf(film, [movingShape(film.
 
 /** The picture at a stop. @param {Film} film @param {number} place */
 export const restingPicture = (film, place) => pictureOf(film, restingShape(film.reels[place]));
+
+/**
+ * The transform that centres the picture in a box, and shrinks it if it does not fit. assets/embed.js does the same.
+ * @param {Film} film @param {Element} box
+ */
+export const fittingTransform = ({ width, height }, { clientWidth, clientHeight }) => {
+  const scale = Math.min(1, clientWidth / width, clientHeight / height);
+  const left = Math.round((clientWidth - scale * width) / 2);
+  const top = Math.round((clientHeight - scale * height) / 2);
+  return `translate(${left}px, ${top}px) scale(${scale})`;
+};
 
 /** @param {Pick<Sign, "icon" | "filled">} sign */
 export const iconOf = ({ icon, filled }) => {

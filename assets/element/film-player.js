@@ -1,9 +1,10 @@
 // Steps through a film: its stage, its card with the caption, and the buttons Back and Next. It knows nothing about the lab's program. It only
 // says when the reader needs it.
-import { colourRules, cssColour, iconOf, movingPicture, restingPicture } from "./film-picture.js";
+import { make, pointOutSigns, signOf, targetButton, wantsNoMotion, wordsOf } from "./film-parts.js";
+import { colourRules, fittingTransform, movingPicture, restingPicture } from "./film-picture.js";
 import { FILM_STYLES } from "./film-styles.js";
 
-/** @import { Film, Sign, Stop, Target, Words } from "./film-file.js" */
+/** @import { Film, Stop, Target } from "./film-file.js" */
 
 /** The icon of a target that has been pressed, while others are still open. */
 const DONE = { icon: "M3.4 8.4l3 3 6.2-6.6", filled: false };
@@ -16,14 +17,6 @@ const HINT_MS = 5_000;
 /** @param {number} ms */
 const pause = (ms) => new Promise((done) => setTimeout(done, ms));
 
-/** @type {<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, className: string, ...children: (Node | string)[]) => HTMLElementTagNameMap[Tag]} */
-const make = (tag, className, ...children) => {
-  const element = document.createElement(tag);
-  if (className) element.className = className;
-  element.append(...children);
-  return element;
-};
-
 /** @param {string} rules */
 const sheetOf = (rules) => {
   const sheet = new CSSStyleSheet();
@@ -33,21 +26,6 @@ const sheetOf = (rules) => {
 
 /** All films of a page share it. @type {CSSStyleSheet | undefined} */
 let filmSheet;
-
-export const wantsNoMotion = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
-
-/** @param {Words} words */
-const wordsOf = ({ text, bold, code, named, tint, hue }) => {
-  /** @type {HTMLElement | string} */
-  let shown = text;
-  if (named !== undefined) {
-    shown = make("span", `named ${named}`, text);
-    if (tint) shown.style.setProperty("--tint", cssColour(tint));
-    if (hue) shown.style.setProperty("--hue", cssColour(hue));
-  }
-  if (code) shown = make("code", "", shown);
-  return bold ? make("strong", "", shown) : shown;
-};
 
 /** @param {Stop} stop @param {Film} film */
 const captionOf = ({ title, says, learned }, { words }) => {
@@ -60,9 +38,6 @@ const captionOf = ({ title, says, learned }, { words }) => {
   }
   return parts;
 };
-
-/** @param {Pick<Sign, "icon" | "filled">} sign */
-const signOf = (sign) => make("span", "sign", iconOf(sign));
 
 /** The instruction of a move, and the buttons for presses that have no place on the stage. @param {Stop} stop @param {HTMLElement[]} buttons */
 const howOf = ({ yourMove }, buttons) => {
@@ -224,18 +199,13 @@ export class FilmPlayer {
     return card;
   }
 
-  /** Puts the picture into the middle of the stage, and makes it smaller if it must. assets/embed.js does the same. */
   #fit() {
-    const { clientWidth, clientHeight } = this.#stage;
+    const { clientHeight } = this.#stage;
     // A hidden figure has no size.
     if (clientHeight === 0) return;
     if (!this.stop.learned) this.#stageHeight = clientHeight;
     this.element.style.setProperty("--stage", `${clientHeight}px`);
-    const { width, height } = this.film;
-    const scale = Math.min(1, clientWidth / width, clientHeight / height);
-    const left = Math.round((clientWidth - scale * width) / 2);
-    const top = Math.round((clientHeight - scale * height) / 2);
-    this.#view.style.transform = `translate(${left}px, ${top}px) scale(${scale})`;
+    this.#view.style.transform = fittingTransform(this.film, this.#stage);
   }
 
   /** @param {number} place */
@@ -282,12 +252,7 @@ export class FilmPlayer {
     /** @param {Target} target */
     const buttonOf = (target) => {
       const { sign, area } = target;
-      const button = area ? make("button", area.round ? "target round" : "target", signOf(sign)) : make("button", "", sign.text);
-      if (area) {
-        button.ariaLabel = button.title = sign.text;
-        const place = { left: area.x, top: area.y, "--wide": area.width, "--high": area.height };
-        for (const [name, pixels] of Object.entries(place)) button.style.setProperty(name, `${Number(pixels)}px`);
-      }
+      const button = area ? targetButton(target) : make("button", "", sign.text);
       button.addEventListener("click", ({ timeStamp }) => {
         this.#pressedAt = timeStamp;
         open.delete(target);
@@ -346,8 +311,7 @@ export class FilmPlayer {
     if (timeStamp - this.#pressedAt < DOUBLE_PRESS_MS) return;
     if (!this.stop.yourMove || this.#way) return this.#askForChange();
     // The reader has missed a target. That is no reason to load the program.
-    if (wantsNoMotion()) return;
-    for (const sign of this.#view.querySelectorAll(".sign")) sign.animate({ scale: [1, 1.4, 1] }, { duration: 450, iterations: 2 });
+    pointOutSigns(this.#view);
   }
 
   /** The same keys as in the lab. @param {KeyboardEvent} event */

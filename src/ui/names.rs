@@ -9,10 +9,10 @@
 use recraft_history::lesson::{Emphasis, Phrase, Shown, nodes_by_name, pieces, read_links};
 use recraft_scene::name_look::{self, Look};
 use recraft_scene::palette::{Theme, Tone};
+use recraft_script::lesson::is_long_caption;
 use recraft_sim::server::Server;
 use recraft_words::NodeNames;
 use recraft_words::punctuation::with_whole_logs;
-use recraft_words::wide::columns;
 use yew::prelude::*;
 
 use crate::browser::focus_sibling;
@@ -21,9 +21,6 @@ use crate::session::Session;
 use crate::ui::colour::css;
 use crate::ui::element::{Element, el, fragment, p, span};
 use crate::ui::press::send;
-
-/// A caption with more letters than this does not fit into two large lines.
-pub const LARGE_LETTERS_MAX: usize = 170;
 
 /// A text whose words can name things on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,7 +69,7 @@ impl Names<'_> {
             };
             with_emphasis(words, piece.emphasis)
         });
-        p("caption-text").class_if("long", columns(text) > LARGE_LETTERS_MAX).children(parts)
+        p("caption-text").class_if("long", is_long_caption(text)).children(parts)
     }
 
     fn name(self, text: &str, shown: Shown, is_stop: bool) -> Element {

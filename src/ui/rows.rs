@@ -7,10 +7,10 @@
 //! The card is as high as its highest step, so that the picture keeps its size from step to step. For this, it lays out
 //! invisible copies of the longest steps in the same place. Only the browser knows where their lines break.
 
+use recraft_script::lesson::is_long_caption;
 use recraft_words::wide::columns;
 
 use crate::ui::element::{Element, div, el, fragment, span};
-use crate::ui::names::LARGE_LETTERS_MAX;
 
 /// So many steps are laid out. The estimate of their heights only has to put the highest one among them.
 const COPIES_MAX: usize = 6;
@@ -81,7 +81,7 @@ impl Room {
     /// The texts are only attributes, so no search and no screen reader finds them.
     fn draw(self) -> Element {
         let text = |class: &'static str, text: String| span(class).attr("data-text", text);
-        let is_small = self.is_small || columns(&self.words) > LARGE_LETTERS_MAX;
+        let is_small = self.is_small || is_long_caption(&self.words);
         let words = div("room-says")
             .class_if("small-words", is_small)
             .child(text("", self.words))

@@ -134,11 +134,7 @@ fn with_posters(page: &str, folder: &Path) -> Outcome<String> {
     let names = files.iter().filter_map(|file| file.file_name()?.to_str()?.strip_suffix(".light.svg"));
     let names = names.collect::<Vec<_>>().join(" ");
     let films = project::files(&folder.join("films"))?;
-    // Each film is there for two widths or in two themes. Its name and its language are enough.
-    let names_of_films = films.iter().filter_map(|file| {
-        let name = file.file_name()?.to_str()?;
-        name.strip_suffix(".narrow.svg").or_else(|| name.strip_suffix(".light.svg"))
-    });
+    let names_of_films = films.iter().filter_map(|file| file.file_stem()?.to_str());
     let names_of_films = names_of_films.collect::<Vec<_>>().join(" ");
     let settings = RewriteStrSettings::new().append_element_content_handler(element!("body", |body| {
         body.set_attribute("data-films", &names_of_films)?;

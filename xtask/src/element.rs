@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::project;
 
-/// The player alone, as a module. The page loads it for the film of a story.
-pub const PLAYER: &str = "film-player.js";
+/// The module that plays the film of a story on the lab's own page. It shares code with the element, and is joined in the same way.
+pub const PLAYER: &str = "story-film.js";
 
 pub fn add(folder: &Path) -> Outcome {
     let assets = project::root().join("assets");
@@ -19,8 +19,8 @@ pub fn add(folder: &Path) -> Outcome {
     // The block keeps all names out of the page.
     fs::write(folder.join("recraft-lab.js"), format!("{{\n{element}}}\n"))
         .or_fail("the element cannot be written")?;
-    let player = joined(&assets.join("element").join(PLAYER))?;
-    fs::write(folder.join(PLAYER), format!("{player}export {{ FilmPlayer, loadFilm }};\n"))
+    let player = joined(&assets.join(PLAYER))?;
+    fs::write(folder.join(PLAYER), format!("{player}export {{ StoryFilm }};\n"))
         .or_fail("the player cannot be written")
 }
 
@@ -76,13 +76,15 @@ mod tests {
 
     #[test]
     fn no_two_modules_declare_the_same_name() {
-        let text = joined(&project::root().join("assets/recraft-lab.js")).unwrap();
-        let declared = text
-            .lines()
-            .filter_map(|line| ["const ", "let ", "class "].iter().find_map(|word| line.strip_prefix(word)));
-        let mut names: Vec<&str> = declared.filter_map(|rest| rest.split([' ', ';']).next()).collect();
-        names.sort_unstable();
-        assert!(names.len() > 30 && names.windows(2).all(|pair| pair[0] != pair[1]), "{names:?}");
+        for module in ["recraft-lab.js", PLAYER] {
+            let text = joined(&project::root().join("assets").join(module)).unwrap();
+            let declared = text.lines().filter_map(|line| {
+                ["const ", "let ", "class "].iter().find_map(|word| line.strip_prefix(word))
+            });
+            let mut names: Vec<&str> = declared.filter_map(|rest| rest.split([' ', ';']).next()).collect();
+            names.sort_unstable();
+            assert!(names.len() > 30 && names.windows(2).all(|pair| pair[0] != pair[1]), "{names:?}");
+        }
     }
 
     #[test]

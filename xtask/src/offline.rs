@@ -30,17 +30,19 @@ fn write(folder: &Path, files: &[(String, String)]) -> Outcome {
     fs::write(folder.join(FILE), script(files)).or_fail("the service worker cannot be written")
 }
 
-/// The files to store, with their hashes. The service worker itself, the licences and files for other pages are left out.
+/// Whether a file is needed offline. The service worker itself, the licences and files for other pages are not.
+pub(crate) fn is_kept(path: &str) -> bool {
+    let for_others = ["posters/", "films/", element::PLAYER, "recraft-lab.", essay::NAME, preview::PICTURE];
+    let is_for_others = for_others.iter().any(|begin| path.starts_with(begin));
+    path != FILE && !LICENCES.contains(&path) && !is_for_others && !path.starts_with('.')
+}
+
+/// The files to store, with their hashes.
 pub(crate) fn kept(folder: &Path) -> Outcome<Vec<(String, String)>> {
-    let is_for_others = |path: &str| {
-        ["posters/", "films/", element::PLAYER, "recraft-lab.", essay::NAME, preview::PICTURE]
-            .iter()
-            .any(|begin| path.starts_with(begin))
-    };
     let mut kept = Vec::new();
     for file in project::files(folder)? {
         let path = file.strip_prefix(folder).unwrap_or(&file).to_string_lossy().replace('\\', "/");
-        if path != FILE && !LICENCES.contains(&&*path) && !is_for_others(&path) && !path.starts_with('.') {
+        if is_kept(&path) {
             let bytes = fs::read(&file).or_fail("a file of the page cannot be read")?;
             kept.push((path, digest::sha256(&bytes)));
         }

@@ -221,7 +221,7 @@ fn recraft(page: &Path) -> Outcome<PathBuf> {
     let system = output(command("rustc").arg("-vV"))
         .and_then(|text| Some(text.lines().find_map(|line| line.strip_prefix("host: "))?.to_owned()))
         .ok_or_else(|| Failure::new("the name of this system is unknown").at("rustc -vV"))?;
-    eprintln!("Compiling recraft (about 5 minutes the first time)");
+    eprintln!("Compiling recraft (the first time takes several minutes)");
     let mut build = cargo();
     build.args(["build", "--profile", "native", "--package", "recraft-cli", "--target", &system]);
     // Optimising across all crates takes minutes, and makes searches faster.
@@ -314,7 +314,7 @@ mod tests {
                 assert_eq!(files.iter().filter(|file| file.path == name).count(), 1, "{name}");
             }
             assert!(stored.iter().all(|(path, _)| path != name), "{name}");
-            assert_eq!(size::place_in_first_visit(name), None);
+            assert_eq!(size::phase_at_start(name), None);
         }
     }
 

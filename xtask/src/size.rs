@@ -1,7 +1,10 @@
 //! `cargo xtask size`: what a first visit loads, after gzip, which nearly every host uses. The other files are listed.
 
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::Write as _;
+use std::ops::RangeBounds;
 use std::path::Path;
 
 use flate2::Compression;
@@ -10,84 +13,146 @@ use serde_json::{Value, json};
 
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
-use crate::{page, project, setup};
+use crate::{element, offline, page, project, setup};
 
-/// An alarm for the size of a first visit. What counts for a reader is the time until the first picture.
-pub const BUDGET_BYTES: usize = 2_000_000;
+/// The limit for what a reader must load before their first move in chapter 1. This decides how long they wait.
+pub const FIRST_MOVE_BYTES_MAX: usize = 120_000;
+/// An alarm for everything that loads until the program starts.
+pub const PROGRAM_BYTES_MAX: usize = 2_400_000;
 
-/// The files that the page needs for its start, by the beginning of their paths, and perhaps the end. A visit loads one
-/// file of each line: for example, the texts of one language. A browser test compares this with a real visit.
-const FIRST_VISIT: [&[&str]; 11] = [
-    &["index.html"],
-    &["icon.svg"],
-    &["manifest.webmanifest"],
-    &["boot.js"],
-    &["words.js"],
-    &["words/languages.json"],
-    &["words/", ".txt"],
-    &["posters/first-"],
-    &["films/first-"],
-    &["recraft-lab-", ".js"],
-    &["recraft-lab-", ".wasm"],
+/// When a first visit needs a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Phase {
+    FirstMove,
+    Program,
+    /// The service worker fetches it in the background.
+    OfflineCache,
+    /// Only on request, in other languages, or for other pages.
+    Never,
+}
+
+/// The files that the page needs for its start, by the beginning and the end of their paths. A visit loads one
+/// file of each line: for example, the texts of one language. Browser tests compare this with a real visit.
+const FIRST_VISIT: [(Phase, &str, &str); 13] = [
+    (Phase::FirstMove, "index.html", ""),
+    (Phase::FirstMove, "icon.svg", ""),
+    (Phase::FirstMove, "manifest.webmanifest", ""),
+    (Phase::FirstMove, "boot.js", ""),
+    (Phase::FirstMove, "words.js", ""),
+    (Phase::FirstMove, "words/languages.json", ""),
+    (Phase::FirstMove, "posters/first-", ""),
+    (Phase::FirstMove, "films/first-", ""),
+    (Phase::FirstMove, element::PLAYER, ""),
+    (Phase::FirstMove, "films/chapter-1.", ""),
+    // The film does not need this script, but the page preloads it.
+    (Phase::FirstMove, "recraft-lab-", ".js"),
+    (Phase::Program, "words/", ".txt"),
+    (Phase::Program, "recraft-lab-", ".wasm"),
 ];
 
-/// The line of [`FIRST_VISIT`] that has this file of the page.
-pub fn place_in_first_visit(path: &str) -> Option<usize> {
-    let fits = |ends: &&[&str]| path.starts_with(ends[0]) && ends[1..].iter().all(|end| path.ends_with(end));
-    if path.contains("-lessons-") { None } else { FIRST_VISIT.iter().position(fits) }
+/// The index of the line in [`FIRST_VISIT`] that has this file of the page.
+fn line_of(path: &str) -> Option<usize> {
+    if path.contains("-lessons-") {
+        return None;
+    }
+    FIRST_VISIT.iter().position(|(_, start, end)| path.starts_with(start) && path.ends_with(end))
+}
+
+/// The phase of a file, if a visit can load it before the program starts.
+pub fn phase_at_start(path: &str) -> Option<Phase> {
+    line_of(path).map(|line| FIRST_VISIT[line].0)
+}
+
+/// The language of a table of texts, such as `words/es-lessons-1a2b.txt`.
+fn language_of(path: &str) -> Option<&str> {
+    let (name, _hash) = path.strip_prefix("words/")?.rsplit_once('-')?;
+    Some(name.trim_end_matches("-lessons"))
 }
 
 struct File {
     path: String,
     gzip_bytes: usize,
+    phase: Phase,
 }
 
-/// The files of a page.
-struct Weights {
-    /// Where a visit loads one of several files, this has the largest one.
-    first_visit: Vec<File>,
-    others: Vec<File>,
-}
+/// The files of a page, largest first.
+pub struct Weights(Vec<File>);
 
 impl Weights {
-    fn of(mut files: Vec<File>) -> Self {
-        files.sort_by_key(|file| std::cmp::Reverse(file.gzip_bytes));
-        let mut is_counted = [false; FIRST_VISIT.len()];
-        let counts = |file: &File| {
-            place_in_first_visit(&file.path)
-                .is_some_and(|place| !std::mem::replace(&mut is_counted[place], true))
-        };
-        let (first_visit, others) = files.into_iter().partition(counts);
-        Self { first_visit, others }
+    /// Weighs the last built release page.
+    pub fn of_page() -> Outcome<Self> {
+        let folder = Form::Release.folder();
+        let mut sizes = Vec::new();
+        for file in project::files(&folder)? {
+            let path = file.strip_prefix(&folder).unwrap_or(&file).to_string_lossy().replace('\\', "/");
+            sizes.push((path, gzipped(&file).or_fail("a file of the page cannot be read")?.len()));
+        }
+        Ok(Self::of(sizes))
+    }
+
+    /// Where a visit loads one of several files, the largest one counts.
+    fn of(mut sizes: Vec<(String, usize)>) -> Self {
+        sizes.sort_by_key(|(_, bytes)| Reverse(*bytes));
+        let largest_language =
+            sizes.iter().filter(|(path, _)| line_of(path).is_some()).find_map(|(path, _)| language_of(path));
+        let mut counted_lines = BTreeSet::new();
+        let mut files = Vec::new();
+        for (path, gzip_bytes) in &sizes {
+            // The offline cache has English and the reader's language.
+            let is_foreign = language_of(path).is_some_and(|it| it != "en" && Some(it) != largest_language);
+            let phase = if let Some(line) = line_of(path)
+                && counted_lines.insert(line)
+            {
+                FIRST_VISIT[line].0
+            } else if path == offline::FILE || (offline::is_kept(path) && !is_foreign) {
+                Phase::OfflineCache
+            } else {
+                Phase::Never
+            };
+            files.push(File { path: path.clone(), gzip_bytes: *gzip_bytes, phase });
+        }
+        Self(files)
+    }
+
+    /// The bytes after gzip that a first visit has loaded at the end of a phase.
+    pub fn up_to(&self, phase: Phase) -> usize {
+        self.files(..=phase).map(|file| file.gzip_bytes).sum()
+    }
+
+    fn files(&self, phases: impl RangeBounds<Phase>) -> impl Iterator<Item = &File> {
+        self.0.iter().filter(move |file| phases.contains(&file.phase))
+    }
+
+    fn check_limits(&self) -> Outcome {
+        let limits = [
+            (Phase::FirstMove, FIRST_MOVE_BYTES_MAX, "the first move"),
+            (Phase::Program, PROGRAM_BYTES_MAX, "the start of the program"),
+        ];
+        for (phase, limit, what) in limits {
+            let bytes = self.up_to(phase);
+            if bytes > limit {
+                return Err(Failure::new(format!(
+                    "{what} needs {bytes} bytes after gzip, more than {limit}"
+                ))
+                .at(Form::Release.folder().display())
+                .advice("load on request what few people need; `twiggy` shows what WebAssembly is made of"));
+            }
+        }
+        Ok(())
     }
 }
 
-/// Builds the page if necessary, and prints its size. Fails if a first visit is over the limit.
+/// Builds the page if necessary, and prints its size. Fails if a first visit is over a limit.
 pub fn size(as_json: bool) -> Outcome {
     setup::for_page(Form::Release)?;
     page::build(Form::Release)?;
-    let weights = weigh(&Form::Release.folder())?;
+    let weights = Weights::of_page()?;
     if as_json {
         println!("{}", json(&weights));
     } else {
         print(&weights);
     }
-    let bytes = total(&weights.first_visit);
-    if bytes <= BUDGET_BYTES {
-        return Ok(());
-    }
-    Err(Failure::new(format!("a first visit loads {bytes} bytes after gzip, more than {BUDGET_BYTES}"))
-        .at(Form::Release.folder().display())
-        .advice("load on request what few people need; `twiggy` shows what WebAssembly is made of"))
-}
-
-/// What a first visit to the last built page loads, in bytes after gzip.
-pub fn weighed() -> Outcome<usize> {
-    Ok(total(&weigh(&Form::Release.folder())?.first_visit))
-}
-
-fn total(files: &[File]) -> usize {
-    files.iter().map(|file| file.gzip_bytes).sum()
+    weights.check_limits()
 }
 
 /// The content of a file, as a host sends it.
@@ -97,36 +162,40 @@ pub fn gzipped(file: &Path) -> std::io::Result<Vec<u8>> {
     packed.finish()
 }
 
-fn weigh(folder: &Path) -> Outcome<Weights> {
-    let weigh = |file: &Path| {
-        let path = file.strip_prefix(folder).unwrap_or(file).to_string_lossy().replace('\\', "/");
-        std::io::Result::Ok(File { path, gzip_bytes: gzipped(file)?.len() })
-    };
-    let files: Result<_, _> = project::files(folder)?.iter().map(|file| weigh(file)).collect();
-    files.map(Weights::of).or_fail("a file of the page cannot be read")
-}
-
 fn json(weights: &Weights) -> Value {
-    let list =
-        |files: &[File]| files.iter().map(|file| (file.path.clone(), file.gzip_bytes)).collect::<Value>();
+    let entry = |file: &File| (file.path.clone(), file.gzip_bytes);
     json!({
-        "first_visit_gzip_bytes": total(&weights.first_visit),
-        "budget_bytes": BUDGET_BYTES,
-        "is_within_budget": total(&weights.first_visit) <= BUDGET_BYTES,
+        "first_move_gzip_bytes": weights.up_to(Phase::FirstMove),
+        "first_move_budget_bytes": FIRST_MOVE_BYTES_MAX,
+        "first_visit_gzip_bytes": weights.up_to(Phase::Program),
+        "budget_bytes": PROGRAM_BYTES_MAX,
+        "with_offline_cache_gzip_bytes": weights.up_to(Phase::OfflineCache),
+        "is_within_budget": weights.check_limits().is_ok(),
         "is_optimised": setup::is_optimising(),
-        "first_visit": list(&weights.first_visit),
-        "others": list(&weights.others),
+        "first_visit": weights.files(..=Phase::Program).map(entry).collect::<Value>(),
+        "others": weights.files(Phase::OfflineCache..).map(entry).collect::<Value>(),
     })
 }
 
 fn print(weights: &Weights) {
     let line = |bytes: usize, what: &str| println!("{:>8.1} kB  {what}", bytes as f64 / 1000.0);
-    println!("A first visit loads, after gzip:");
-    weights.first_visit.iter().for_each(|file| line(file.gzip_bytes, &file.path));
-    line(total(&weights.first_visit), &format!("together (the limit is {} kB)", BUDGET_BYTES / 1000));
-    println!("Loaded later, on request, or by other pages:");
-    let (posters, others): (Vec<_>, Vec<_>) =
-        weights.others.iter().partition(|file| file.path.contains('/') && file.path.ends_with(".svg"));
+    let section = |phase: Phase, heading: &str, sum: &str| {
+        println!("{heading}");
+        weights.files(phase..=phase).for_each(|file| line(file.gzip_bytes, &file.path));
+        line(weights.up_to(phase), sum);
+    };
+    let so_far = |limit: usize| format!("so far (the limit is {} kB)", limit / 1000);
+    section(
+        Phase::FirstMove,
+        "A first visit loads before the first move, after gzip:",
+        &so_far(FIRST_MOVE_BYTES_MAX),
+    );
+    section(Phase::Program, "Before the program starts:", &so_far(PROGRAM_BYTES_MAX));
+    section(Phase::OfflineCache, "In the background, for the offline cache:", "in total");
+    println!("Loaded on request, or by other pages:");
+    let (posters, others): (Vec<_>, Vec<_>) = weights
+        .files(Phase::Never..)
+        .partition(|file| file.path.contains('/') && file.path.ends_with(".svg"));
     others.iter().for_each(|file| line(file.gzip_bytes, &file.path));
     line(posters.iter().map(|file| file.gzip_bytes).sum(), &format!("{} pictures and films", posters.len()));
     if !setup::is_optimising() {
@@ -138,19 +207,35 @@ fn print(weights: &Weights) {
 mod tests {
     use super::*;
 
+    fn weights(files: &[(&str, usize)]) -> Weights {
+        Weights::of(files.iter().map(|&(path, bytes)| (path.to_owned(), bytes)).collect())
+    }
+
     #[test]
-    fn a_first_visit_has_the_program_and_the_largest_language_but_nothing_that_is_loaded_on_request() {
-        let files = [
-            ("recraft-lab-1_bg.wasm", 1000),
+    fn each_phase_counts_the_largest_of_the_files_that_a_visit_can_load() {
+        let weights = weights(&[
             ("recraft-lab-1.js", 100),
-            ("words/en-1.txt", 10),
+            ("films/chapter-1.en.375x553.svg", 3),
+            ("films/chapter-1.es.375x553.svg", 4),
+            ("recraft-lab-1_bg.wasm", 1000),
             ("words/es-1.txt", 20),
+            ("words/en-1.txt", 10),
             ("words/es-lessons-1.txt", 30),
             ("unpacker_bg.wasm", 500),
+            ("words/zh-lessons-1.txt", 40),
             ("recraft-lab.js", 5),
-        ];
-        let weights =
-            Weights::of(files.map(|(path, gzip_bytes)| File { path: path.into(), gzip_bytes }).into());
-        assert_eq!((total(&weights.first_visit), total(&weights.others)), (1120, 545));
+        ]);
+        let phases = [Phase::FirstMove, Phase::Program, Phase::OfflineCache, Phase::Never];
+        assert_eq!(phases.map(|phase| weights.up_to(phase)), [104, 1124, 1664, 1712]);
+    }
+
+    #[test]
+    fn each_of_the_two_limits_fails_alone() {
+        let check = |page, program| {
+            weights(&[("index.html", page), ("recraft-lab-1_bg.wasm", program)]).check_limits()
+        };
+        assert!(check(120_000, 2_280_000).is_ok());
+        assert!(check(120_001, 1).unwrap_err().to_string().starts_with("the first move"));
+        assert!(check(1, 2_400_000).unwrap_err().to_string().starts_with("the start of the program"));
     }
 }

@@ -36,7 +36,8 @@ const MAIN: [&str; 17] = [
 /// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
 /// layout. By default, only these run in Firefox, because tests take twice as long there. `--browser firefox`
 /// runs all of them.
-const DEPEND_ON_THE_BROWSER: [&str; 15] = [
+const DEPEND_ON_THE_BROWSER: [&str; 16] = [
+    "before_the_program::",
     "begin::",
     "embed::",
     "files::",
@@ -56,7 +57,8 @@ const DEPEND_ON_THE_BROWSER: [&str; 15] = [
 
 /// The tests that run in WebKit, the engine of Safari: what most visitors do, and what depends on the browser.
 /// WebKit's driver cannot do what some of the others need.
-const IN_WEBKIT: [&str; 15] = [
+const IN_WEBKIT: [&str; 16] = [
+    "before_the_program::start_allows_the_first_move_in_each_language_and_the_chapter_counts",
     "begin::a_click_on_the_start_button_starts_the_clock",
     "embed::messages_can_control_a_lab",
     "files::a_video_is_saved_if_the_browser_can_record_it",

@@ -93,7 +93,7 @@ impl Page {
         }
         self.go_to(&address)?;
         self.wait_until("the page to be ready (data-ready on its root)", || {
-            let ready: bool = self.script("return document.documentElement.dataset.ready === 'true';")?;
+            let ready: bool = self.script("return document.documentElement.dataset.ready === 'true' && !document.querySelector('.story-film');")?;
             Ok(ready)
         })
     }

@@ -2,7 +2,7 @@
 //! in this folder, and takes the essay with its figures from the standard output.
 //!
 //! - `films/first-wide.LANGUAGE.THEME.svg` and `films/first-tall…` move on the first screen while the program loads.
-//! - `films/STORY.LANGUAGE.svg` is the film for a link to one of the stories for a first visit.
+//! - `films/STORY.LANGUAGE.WINDOW.svg` has the first captions of chapter 1, or of another story for a first visit.
 //! - The films of the essay are in the folder with its name.
 
 use std::error::Error;
@@ -10,13 +10,17 @@ use std::fs;
 use std::path::Path;
 
 use recraft_figure::{Films, element_with_film, with_figures};
-use recraft_film::{Attributes, Request, draw, first_screen};
+use recraft_film::first_screen;
+use recraft_film::page::{self, PageFilm};
 use recraft_scene::first_screen::STAGES;
 use recraft_scene::palette::Theme;
 use recraft_script::library::{Entry, Shelf};
 use serde_json::{Map, Value};
 
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
+
+/// The story that **Start** opens.
+const FIRST_CHAPTER: &str = "chapter-1";
 
 fn main() -> Outcome {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -68,13 +72,13 @@ fn add_first_screen(language: &str, folder: &Path) -> Outcome {
 
 /// Films of all scenarios in all languages would double the size of the built page.
 fn add_stories(library: &[Entry], language: &str, folder: &Path) -> Outcome {
-    for story in library.iter().filter(|entry| entry.shelf() == Some(Shelf::Start)) {
+    for story in library {
         let name = story.name();
-        // The whole page has no opening before the first caption.
-        let attributes = Attributes::from([("scenario".into(), name.into()), ("step".into(), "1".into())]);
-        for (file, content) in draw(&Request { attributes, address: String::new() }, library).files {
-            let (_, ending) = file.split_once('.').unwrap_or_default();
-            fs::write(folder.join(format!("{name}.{language}.{ending}")), content)?;
+        if name != FIRST_CHAPTER && story.shelf() != Some(Shelf::Start) {
+            continue;
+        }
+        for PageFilm { window, content } in page::draw(story, library) {
+            fs::write(folder.join(format!("{name}.{language}.{window}.svg")), content)?;
         }
     }
     Ok(())

@@ -145,6 +145,7 @@ impl<'a> Camera<'a> {
             terms: self.story.lesson.script.shows_terms_at(place),
             is_puzzle: self.story.lesson.is_puzzle(),
             board: BoardView::of_layout(self.story.layout_at(place), &self.world, &cue.named),
+            you: self.story.reader_at(place),
             ..View::live(self.size.0, self.size.1, time)
         };
         view.in_story(self.story.presses(place))

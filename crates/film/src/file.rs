@@ -22,9 +22,8 @@ use serde::Serialize;
 
 use crate::NoFilm;
 use crate::camera::Camera;
-use crate::shape::Width;
 use crate::stop::{Colour, Stop, colour};
-use crate::story::Story;
+use crate::story::{Host, Story};
 
 const VERSION: u32 = 1;
 
@@ -68,6 +67,9 @@ struct Metadata<'a> {
     first_step: usize,
     /// The step for which the film was drawn. The reels up to there are only still pictures.
     start_step: usize,
+    /// The number of pages of the whole story, for the progress bar of the lab's own page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pages: Option<usize>,
     stops: &'a [Stop],
 }
 
@@ -88,8 +90,7 @@ struct Buttons {
 }
 
 impl Film {
-    pub(crate) fn of(story: &Story, width: Width) -> Result<Self, NoFilm> {
-        let stage = width.stage(story);
+    pub(crate) fn of(story: &Story, stage: (f32, f32)) -> Result<Self, NoFilm> {
         let film = Self::with(Reels::Ways, story, stage).or_else(|| Self::with(Reels::Stills, story, stage));
         film.ok_or_else(|| NoFilm::NeedsProgram("its pictures would be too large".into()))
     }
@@ -142,6 +143,10 @@ impl Film {
             },
             first_step: story.step_at(0),
             start_step: story.step_at(story.start),
+            pages: match story.host {
+                Host::Figure => None,
+                Host::Page { pages, .. } => Some(pages),
+            },
             stops: &self.stops,
         };
         // Quotation marks need no escape between tags, and JSON has many.

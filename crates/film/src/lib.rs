@@ -13,6 +13,7 @@
 //! | `file` | the format of a film, which `assets/element/film-file.js` reads |
 //! | `element` | the HTML of the figure, with a still picture and the captions for readers without scripts |
 //! | [`first_screen`] | what moves on the first screen of the lab while its program loads |
+//! | [`page`] | the first captions of a story on the lab's own page, while its program loads |
 //!
 //! The pictures come from the same code as those of the page, in [`recraft_scene`].
 
@@ -21,6 +22,7 @@ mod camera;
 mod element;
 mod file;
 pub mod first_screen;
+pub mod page;
 mod request;
 mod shape;
 mod stop;
@@ -119,8 +121,8 @@ pub fn answer(request: &str, library: &[Entry]) -> String {
 
 fn add_film(figure: &mut Figure, request: &Request, library: &[Entry]) -> Result<(), NoFilm> {
     let story = Story::of(request, library)?;
-    let wide = Film::of(&story, Width::Wide)?;
-    let narrow = Film::of(&story, Width::Narrow)?;
+    let wide = Film::of(&story, Width::Wide.stage(&story))?;
+    let narrow = Film::of(&story, Width::Narrow.stage(&story))?;
     let poster = Poster { story: &story, wide: &wide, narrow: &narrow };
     figure.children = poster.children();
     let files = [wide.write(&story), narrow.write(&story)];

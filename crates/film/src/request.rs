@@ -21,7 +21,7 @@ pub struct Request {
 }
 
 /// The attributes that change a film.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Options {
     pub(crate) size: Size,
     /// `None` lets the scenario decide.

@@ -8,9 +8,10 @@ use crate::stop;
 use crate::story::Story;
 
 /// The values of the attribute `size` that have a fixed height. A film is drawn before its page is known, so it cannot fill one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Size {
     Small,
+    #[default]
     Medium,
     Large,
 }

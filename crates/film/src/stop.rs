@@ -1,12 +1,12 @@
 //! What stands beside the picture where the film stops: the same words and buttons as in the card of the lab.
 
-use recraft_history::lesson::{Beat, Piece, Press, Says, Spot};
+use recraft_history::lesson::{Beat, Piece, Press, Says, Shown, Spot};
 use recraft_scene::board::in_words;
 use recraft_scene::icons;
 use recraft_scene::name_look::{self, Look};
 use recraft_scene::palette::{Ink, Theme, Tone, rgb};
 use recraft_scene::scene::Scene;
-use recraft_script::lesson::word_for_next;
+use recraft_script::lesson::{is_long_caption, word_for_next};
 use recraft_script::moves::{Choice, instruction, label};
 use recraft_sim::world::World;
 use recraft_telling::facts::Facts;
@@ -33,6 +33,9 @@ pub(crate) struct Stop {
     #[serde(skip_serializing_if = "Option::is_none")]
     title: Option<String>,
     says: Vec<Words>,
+    /// Whether the caption gets smaller letters on the lab's own page.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_long: bool,
     /// At the end: what the reader knows now.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     learned: Vec<Vec<Words>>,
@@ -123,6 +126,7 @@ impl Stop {
             meanwhile: meanwhile(reel.left_out_us),
             title: title(story, place).map(str::to_owned),
             says: words_of(story.caption(place), story, place, world),
+            is_long: is_long_caption(story.caption(place)),
             learned: story.learned_at(place).iter().map(|what| words_of(what, story, place, world)).collect(),
             next: next(story, place),
             needs_program: story.need(place),
@@ -157,6 +161,7 @@ fn words_of(text: &str, story: &Story, place: usize, world: &World) -> Vec<Words
         Some(Says::Caption { phrases, .. }) => &phrases[..],
         _ => &[],
     };
+    let reader = story.reader_at(place).map(|you| you.node);
     let words = |piece: &Piece<'_>| {
         let plain = Words {
             text: with_whole_logs(&piece.shown(world.names())),
@@ -166,6 +171,7 @@ fn words_of(text: &str, story: &Story, place: usize, world: &World) -> Vec<Words
         };
         // At the end, the run has gone on. So the colours of the last caption could be wrong.
         match (piece.names, beat) {
+            (Some(Shown::Node(node)), Some(_)) if reader == Some(node) => plain.with_look(Look::You),
             (Some(shown), Some(_)) => plain.with_look(Look::of(piece.text, shown, world)),
             _ => plain,
         }

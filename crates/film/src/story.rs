@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use recraft_history::lesson::{Beat, Layout, Lesson, Press, Says, YourMove, with_node_names};
+use recraft_scene::view::{Sees, You};
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::model::Scenario;
@@ -20,6 +21,20 @@ pub(crate) struct Story {
     has_task: bool,
     /// The place at which the figure begins. A place is the number of a beat, and the end comes after the last one.
     pub(crate) start: usize,
+    pub(crate) host: Host,
+}
+
+/// Where a film is played.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Host {
+    Figure,
+    /// The lab's own page, whose program is already loading.
+    Page {
+        /// The last place of the film.
+        last: usize,
+        /// The number of pages of the whole story.
+        pages: usize,
+    },
 }
 
 /// When the reader needs the simulator at a place.
@@ -28,7 +43,7 @@ pub(crate) struct Story {
 pub(crate) enum Need {
     /// For a question, a challenge or a task, or because the reader is a node.
     Here,
-    /// Only to go on, because a side road leads into another scenario.
+    /// Only to go on: a side road leads into another scenario, or the film ends before the story.
     Next,
 }
 
@@ -62,7 +77,19 @@ impl Story {
             return Err(NoFilm::NeedsProgram("the reader is a node in it".into()));
         }
         let start = options.step.map_or(0, |step| lesson.place_of(step - 1));
-        Ok(Self { lesson, options, has_task, start })
+        Ok(Self { lesson, options, has_task, start, host: Host::Figure })
+    }
+
+    /// A scenario of the library from its first caption, without the opening that a figure adds.
+    pub(crate) fn from_the_start(entry: &Entry, host: Host) -> Self {
+        let lesson = Lesson::clone(entry.lesson());
+        Self {
+            lesson,
+            options: Options::default(),
+            has_task: entry.scenario().task.is_some(),
+            start: 0,
+            host,
+        }
     }
 
     pub(crate) fn title(&self) -> &str {
@@ -102,6 +129,9 @@ impl Story {
     }
 
     pub(crate) fn need(&self, place: usize) -> Option<Need> {
+        if let Host::Page { last, .. } = self.host {
+            return if place == last { Some(Need::Next) } else { None };
+        }
         let Some(beat) = self.beat(place) else {
             return if self.has_task { Some(Need::Here) } else { None };
         };
@@ -135,6 +165,16 @@ impl Story {
     /// A text of the author as a reader sees it.
     pub(crate) fn plain(&self, text: &str) -> String {
         with_node_names(text, &self.lesson.script.run.setup.names)
+    }
+
+    /// The node that the reader is at a caption. A figure leaves this to the program.
+    pub(crate) fn reader_at(&self, place: usize) -> Option<You> {
+        if self.host == Host::Figure {
+            return None;
+        }
+        let node = self.lesson.script.you_at(place)?;
+        let decides_next = self.beat(place + 1).and_then(Beat::you).is_some();
+        Some(You { node, sees: if decides_next { Sees::OwnNode } else { Sees::Everything } })
     }
 
     pub(crate) fn presses(&self, place: usize) -> &[Press] {

@@ -120,7 +120,7 @@ fn a_narrow_film_has_room_for_two_clients() {
     let story =
         Story::of(&request(&[("scenario", "why-a-split-is-hard"), ("step", "3")]), &english_library())
             .unwrap();
-    let film = Film::of(&story, Width::Narrow).unwrap();
+    let film = Film::of(&story, Width::Narrow.stage(&story)).unwrap();
     assert_eq!(film.start.clients().map(|client| client.id.to_string()).collect::<Vec<_>>(), ["k1", "k2"]);
 }
 

@@ -1,11 +1,14 @@
 //! Lessons: turns scenarios into [`Script`]s of beats.
 
+use std::ops::Deref;
+
 use recraft_history::Moment;
 use recraft_history::lesson::{Beat, Layout, Lesson, Role, Says, Script, Shown};
 use recraft_sim::command::Command;
 use recraft_words::t;
-use recraft_words::wide::word_count;
+use recraft_words::wide::{columns, word_count};
 
+use crate::library::Entry;
 use crate::model::{Instruction, Step};
 use crate::player::{Report, Telling, Told};
 
@@ -19,6 +22,27 @@ const TRIES_S: usize = 30;
 const DECIDES_S: usize = 130;
 /// How long the page plays the run between two beats, in seconds.
 const PLAYS_S: usize = 5;
+/// A caption with more letters than this does not fit into two large lines.
+const LARGE_LETTERS_MAX: usize = 170;
+
+/// Whether the page shows a caption in smaller letters.
+#[must_use]
+pub fn is_long_caption(text: &str) -> bool {
+    columns(text) > LARGE_LETTERS_MAX
+}
+
+/// How many pages come before a beat, including those of side roads. `find` looks up the scenario of a side road.
+pub fn pages_before<Side: Deref<Target = Entry>>(
+    script: &Script,
+    place: usize,
+    find: impl Fn(&str) -> Option<Side>,
+) -> usize {
+    let with_side_road = |beat: &Beat| {
+        let side = beat.side_road().and_then(|(name, _)| find(name));
+        1 + side.map_or(0, |side| side.beats() - script.shared_beats(&side.lesson().script, beat.at))
+    };
+    script.beats.iter().take(place).map(with_side_road).sum()
+}
 
 /// The beats of a scenario that has been played.
 #[must_use]

@@ -12,9 +12,9 @@
 //! The button for the next beat is `#lesson-next`, and the button for the previous one is `#lesson-back`. The
 //! choices are `[data-choice="0"]` and so on.
 
-use recraft_history::lesson::{Beat, Link, Says, with_node_names};
+use recraft_history::lesson::{Link, Says, with_node_names};
 use recraft_scene::view::target_of;
-use recraft_script::lesson::word_for_next;
+use recraft_script::lesson::{pages_before, word_for_next};
 use recraft_script::library::Entry;
 use recraft_telling::words::lists::without_repeats;
 use recraft_words::punctuation::signs;
@@ -226,12 +226,7 @@ pub fn pages(card: &LessonCard) -> (usize, usize) {
         Some(fork) => (&fork.lesson.script, fork.place, (card.place + 1).saturating_sub(fork.shared)),
         None => (&card.lesson.script, card.place, 0),
     };
-    let with_side_road = |beat: &Beat| {
-        let side = beat.side_road().and_then(|(name, _)| scenario(name));
-        1 + side.map_or(0, |side| side.beats() - script.shared_beats(&side.lesson().script, beat.at))
-    };
-    let before = |place: usize| script.beats.iter().take(place).map(with_side_road).sum::<usize>();
-    (before(place) + aside, before(usize::MAX))
+    (pages_before(script, place, scenario) + aside, pages_before(script, usize::MAX, scenario))
 }
 
 /// The lessons, scenarios and views to which a caption links, as buttons.

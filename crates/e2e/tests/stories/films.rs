@@ -12,7 +12,6 @@ use recraft_e2e::{
 use recraft_film::{Figure, Request, answer, draw, english_library};
 use recraft_script::{parse, play};
 use serde_json::{Value, json};
-use xtask::page::Form;
 
 use super::host::{ask, frame, lab, open};
 
@@ -69,7 +68,7 @@ impl Host {
 fn wait(page: &Page, condition: &str) -> Outcome {
     page.wait_until(condition, || {
         page.script(&format!(
-            "const lab = document.querySelector('recraft-lab, .placeholder-stage > div');
+            "const lab = document.querySelector('recraft-lab');
              const part = (css) => lab?.shadowRoot?.querySelector(css);
              return Boolean({condition});"
         ))
@@ -87,7 +86,7 @@ fn wait_for_lab(page: &Page) -> Outcome {
 /// Clicks a part of the film with the mouse.
 fn press(page: &Page, css: &str) -> Outcome {
     let [x, y]: [f64; 2] = page.script(&format!(
-        "const lab = document.querySelector('recraft-lab, .placeholder-stage > div');
+        "const lab = document.querySelector('recraft-lab');
          const {{ x, y, width, height }} = lab.shadowRoot.querySelector('{css}').getBoundingClientRect();
          return [x + width / 2, y + height / 2];"
     ))?;
@@ -136,10 +135,10 @@ fn a_reader_goes_through_a_film_without_the_program() {
     });
 }
 
-/// The share of the figure's pixels that differ by more than 32 of 255 in two pictures of the window.
-fn share_of_difference(page: &Page, pictures: [&[u8]; 2]) -> Outcome<f64> {
+/// The share of an element's pixels that differ by more than 32 of 255 in two pictures of the window.
+pub(super) fn share_of_difference(page: &Page, css: &str, pictures: [&[u8]; 2]) -> Outcome<f64> {
     page.script(&format!(
-        "const {{ x, y, width, height }} = document.querySelector('#a').getBoundingClientRect();
+        "const {{ x, y, width, height }} = document.querySelector('{css}').getBoundingClientRect();
          const pixels = async (picture) => {{
              const image = new Image();
              image.src = 'data:image/png;base64,' + picture;
@@ -180,7 +179,7 @@ fn the_lab_takes_over_at_the_same_caption_with_the_same_picture() {
                 page.wait_for_rest()
             })?;
             page.wait_for_rest()?;
-            let share = share_of_difference(page, [&film, &page.picture()?])?;
+            let share = share_of_difference(page, "#a", [&film, &page.picture()?])?;
             eprintln!("{} at {width} px: {:.1} % of the pixels differ", page.browser(), 100.0 * share);
             assert!(share < 0.05, "{width} px: {share}");
             wait(page, "lab.offsetHeight === 535")?;
@@ -399,60 +398,6 @@ fn webassembly_draws_the_same_films_as_native_code() {
             // The element has the hash of both files.
             assert!(drawn == native["html"] && drawn.to_string().contains("film="), "{name}");
         }
-        Ok(())
-    });
-}
-
-/// The program does not arrive until the test calls `letProgramCome()`.
-const HOLD_PROGRAM: &str = "const waits = new Promise((done) => (window.letProgramCome = done));
-    const fetchAtOnce = window.fetch;
-    window.fetch = async (address, ...rest) => (String(address).endsWith('.wasm') && (await waits), fetchAtOnce(address, ...rest));";
-
-/// Opens the page while its program is held back. Returns `false` for the quick page, which has no films.
-fn open_without_program(page: &Page, query: &str) -> Outcome<bool> {
-    if tested_page() == Form::Quick.folder() {
-        return Ok(false);
-    }
-    let site = Site { first_script: Some(HOLD_PROGRAM), ..Site::new(tested_page()) }.start(0)?;
-    page.go_to(&format!("{}{query}", site.url()))?;
-    Ok(true)
-}
-
-#[test]
-fn the_first_screen_moves_before_the_program_is_there_and_then_goes_on() {
-    in_each_browser(|page| {
-        if !open_without_program(page, "")? {
-            return Ok(());
-        }
-        page.find(".placeholder-stage img[src^='films/first-']")?;
-        let first = page.picture()?;
-        page.wait_until("a movement", || Ok(page.picture()? != first))?;
-        assert!(page.all("[data-ready]")?.is_empty(), "the program is not held back");
-        page.script::<()>("document.documentElement.dataset.filmBegan -= 20000; window.letProgramCome();")?;
-        page.find("[data-ready]")?;
-        let outline = page.find("#outline")?;
-        assert_eq!(outline.attribute("data-playing")?.as_deref(), Some("false"), "the election begins again");
-        page.wait_for_text("All five have the apple.")
-    });
-}
-
-#[test]
-fn a_linked_story_plays_its_film_and_the_lab_begins_at_the_same_caption() {
-    in_each_browser(|page| {
-        if !open_without_program(page, "?scenario=raft-in-five-minutes")? {
-            return Ok(());
-        }
-        wait(page, "part('.film .next')")?;
-        press(page, ".next")?;
-        wait(
-            page,
-            "part('.film:not(.moving)')?.dataset.place > 0 && part('.back').ariaDisabled === 'false'",
-        )?;
-        let caption: String =
-            page.script("return document.querySelector('.placeholder-stage > div').shadowRoot.querySelector('.says').textContent;")?;
-        page.script::<()>("window.letProgramCome();")?;
-        page.find("#lesson[data-place='1']")?;
-        assert_eq!(page.find("#lesson .caption-text")?.text()?, caption);
         Ok(())
     });
 }

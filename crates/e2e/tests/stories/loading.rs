@@ -31,11 +31,15 @@ fn the_page_starts_after_few_requests() {
     in_each_browser(|page| {
         page.open("")?;
         let asked: Vec<String> = page.script(REQUESTED_FILES)?;
-        let by_itself =
-            |name: &&String| ["icon", ".webmanifest", "first-"].iter().any(|part| name.contains(part));
+        // The program does not wait for these.
+        let by_itself = |name: &&String| {
+            ["icon", ".webmanifest", "first-", "story-film.js", "films/chapter-1."]
+                .iter()
+                .any(|part| name.contains(part))
+        };
         let waited_for: Vec<&String> = asked.iter().filter(|name| !by_itself(name)).collect();
         assert!(waited_for.len() <= REQUESTS_MAX, "{waited_for:?}");
-        let is_counted = |path: &String| xtask::size::place_in_first_visit(path).is_some();
+        let is_counted = |path: &String| xtask::size::phase_at_start(path).is_some();
         assert!(asked.iter().all(is_counted), "`cargo xtask size` does not count all of {asked:?}");
         Ok(())
     });

@@ -8,6 +8,7 @@ use recraft_e2e::{Browser, Look, Outcome, Page, copy_of_the_page};
 use serde::Deserialize;
 use xtask::failure::OrFail;
 use xtask::site::{Running, Site};
+use xtask::size::{Phase, Weights};
 use xtask::{project, size};
 
 use crate::table::{Goal, Row, Table};
@@ -33,6 +34,18 @@ const PRESS_PLAY: &str = "() => {
     }).observe({ type: 'mark' });
 }";
 
+/// Presses Start and then n1, each as soon as it is on the page.
+const MAKE_FIRST_MOVE: &str = "async () => {
+    const find = async (css) => {
+        while (!document.querySelector(css)) await new Promise(requestAnimationFrame);
+        return document.querySelector(css);
+    };
+    (await find('.first-button')).click();
+    (await find('.captioned .target')).click();
+    await find('.lesson.between');
+    requestAnimationFrame(() => performance.mark('moved'));
+}";
+
 /// Returns [`Visit`], or `null` if it is too early.
 const TIMES: &str = "
     const of = (name) => performance.getEntriesByName(name)[0]?.startTime;
@@ -52,12 +65,28 @@ struct Visit {
 
 pub fn measure(table: &mut Table) -> Outcome {
     let kilobytes = |bytes: usize| bytes as f64 / 1000.0;
-    let budget = Goal::Under(kilobytes(size::BUDGET_BYTES));
-    table.add(Row::new("what a first visit loads, after gzip", kilobytes(size::weighed()?), "kB", budget));
+    let weights = Weights::of_page()?;
+    for (what, phase, goal) in [
+        (
+            "what loads before the first move",
+            Phase::FirstMove,
+            Goal::Under(kilobytes(size::FIRST_MOVE_BYTES_MAX)),
+        ),
+        (
+            "what loads before the program starts",
+            Phase::Program,
+            Goal::Under(kilobytes(size::PROGRAM_BYTES_MAX)),
+        ),
+        ("a first visit with the offline cache", Phase::OfflineCache, Goal::None),
+    ] {
+        table.add(Row::new(&format!("{what}, after gzip"), kilobytes(weights.up_to(phase)), "kB", goal));
+    }
     let folder = copy_of_the_page("gzipped")?;
     gzip_files(&folder)?;
     let movements = (0..ROUNDS).map(|_| first_movement_ms(&folder)).collect::<Outcome<Vec<_>>>()?;
     table.add(Row::of("the first screen moves, at 1.6 Mbit/s", &movements, "ms", Goal::Under(1000.0)));
+    let moves = (0..ROUNDS).map(|_| first_move_ms(&folder)).collect::<Outcome<Vec<_>>>()?;
+    table.add(Row::of("the reader has crashed n1, at 1.6 Mbit/s", &moves, "ms", Goal::Under(2000.0)));
     for is_slow in [false, true] {
         let visits = (0..ROUNDS).map(|_| visit(&folder, is_slow)).collect::<Outcome<Vec<_>>>()?;
         let connection = if is_slow { "at 1.6 Mbit/s" } else { "from this machine" };
@@ -93,6 +122,17 @@ fn first_movement_ms(folder: &Path) -> Outcome<f64> {
     page.go_to(&serve_gzipped(folder)?.url())?;
     page.wait_for("the film", || {
         page.script("return Number(document.documentElement.dataset.filmBegan) || null;")
+    })
+}
+
+/// When chapter 1 has answered the first move, on the slow connection.
+fn first_move_ms(folder: &Path) -> Outcome<f64> {
+    let page = Page::start(Browser::Chromium, &Look::default())?;
+    page.throttle(SLOW_LATENCY, SLOW_BYTES_PER_SECOND)?;
+    page.before_documents(MAKE_FIRST_MOVE)?;
+    page.go_to(&serve_gzipped(folder)?.url())?;
+    page.wait_for("the first move", || {
+        page.script("return performance.getEntriesByName('moved')[0]?.startTime ?? null;")
     })
 }
 
