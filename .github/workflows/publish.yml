@@ -113,7 +113,7 @@ jobs:
       - name: Attach the packages to the release
         if: github.event_name == 'release'
         run: gh release upload "$TAG" packages/* --clobber
-      # "Try it" in the README leads to the latest release, because a README cannot know the address of its fork.
+      # The release links to the hosted lab, because a README cannot know the address of its fork.
       - name: Begin the notes with a link to the lab, if it answers
         run: |
           release="${TAG:-latest-build}"

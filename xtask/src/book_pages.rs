@@ -4,7 +4,7 @@
 //! - The button of the table of contents is a label. The keyboard cannot reach it, and some screen readers do
 //!   not announce its state.
 //! - The scripts are at the end of the page, but browsers still load them before they show the page.
-//! - On GitHub, the pages link to two files outside `docs/`. The book includes these files as pages of its own.
+//! - On GitHub, the pages link to three files outside `docs/`. The book includes these files as pages of its own.
 //! - An empty `unload` handler prevents browsers from keeping the page for the Back button. They report this
 //!   as a problem.
 
@@ -18,10 +18,13 @@ const LABEL: &str =
     "<label id=\"mdbook-sidebar-toggle\" class=\"icon-button\" for=\"mdbook-sidebar-toggle-anchor\"";
 const BUTTON: &str = "<button id=\"mdbook-sidebar-toggle\" class=\"icon-button\" type=\"button\"";
 /// Links out of the book, and the pages of the book with the same content.
-const OUTSIDE: [(&str, &str); 3] = [
+const OUTSIDE: [(&str, &str); 5] = [
     ("\"CONTRIBUTING.html", "\"contributing.html"),
     ("../CONTRIBUTING.html", "contributing.html"),
     ("../ARCHITECTURE.html", "architecture.html"),
+    ("../README.html#get-the-lab", "get-the-lab.html"),
+    // The README is one folder above the pages to which it links.
+    ("<a href=\"docs/", "<a href=\""),
 ];
 const UNLOAD: &str = "window.onunload = function() { };";
 

@@ -165,7 +165,7 @@ fn the_run_file_in_the_documentation_is_valid() {
     assert_eq!((file.run.commands.len(), file.at.at_us), (2, 900_000));
 }
 
-/// The book contains only the pages in `docs/`, and two others under names of their own.
+/// The book contains only the pages in `docs/`, and three others under names of their own.
 #[test]
 fn no_page_of_the_book_links_out_of_it() {
     let docs = crate::root().join("docs");
@@ -175,8 +175,9 @@ fn no_page_of_the_book_links_out_of_it() {
             let Ok(text) = std::fs::read_to_string(&page) else { continue };
             for (place, _) in text.match_indices(up) {
                 let link = &text[place + up.len()..];
-                let is_included =
-                    ["CONTRIBUTING.md", "ARCHITECTURE.md"].iter().any(|name| link.starts_with(name));
+                let is_included = ["CONTRIBUTING.md", "ARCHITECTURE.md", "README.md#get-the-lab)"]
+                    .iter()
+                    .any(|name| link.starts_with(name));
                 assert!(is_included, "{}: {}", page.display(), link.lines().next().unwrap_or_default());
             }
         }
