@@ -114,7 +114,7 @@ fn nothing_jumps_when_the_program_takes_over() {
             page.hover_at(1.0, 1.0)?;
             let boxes = || -> Outcome<Vec<f64>> {
                 page.script(
-                    "const parts = document.querySelectorAll('.captioned :is(h2, .stage, .target, .shown .caption-text, .way)');
+                    "const parts = document.querySelectorAll('.captioned :is(.header h2, .stage, .target, .shown .caption-text, .way)');
                      return [...parts].map((it) => it.getBoundingClientRect()).flatMap((it) => [it.x, it.y, it.width, it.height]);",
                 )
             };
@@ -126,6 +126,7 @@ fn nothing_jumps_when_the_program_takes_over() {
             let is_in_place = before.iter().zip(&after).all(|(one, other)| (one - other).abs() <= 1.5);
             assert!(is_in_place && before.len() == after.len(), "{width} px: {before:?} became {after:?}");
             let share = share_of_difference(page, "body", [&film, &page.picture()?])?;
+            eprintln!("{} at {width} px: {:.2} % of the pixels differ", page.browser(), 100.0 * share);
             assert!(share < 0.02, "{width} px: {share} of the pixels differ");
             Ok(())
         });
