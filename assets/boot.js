@@ -173,17 +173,17 @@ const playFirstScreen = (language) => {
 };
 /** @typedef {import("./story-film.js").StoryFilm} StoryFilm */
 const FIRST_CHAPTER = "chapter-1";
-// The name of the first screen's entry in the history. Back to an entry with an unknown name makes the program open its URL (src/page/browser_tab.rs).
-const FIRST_SCREEN_ENTRY = "first-screen";
+// The name of the history entries that this script makes. At an entry with an unknown name, the program opens its URL (src/page/browser_tab.rs).
+const EARLY_ENTRY = "before-the-program";
 const hasBegunCourse = /=[^0]/.test(recall("recraft-lessons") ?? "");
 // The story whose first captions the reader can go through until the program is there, if there is one.
 const storyOfFilm = () => {
   // After a reload, the program restores what the reader was doing.
-  if (history.state !== null && history.state !== FIRST_SCREEN_ENTRY) return undefined;
+  if (history.state !== null && history.state !== EARLY_ENTRY) return undefined;
   // Films have no colours for high contrast.
   if (document.documentElement.dataset.theme === "contrast") return undefined;
   if (matchMedia("(prefers-contrast: more), (forced-colors: active)").matches) return undefined;
-  // In a frame, the program would take the URL of the chapter for a teacher's assignment.
+  // In a frame, the history belongs to the page around it, such as a learning platform.
   if (isFirstScreen) return hasBegunCourse || parent !== window ? undefined : FIRST_CHAPTER;
   return asksOnlyFor("scenario", "story", "step") ? posterName() : undefined;
 };
@@ -195,7 +195,7 @@ const loadStoryFilm = async (language) => {
   // On a fast connection, the film of a link would only flash.
   if (!isFirstScreen) await new Promise((done) => setTimeout(done, 300));
   const { StoryFilm } = await import(address("./story-film.js"));
-  return StoryFilm.load(files, { t, usesLetters: recall("recraft-keys-off") === null });
+  return StoryFilm.load(files, { t, usesLetters: recall("recraft-keys-off") === null, coversFirstScreen: isFirstScreen });
 };
 /** The film of the story, if it has arrived before the program. @type {StoryFilm | undefined} */
 let storyFilm;
@@ -210,8 +210,9 @@ const pressStart = () => {
   isStartPending = !storyFilm || storyFilm.isFrozen;
   labelStartButton();
   if (isStartPending) return;
-  history.replaceState(FIRST_SCREEN_ENTRY, "");
-  storyFilm.enter(FIRST_CHAPTER);
+  history.replaceState(EARLY_ENTRY, "");
+  history.pushState(EARLY_ENTRY, "", `?${new URLSearchParams([["scenario", FIRST_CHAPTER], ...options])}`);
+  storyFilm.enter();
 };
 startButton.addEventListener("click", pressStart);
 /**

@@ -35,7 +35,7 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
       page.style.setProperty(`--film-${name}`, `${film[place]}px`),
     );
   }
-  // As in assets/element/film-player.js, the picture is in the middle of the stage, and becomes smaller if it must.
+  // As in assets/element/film-picture.js, the picture is in the middle of the stage, and becomes smaller if it must.
   const fitPicture = ({ clientWidth, clientHeight }) => {
     const [width, height] = film;
     // A phone was turned, so the film's picture no longer suits the page.

@@ -69,6 +69,7 @@ export class StoryView {
     // Screen readers do not announce the first text of a new live region.
     this.next.setAttribute("aria-describedby", this.#says.id);
     this.#card = make("section", "lesson", this.#rows, make("div", "ways", make("div", "small-ways", this.#back), this.next));
+    this.#card.ariaLabel = t("Scenario");
 
     const main = make("main", "main", make("div", "work", this.#area, this.#card));
     const colours = make("style", "", `.story-film { ${colourRules(film)} }`);

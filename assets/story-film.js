@@ -1,19 +1,24 @@
 // Plays the first captions of a story while the program loads (crates/film/src/page.rs draws them). The film covers the page, and the program
-// starts behind it. The URL names the story and the reader's step, so the program opens there, and so does a reload.
+// starts behind it. The URL names the story and the reader's step, so Back, Forward and a reload work.
 import { fetchFilm } from "./element/film-file.js";
 import { pointOutSigns, wantsNoMotion } from "./element/film-parts.js";
 import { StoryView } from "./story-film-view.js";
 
 /** @import { Film } from "./element/film-file.js" */
 /** @import { Translator } from "./story-film-view.js" */
-/** @typedef {{ t: Translator, usesLetters: boolean }} Settings `usesLetters` says whether the keys N and B work. */
+/**
+ * @typedef {object} Settings
+ * @property {Translator} t
+ * @property {boolean} usesLetters Whether the keys N and B work.
+ * @property {boolean} coversFirstScreen Whether the page was opened at the first screen, and not by a link to the story.
+ */
 
 // Each button is known by a selector that finds it in the film and in the program's page.
 const NEXT = "#lesson-next";
 const BACK = "#lesson-back";
 const TARGET = ".target";
 /** @type {Record<string, string>} */
-const BUTTONS_OF_KEYS = { n: NEXT, pagedown: NEXT, b: BACK, pageup: BACK };
+const BUTTONS_OF_KEYS = { n: NEXT, enter: NEXT, pagedown: NEXT, b: BACK, pageup: BACK };
 /** A press on the main button so soon after it has appeared was meant for Start or Skip. See src/browser/late_press.rs. */
 const REACTION_MS = 500;
 const GLIDE_MS = 500;
@@ -28,6 +33,14 @@ const keyframeOf = (stage) => {
 };
 
 const nextFrame = () => new Promise((done) => requestAnimationFrame(done));
+
+/** Waits for at most a second, because a browser can ignore this request. The program then opens the story by its URL. */
+const goBackInHistory = () =>
+  new Promise((done) => {
+    addEventListener("popstate", done, { once: true });
+    setTimeout(done, 1000);
+    history.back();
+  });
 
 /**
  * Of files whose names end like "1280x720", the one that was drawn for the most similar window.
@@ -46,7 +59,7 @@ const nearestToWindow = (files) => {
 export class StoryFilm {
   #film;
   #view;
-  #usesLetters;
+  #settings;
   /** The element into which the program renders. */
   #app = document.getElementById("app");
   /** The shown stop. While a reel plays, this is the stop before it. */
@@ -58,9 +71,7 @@ export class StoryFilm {
   #waitingPress = "";
   /** Why the program cannot start. */
   #failure = "";
-  /** Whether the reader has pressed anything. */
-  #isUsed = false;
-  /** Whether the program is starting. It has read the step from the URL, so the film must stay there. */
+  /** Whether the program is starting. It opens at the shown step, so the film must stay there. */
   isFrozen = false;
 
   /** @param {string[]} files The names of the story's films, without their ending. @param {Settings} settings */
@@ -69,10 +80,10 @@ export class StoryFilm {
   }
 
   /** @param {Film} film @param {Settings} settings */
-  constructor(film, { t, usesLetters }) {
+  constructor(film, settings) {
     this.#film = film;
-    this.#usesLetters = usesLetters;
-    this.#view = new StoryView(film, t);
+    this.#settings = settings;
+    this.#view = new StoryView(film, settings.t);
     this.#view.element.addEventListener("click", (event) => this.#click(event));
   }
 
@@ -86,7 +97,10 @@ export class StoryFilm {
     const options = new URLSearchParams(location.search);
     const index = Number(options.get("step") ?? 1) - 1;
     const namesStory = options.has("scenario") || options.has("story");
-    if (!namesStory || !this.#film.stops[index]) return this.#hide();
+    // The reader has reloaded the story and gone back, so this document has no first screen.
+    if (!namesStory && !this.#settings.coversFirstScreen) return location.reload();
+    this.#waitFor("");
+    if (!namesStory || location.hash || !this.#film.stops[index]) return this.#hide();
     this.#app.inert = true;
     this.#app.after(this.#view.element);
     this.#arrive(index);
@@ -94,12 +108,8 @@ export class StoryFilm {
     addEventListener("keydown", this.#pressKey, { capture: true });
   };
 
-  /** Goes from the first screen to the story, with an entry for the browser's Back button. @param {string} story */
-  enter(story) {
-    const options = new URLSearchParams(location.search);
-    options.set("scenario", story);
-    history.pushState(null, "", `?${options}`);
-    this.#isUsed = true;
+  /** Shows the film after a press on Start, which has changed the URL. */
+  enter() {
     this.#appearedAt = performance.now();
     this.followUrl();
   }
@@ -114,16 +124,19 @@ export class StoryFilm {
   async freeze() {
     while (this.#reelTimer !== null) await nextFrame();
     this.isFrozen = true;
-    // A reader who has only followed a link aims at nothing yet, so the program can choose the best size at once.
-    if (!this.#isShown || !this.#isUsed) return;
+    removeEventListener("popstate", this.followUrl);
+    if (!this.#isShown) return;
     this.#view.sizePictureIn(this.#app);
     this.#app.style.setProperty("--film-rows-height", `${this.#view.rowsHeight}px`);
+    if (!this.#settings.coversFirstScreen) return;
+    // The program begins at the first screen and repeats the press on Start (src/app/start.rs). So it knows both entries of the history.
+    document.documentElement.dataset.filmPlace = String(this.#index);
+    await goBackInHistory();
   }
 
   /** Uncovers the program's page when it has drawn its picture, and passes on the focus and the waiting press. */
   async handOver() {
-    removeEventListener("popstate", this.followUrl);
-    if (!this.#isShown) return this.#releaseSize();
+    if (!this.#isShown) return;
     const { element } = this.#view;
     while (!("ready" in document.documentElement.dataset)) await nextFrame();
     // The program draws in the first frame after it is ready.
@@ -133,7 +146,7 @@ export class StoryFilm {
     while (element.querySelector("button:active")) await nextFrame();
     const focused = element.contains(document.activeElement) ? selectorOf(document.activeElement) : NEXT;
     this.#hide();
-    if ("film" in this.#app.dataset) this.#releaseSizeLater();
+    this.#releaseSizeLater();
     this.#findInApp(focused)?.focus({ preventScroll: true });
     if (this.#waitingPress) this.#findInApp(this.#waitingPress)?.click();
   }
@@ -158,7 +171,6 @@ export class StoryFilm {
 
   /** Lets the stage glide from the size of the film's picture to its own. */
   #releaseSize() {
-    if (!("film" in this.#app.dataset)) return;
     const stage = this.#findInApp(".stage");
     const before = stage && keyframeOf(stage);
     delete this.#app.dataset.film;
@@ -192,7 +204,8 @@ export class StoryFilm {
     event.stopImmediatePropagation();
     const button = BUTTONS_OF_KEYS[event.key.toLowerCase()];
     if (!button || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (event.key.length === 1 && !this.#usesLetters) return;
+    if (event.key === "Enter" && event.target instanceof HTMLButtonElement) return;
+    if (event.key.length === 1 && !this.#settings.usesLetters) return;
     event.preventDefault();
     this.#press(button);
   };
@@ -200,7 +213,6 @@ export class StoryFilm {
   /** @param {string} button */
   #press(button) {
     if (button === NEXT && performance.now() - this.#appearedAt < REACTION_MS) return;
-    this.#isUsed = true;
     const goesOn = button === NEXT || button === TARGET;
     if (this.isFrozen) this.#waitingPress = button;
     else if (button === BACK) this.#goBack();

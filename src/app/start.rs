@@ -1,6 +1,7 @@
 //! The state of the application when the page opens: what the address asks for, and what the browser has
 //! stored.
 
+use recraft_film::page::FIRST_CHAPTER;
 use recraft_sim::command::Command;
 use recraft_words::punctuation::signs;
 use yew::Callback;
@@ -22,7 +23,7 @@ use crate::page::device::Device;
 use crate::page::places::Places;
 use crate::page::{Page, embed};
 use crate::session::link::{Start, parse};
-use crate::session::{Action, Session, measure};
+use crate::session::{Action, LessonStep, Session, measure};
 
 use super::frame::Clock;
 use super::panels::Panels;
@@ -120,10 +121,8 @@ pub fn app(on: &Callback<Msg>) -> App {
     app.course.is_assigned = app.page.embedded.is_some() || (browser::is_framed() && !is_plain);
     match stored {
         Some(visit) => app.restore(visit),
-        None if is_plain && !doors::returns_to_sandbox() => {
-            app.page.open(Opening::FirstScreen);
-            app.refresh();
-        }
+        None if is_plain && let Some(place) = browser::take_place_of_film() => app.continue_film(place),
+        None if is_plain && !doors::returns_to_sandbox() => app.open_first_screen(),
         None => app.open_address(&start),
     }
     if stored.is_none() {
@@ -169,6 +168,19 @@ fn asks_for_nothing(start: &Start, query: &str) -> bool {
 }
 
 impl App {
+    fn open_first_screen(&mut self) {
+        self.page.open(Opening::FirstScreen);
+        self.refresh();
+    }
+
+    /// Repeats what the reader has done in the film, so that the history and the progress are the same as without it.
+    fn continue_film(&mut self, place: usize) {
+        self.open_first_screen();
+        self.carry_out_or_wait(LessonsMsg::Begin(FIRST_CHAPTER.into()));
+        self.page.act(Action::Lesson(LessonStep::To(place)));
+        self.refresh();
+    }
+
     /// Brings back the visit that was on the stage before a reload.
     fn restore(&mut self, visit: u32) {
         // The address has had its effect before the reload. Its clients must not make a second run.

@@ -57,10 +57,19 @@ pub fn mark_ready() {
 /// For how many milliseconds the visitor has watched the film of the first screen, which `assets/boot.js` shows while the program
 /// loads. Only the first call gets this time.
 pub fn take_time_of_film() -> Option<f64> {
-    const BEGAN: &str = "data-film-began";
-    let began_ms: f64 = document()?.document_element()?.get_attribute(BEGAN)?.parse().ok()?;
-    set_root_attribute(BEGAN, None);
+    let began_ms: f64 = take_root_attribute("data-film-began")?.parse().ok()?;
     Some(performance()?.now() - began_ms)
+}
+
+/// The beat that the reader has reached in the film of chapter 1, if they pressed Start while the program was loading.
+pub fn take_place_of_film() -> Option<usize> {
+    take_root_attribute("data-film-place")?.parse().ok()
+}
+
+fn take_root_attribute(name: &str) -> Option<String> {
+    let value = document()?.document_element()?.get_attribute(name)?;
+    set_root_attribute(name, None);
+    Some(value)
 }
 
 /// The title of the page, which tabs and bookmarks show.

@@ -46,7 +46,8 @@ pub use compression::{Way, pack};
 pub use dom::{
     capture, click_link, focus, focus_next_button, focus_sibling, focused_id, height_below, mark_ready,
     mount, part_of_width, press_focused_button, print, scroll_to_start, set_theme, set_title, set_variable,
-    show, show_choice, show_within, take_choice, take_time_of_film, text_of_field, title, value_of,
+    show, show_choice, show_within, take_choice, take_place_of_film, take_time_of_film, text_of_field, title,
+    value_of,
 };
 pub use fetch::fetch;
 pub use files::{Given, on_drop, take_files};

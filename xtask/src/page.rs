@@ -117,7 +117,7 @@ fn add_quick_workers() -> Outcome {
     Ok(())
 }
 
-/// Files are written here first, so that a browser never gets half of a file, and a failed build leaves the old page.
+/// Files are written here first, so that a browser never gets half of a file.
 fn empty_staging_folder(form: Form) -> Outcome<PathBuf> {
     let staging = project::root().join("target").join(format!("{}-page-in-progress", form.name()));
     let _ = fs::remove_dir_all(&staging);

@@ -26,17 +26,22 @@ pub fn serve(port: Option<u16>, watch: bool) -> Outcome {
     let mut sources = Sources::find()?;
     let mut built = sources.last_change();
     let site = Site::new(Form::Quick.folder());
-    let mut url = String::new();
-    build(&site, || {
+    let mut running = None;
+    let outcome = build(&site, || {
         if watch {
             reload_after_builds()?;
         }
-        url = start(&site, port)?.url();
-        println!("\n  ReCraft Lab is at  {url}\n  Ctrl-C stops it.\n");
+        let server = start(&site, port)?;
+        println!("\n  ReCraft Lab is at  {}\n  Ctrl-C stops it.\n", server.url());
+        running = Some(server);
         Ok(())
-    })?;
+    });
+    let Some(server) = running else { return outcome };
     // The output of the workers' build can push the URL out of the terminal.
-    eprintln!("The build is complete. Serving {url}");
+    match outcome {
+        Ok(()) => eprintln!("The build is complete. Serving {}", server.url()),
+        Err(failure) => eprintln!("error: {failure}\nServing {} without its workers.", server.url()),
+    }
     loop {
         if watch {
             build_if_changed(&mut built, sources.last_change(), || build_again(&site, &mut sources));

@@ -22,6 +22,13 @@ use crate::look::{Look, Size};
 use crate::story::tested_page;
 use crate::webkit;
 
+/// On a busy machine, a story begins as a film, whose sizes the program keeps at first. Tests need the same sizes in each run.
+const IS_READY: &str = "
+    if (document.documentElement.dataset.ready !== 'true' || document.querySelector('.story-film')) return false;
+    const app = document.querySelector('#app[data-film]');
+    app?.removeAttribute('data-film');
+    return !app;";
+
 /// Many static hosts serve the page under a path. So this tests that its addresses are relative.
 const UNDER: &str = "/some/sub/path/";
 
@@ -92,10 +99,7 @@ impl Page {
             self.go_to("about:blank")?;
         }
         self.go_to(&address)?;
-        self.wait_until("the page to be ready (data-ready on its root)", || {
-            let ready: bool = self.script("return document.documentElement.dataset.ready === 'true' && !document.querySelector('.story-film');")?;
-            Ok(ready)
-        })
+        self.wait_until("the page to be ready (data-ready on its root)", || self.script(IS_READY))
     }
 
     /// Opens an address, and waits until it has loaded.

@@ -11,16 +11,13 @@ use std::path::Path;
 
 use recraft_figure::{Films, element_with_film, with_figures};
 use recraft_film::first_screen;
-use recraft_film::page::{self, PageFilm};
+use recraft_film::page::{self, FIRST_CHAPTER, PageFilm};
 use recraft_scene::first_screen::STAGES;
 use recraft_scene::palette::Theme;
 use recraft_script::library::{Entry, Shelf};
 use serde_json::{Map, Value};
 
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
-
-/// The story that **Start** opens.
-const FIRST_CHAPTER: &str = "chapter-1";
 
 fn main() -> Outcome {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

@@ -7,6 +7,9 @@ use recraft_script::library::Entry;
 use crate::file::Film;
 use crate::story::{Host, Story};
 
+/// The story that **Start** opens. `assets/boot.js` has the same name.
+pub const FIRST_CHAPTER: &str = "chapter-1";
+
 /// Reading this many captions takes longer than loading the program on a slow connection.
 const CAPTIONS_MAX: usize = 3;
 

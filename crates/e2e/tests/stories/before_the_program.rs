@@ -176,6 +176,35 @@ fn back_forward_and_reload_keep_the_step_of_the_film() {
 }
 
 #[test]
+fn after_the_film_the_url_and_the_history_are_those_of_a_usual_start() {
+    on_first_screen(|page| {
+        play_to_step(page, 2)?;
+        let_program_take_over(page)?;
+        assert_eq!(page.script::<String>("return location.search;")?, "?scenario=chapter-1");
+        // If this loaded the page again, its program would be held back.
+        page.script::<()>("history.back();")?;
+        assert_eq!(page.find("#start")?.text()?, "Continue");
+        page.script::<()>("history.forward();")?;
+        page.find("#lesson[data-place='1']").map(drop)
+    });
+}
+
+#[test]
+fn leaving_the_film_cancels_a_waiting_press() {
+    on_first_screen(|page| {
+        play_to_step(page, 1)?;
+        page.find("#lesson-close")?.click()?;
+        page.find(".story-film .notice")?;
+        page.script::<()>("history.back();")?;
+        page.wait_until("the first screen", || Ok(page.all(".story-film")?.is_empty()))?;
+        play_to_step(page, 1)?;
+        let_program_take_over(page)?;
+        page.wait_for_rest()?;
+        page.find("#lesson[data-place='0']").map(drop)
+    });
+}
+
+#[test]
 fn continue_waits_for_the_program() {
     on_first_screen(|page| {
         page.go_to(

@@ -9,7 +9,7 @@ use crate::world::clients::check_load;
 
 impl World {
     /// What [`World::command`] would return in this state. The page asks this for its buttons several times a second, and
-    /// a copy of a large world is expensive.
+    /// a copy of a large world is expensive. Unlike a command, it does not first handle events that are due in this microsecond.
     ///
     /// `None` if you have to try the command on a copy. For example, only a leader can decide whether it accepts a split.
     #[must_use]
