@@ -252,7 +252,7 @@ try {
     // Without its film, a story waits for the program.
     const film = loadStoryFilm(language.code()).catch(() => undefined);
     const compiled = compile();
-    const loaded = Promise.all([compiled, language.words()]);
+    const loaded = Promise.all([compiled, import(address(js)), language.words()]);
     await start(compiled, Promise.all([loaded, playStory(film, loaded)]));
     await storyFilm?.handOver();
     if (isStartPending) document.getElementById("start")?.click();
