@@ -3,7 +3,7 @@
 use recraft_protocol::config::{ConfigEntry, SubCluster};
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::log::Entry;
-use recraft_protocol::table::Table;
+use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::types::{ClusterId, Epoch, NodeSet};
 use serde::Serialize;
 
@@ -72,6 +72,19 @@ impl Lineage {
     /// The clusters that came from this one.
     pub fn children(&self, cluster: ClusterId) -> impl Iterator<Item = &ClusterRecord> {
         self.iter().filter(move |record| record.parents.contains(&cluster))
+    }
+
+    /// This cluster, and all that came from it by any number of splits and merges.
+    #[must_use]
+    pub fn descendants(&self, cluster: ClusterId) -> SmallSet<ClusterId> {
+        let mut found = SmallSet::new();
+        let mut open = vec![cluster];
+        while let Some(cluster) = open.pop() {
+            if found.insert(cluster) {
+                open.extend(self.children(cluster).map(|child| child.cluster));
+            }
+        }
+        found
     }
 
     /// Ends `cluster` with the entry `boundary`, and adds the clusters that follow it.

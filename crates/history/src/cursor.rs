@@ -37,6 +37,8 @@ pub(super) struct Cursor {
     pub(super) story: Story,
     /// The number of the last event before the latest step.
     before: u64,
+    /// How many named steps had begun by then.
+    steps_before: u64,
     pub(super) watcher: Option<Box<dyn Watch>>,
     /// Whether the watcher wants the run to stop after the latest step.
     pub(super) stops: bool,
@@ -44,7 +46,15 @@ pub(super) struct Cursor {
 
 impl Cursor {
     pub(super) fn new(world: World) -> Self {
-        Self { before: 0, given: 0, story: Story::default(), world, watcher: None, stops: false }
+        Self {
+            before: 0,
+            steps_before: 0,
+            given: 0,
+            story: Story::default(),
+            world,
+            watcher: None,
+            stops: false,
+        }
     }
 
     /// A copy for a checkpoint, which keeps only its last events.
@@ -73,6 +83,16 @@ impl Cursor {
         self.world.events_since(self.before)
     }
 
+    /// Whether the latest step has begun a [named step](recraft_sim::steps) of a cluster.
+    pub(super) const fn has_begun_named_step(&self) -> bool {
+        self.world.steps().count() > self.steps_before
+    }
+
+    const fn begin_step(&mut self) {
+        self.before = self.world.last_seq();
+        self.steps_before = self.world.steps().count();
+    }
+
     /// When the next step or command is due.
     pub(super) fn next_us(&self, commands: &SharedVec<TimedCommand>) -> Option<u64> {
         let command_us = commands.get(self.given).map(|timed| timed.at_us);
@@ -89,7 +109,7 @@ impl Cursor {
             && look_us <= command_us.unwrap_or(u64::MAX).min(until.at_us)
         {
             self.world.run_until(look_us);
-            self.before = self.world.last_seq();
+            self.begin_step();
             self.look(After::Time);
             return Some(Step::Look);
         }
@@ -103,7 +123,7 @@ impl Cursor {
             return None;
         }
         let arrives = self.world.next_arrival();
-        self.before = self.world.last_seq();
+        self.begin_step();
         self.world.step();
         self.tell();
         self.look(After::Event);
@@ -114,7 +134,7 @@ impl Cursor {
         let Some(timed) = commands.get(self.given).cloned() else { return Ok(()) };
         self.given += 1;
         self.world.run_until(timed.at_us);
-        self.before = self.world.last_seq();
+        self.begin_step();
         let result = self.world.command(timed.command.clone());
         self.tell();
         self.look(After::Command(self.given, result.is_ok().then_some(&timed.command)));

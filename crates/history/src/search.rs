@@ -17,6 +17,8 @@ const AHEAD_HAPPENINGS: u64 = 20_000;
 pub enum Stop {
     /// Stops at every step and command.
     Anything,
+    /// Stops where a [named step](recraft_sim::steps) begins, and where a rule is violated.
+    NamedStep,
     /// Stops at events of these kinds.
     At(Kinds),
     /// Stops when a message arrives at this node.
@@ -27,6 +29,9 @@ impl Stop {
     fn is_at(self, step: Step, cursor: &Cursor) -> bool {
         match self {
             Self::Anything => step != Step::Look,
+            Self::NamedStep => {
+                cursor.has_begun_named_step() || Self::At(Kinds::VIOLATIONS).is_at(step, cursor)
+            }
             Self::At(kinds) => cursor.fresh().any(|event| kinds.has(event)),
             Self::ArrivalAt(node) => step == Step::Happening(Some(node)),
         }
@@ -102,8 +107,19 @@ impl History {
     /// The position of the latest checkpoint after which the searched event can be, before `until`. It is not
     /// after `place`.
     fn place_to_look(&self, stop: Stop, place: usize, until: Moment) -> usize {
-        let Stop::At(kinds) = stop else { return place };
         let branch = self.branch();
+        let kinds = match stop {
+            Stop::At(kinds) => kinds,
+            Stop::NamedStep => {
+                // Between two checkpoints with the same counts, there is nothing to find.
+                let counts = |place| {
+                    let world = &branch.checkpoints.at(place).world;
+                    (world.steps().count(), world.checks().violations().count())
+                };
+                return (0..=place).rev().find(|&place| counts(place) != counts(place + 1)).unwrap_or(0);
+            }
+            Stop::Anything | Stop::ArrivalAt(_) => return place,
+        };
         let latest = |kind: &MarkKind| {
             let track = branch.marks.of(*kind);
             let before = track.partition_point(|mark| mark.first_us <= until.at_us);

@@ -154,6 +154,18 @@ impl Quorum {
         self.0.iter().all(|count| count.missing(answered) == 0)
     }
 
+    /// The smallest number of further answers that would be enough.
+    ///
+    /// The two majorities of joint consensus overlap, so one answer can count for both. More than two counts
+    /// are the subclusters of a split, which have no node in common.
+    #[must_use]
+    pub fn missing(&self, answered: &NodeSet) -> usize {
+        let sum: usize = self.0.iter().map(|count| count.missing(answered)).sum();
+        let [one, other] = &self.0[..] else { return sum };
+        let in_both = one.of.intersection(&other.of).without(answered).len();
+        sum - in_both.min(one.missing(answered)).min(other.missing(answered))
+    }
+
     /// The smallest overlap that is certain for two sets of answers, if one meets this quorum and the other
     /// one meets `other`.
     ///

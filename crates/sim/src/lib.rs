@@ -27,6 +27,7 @@
 //! - An [`Event`](event::Event) is an entry in the record of the run, with the reasons of the nodes. A
 //!   [`ClusterView`](view::ClusterView) is the present state of a cluster, as its nodes show it. The
 //!   [`Lineage`](recraft_checks::lineage::Lineage) says which cluster came from which.
+//! - The [steps] divide the run of each cluster into named parts, such as an election or the plan of a split.
 //! - [`Traffic`](traffic::Traffic) is the record of all messages: sender, receiver, content, time, and
 //!   whether they arrived.
 //! - The [checks](recraft_checks) look at the nodes from outside after every step. A violation is only data to
@@ -67,6 +68,7 @@ mod servers;
 pub mod setup;
 pub mod stage;
 pub mod statistics;
+pub mod steps;
 pub mod traffic;
 pub mod turn;
 pub mod view;

@@ -111,7 +111,8 @@ impl Node {
 
     /// Leader stickiness (Ongaro's dissertation, §4.2.3): whether the node refuses to vote because a leader
     /// was alive recently. This depends on why the candidate asks.
-    pub(super) fn sticks_to_leader(&self, how: Candidacy) -> bool {
+    #[must_use]
+    pub fn sticks_to_leader(&self, how: Candidacy) -> bool {
         let extensions = &self.settings.extensions;
         let alive = self.volatile.hears_leader || self.is_leader();
         match how {

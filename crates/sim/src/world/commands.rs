@@ -15,6 +15,7 @@ use crate::flight::{Fate, FlightId, Loss};
 use crate::network::Network;
 use crate::server::Server;
 use crate::setup::{LONGEST_US, bad_timing};
+use crate::steps::Steps;
 use crate::world::{Load, MAX_NODES, World};
 
 impl World {
@@ -29,8 +30,10 @@ impl World {
         self.run_until(self.now_us);
         let seq = self.last_seq;
         self.record(|| What::Commanded { command: command.clone() });
+        self.steps.count_command();
         let result = self.carry_out(&command);
         self.changes += 1;
+        self.update_steps(Steps::review_all);
         if result.is_ok() && self.first_disturbed_us.is_none() && command.disturbs() {
             self.first_disturbed_us = Some(self.now_us);
         }

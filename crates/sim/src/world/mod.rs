@@ -23,6 +23,7 @@ mod manager;
 mod notes;
 mod pause;
 mod preconditions;
+mod reach;
 mod right_step;
 mod traffic;
 mod turns;
@@ -59,6 +60,7 @@ use crate::servers::Servers;
 use crate::setup::{NetworkSetup, Setup};
 use crate::stage;
 use crate::statistics::Statistics;
+use crate::steps::Steps;
 use crate::traffic::Traffic;
 
 /// The world keeps at least this many events. It may forget older ones.
@@ -114,6 +116,7 @@ pub struct World {
     proposed: Table<ClientId, Proposed>,
     requests: Requests,
     ballots: Ballots,
+    steps: Steps,
     checker: Checker,
     /// Whether the checks look at every step.
     checking: bool,
@@ -173,6 +176,7 @@ impl World {
             proposed: Table::new(),
             requests: Requests::default(),
             ballots: Ballots::default(),
+            steps: Steps::default(),
             checker: stage::checker(&setup),
             checking: true,
             recording: true,
@@ -187,6 +191,7 @@ impl World {
             setup: Arc::new(setup),
         };
         world.populate();
+        world.update_steps(Steps::review_all);
         world
     }
 
@@ -226,11 +231,19 @@ impl World {
         self
     }
 
-    /// Keeps no events and no messages. Use this to measure, or if you need only the states and the verdict of the
+    /// Keeps no events, steps or messages. Use this to measure, or if you need only the states and the verdict of the
     /// checks. Nodes do not even report frequent events, so the others get other numbers than with a record.
     #[must_use]
     pub fn without_record(mut self) -> Self {
         self.recording = false;
+        self.steps = Steps::default();
+        self
+    }
+
+    /// Continues with other random numbers, to see what else could happen. The result is no longer the run of its setup.
+    #[must_use]
+    pub fn reseeded(mut self, seed: u64) -> Self {
+        self.rng = Rng::new(seed);
         self
     }
 
@@ -320,6 +333,7 @@ impl World {
             Happening::Manager => {
                 self.manager.ticket = None;
                 self.manager_turn();
+                self.update_steps(Steps::review_all);
             }
         }
         true
@@ -490,6 +504,20 @@ impl World {
     #[must_use]
     pub const fn checks(&self) -> &Checker {
         &self.checker
+    }
+
+    /// The named steps of the run so far.
+    #[must_use]
+    pub const fn steps(&self) -> &Steps {
+        &self.steps
+    }
+
+    fn update_steps(&mut self, update: impl FnOnce(&mut Steps, &Self)) {
+        if self.recording {
+            let mut steps = std::mem::take(&mut self.steps);
+            update(&mut steps, self);
+            self.steps = steps;
+        }
     }
 
     fn record(&mut self, what: impl FnOnce() -> What) {

@@ -50,6 +50,12 @@ impl World {
         self.counted.truncated.contains(&node)
     }
 
+    /// Whether a cluster has committed the abort of this merge.
+    #[must_use]
+    pub fn is_aborted(&self, txid: TxId) -> bool {
+        self.counted.aborted.contains(&txid)
+    }
+
     /// Whether the disk of a node has ever lost its last entries. Then the node may lack entries that it has acknowledged.
     #[must_use]
     pub fn has_lost_entries(&self, node: NodeId) -> bool {

@@ -15,6 +15,7 @@ use crate::network::{Aloft, Flights};
 use crate::queue::Happening;
 use crate::server::{Server, TIMERS};
 use crate::setup::{LONGEST_US, NetworkSetup};
+use crate::steps::Steps;
 use crate::traffic::{End, Moment};
 use crate::world::World;
 use crate::world::environment::ready_in;
@@ -66,7 +67,9 @@ impl World {
         // Most steps are heartbeats and their answers, which leave nothing to check or to record.
         if !out.observations.is_empty() || (self.checking && !self.checker.has_seen(&server.node)) {
             let acted = right.iter().find_map(|right| right.first_difference(&server.node, &out));
+            let seq = self.last_seq;
             self.look_at(id, cluster, &mut out.observations, (&out.overruled, acted));
+            self.update_steps(|steps, world| steps.follow(world, cluster, seq, &out.messages));
         }
         self.pass_on(id, &mut out);
         self.out = Some(out);
@@ -300,9 +303,13 @@ impl World {
                 self.refuse(node, command.client, command.seq);
             }
             (_, Endpoint::Node(node), Cargo::Request(command)) => self.feed(node, Input::Client(command)),
-            (_, Endpoint::Node(node), Cargo::Order(job, order)) => self.carry_out_order(node, job, *order),
+            (_, Endpoint::Node(node), Cargo::Order(job, order)) => {
+                self.carry_out_order(node, job, *order);
+                self.update_steps(Steps::review_all);
+            }
             (Endpoint::Node(from), Endpoint::Manager, Cargo::Done(job, done)) => {
                 self.manager_hears(from, job, *done);
+                self.update_steps(Steps::review_all);
             }
             (Endpoint::Node(from), Endpoint::Client(client), Cargo::Reply(reply)) => {
                 self.answer(client, from, reply);

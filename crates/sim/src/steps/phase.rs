@@ -1,0 +1,194 @@
+//! The phase of a cluster: what it is doing at present.
+
+use recraft_protocol::config::{ConfigEntry, Stage};
+use recraft_protocol::node::{Node, Role};
+use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId, NodeSet};
+
+use crate::world::World;
+
+/// What a cluster is doing. It is in exactly one phase at a time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// It has no leader, and no candidate that reaches a quorum.
+    Leaderless,
+    /// A node that reaches a quorum asks for pre-votes.
+    PreVote,
+    /// A node that reaches a quorum asks for votes.
+    Election {
+        at: EpochTerm,
+    },
+    /// No leader has a quorum, and no node is [electable](World::is_electable).
+    Stuck,
+    /// The leader is paused or has no quorum, but a node is electable.
+    Stalled {
+        leader: NodeId,
+    },
+    /// The cluster has come from a merge, and too few of its members have all the data.
+    Exchange,
+    Leading {
+        leader: NodeId,
+    },
+    /// The leader hands its leadership over.
+    Transfer {
+        leader: NodeId,
+        to: NodeId,
+    },
+    /// A step of a reconfiguration. `index` is that of its entry, or of the snapshot that has replaced the entry.
+    Reconfiguring {
+        leader: NodeId,
+        step: Reconfiguration,
+        index: Index,
+    },
+    /// The cluster has split or merged. Lagging nodes can still be in it.
+    Ended,
+}
+
+/// A step of a membership change, a split or a merge.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reconfiguration {
+    /// An entry changes the members, the quorum or the learners.
+    Members,
+    /// A split's `C_joint`.
+    SplitPlan,
+    /// A split's `C_new`.
+    SplitEnd,
+    /// A merge's `C_TX`, until it is committed.
+    Promise,
+    /// The promise is committed. The coordinator waits for votes, and any other cluster for the decision.
+    Promised,
+    /// A merge's `C_new`.
+    Decision,
+    /// A merge's `C_abort`.
+    Abort,
+}
+
+impl Phase {
+    #[must_use]
+    pub fn of(world: &World, cluster: ClusterId) -> Self {
+        if world.lineage().has_ended(cluster) {
+            return Self::Ended;
+        }
+        if let Some(phase) = Self::under_leader(world, cluster) {
+            return phase;
+        }
+        let parents = world.lineage().get(cluster).map_or(&[][..], |record| &record.parents);
+        if parents.iter().any(|parent| !world.lineage().has_ended(*parent)) {
+            return Self::Exchange;
+        }
+        if !world.active_nodes().any(|node| world.is_electable(node, cluster)) {
+            return Self::Stuck;
+        }
+        let leader = latest_leader(world, cluster);
+        let mut is_pre_vote = false;
+        let mut election = None;
+        for candidate in contenders(world, cluster) {
+            if matches!(candidate.role(), Role::PreCandidate { .. }) {
+                is_pre_vote = true;
+            } else if leader.is_none_or(|leader| leader.at() < candidate.at()) {
+                election = election.max(Some(candidate.at()));
+            }
+        }
+        if let Some(at) = election {
+            return Self::Election { at };
+        }
+        if is_pre_vote {
+            return Self::PreVote;
+        }
+        if let Some(leader) = leader {
+            return Self::Stalled { leader: leader.id() };
+        }
+        let has_data = |node: &Node| node.cluster() == Some(cluster) && node.exchange().is_none();
+        if parents.len() > 1 && !world.active_nodes().any(has_data) {
+            Self::Exchange
+        } else {
+            Self::Leaderless
+        }
+    }
+
+    /// The leader, if it has a quorum. Without one, the cluster cannot carry out any request.
+    #[must_use]
+    pub const fn working_leader(self) -> Option<NodeId> {
+        match self {
+            Self::Leading { leader } | Self::Transfer { leader, .. } | Self::Reconfiguring { leader, .. } => {
+                Some(leader)
+            }
+            _ => None,
+        }
+    }
+
+    /// The phase of a cluster whose leader reaches a quorum. `None` if it has no such leader.
+    #[must_use]
+    pub fn under_leader(world: &World, cluster: ClusterId) -> Option<Self> {
+        let node = latest_leader(world, cluster)?;
+        let leader = node.id();
+        if world.is_paused(leader) {
+            return None;
+        }
+        if !world.changes_commit_quorum() {
+            let followers = || world.contacts(leader).filter(|other| !is_in_later_term(other, node));
+            let quorum = node.commit_quorum();
+            if !quorum.is_met_by(&followers().map(Node::id).collect()) {
+                return None;
+            }
+            let collects = |other: &Node| other.cluster() == Some(cluster) && other.exchange().is_some();
+            if !quorum.is_met_by(&followers().filter(|other| !collects(other)).map(Node::id).collect()) {
+                return Some(Self::Exchange);
+            }
+        }
+        if let Role::Leader(leading) = node.role()
+            && let Some(transfer) = leading.transfer
+        {
+            return Some(Self::Transfer { leader, to: transfer.to });
+        }
+        let index = node.configurations().last()?.0;
+        let is_committed = index <= world.committed_up_to(cluster);
+        let step = match node.configuration().stage {
+            Stage::Stable if is_committed => return Some(Self::Leading { leader }),
+            Stage::Stable => match node.log().get(index).and_then(|entry| entry.config()) {
+                Some(ConfigEntry::MergeAbort { .. }) => Reconfiguration::Abort,
+                _ => Reconfiguration::Members,
+            },
+            Stage::Changing { .. } | Stage::Joint { .. } => Reconfiguration::Members,
+            Stage::SplitEntering(_) => Reconfiguration::SplitPlan,
+            Stage::SplitLeaving(_) => Reconfiguration::SplitEnd,
+            Stage::MergePrepared(_) if is_committed => Reconfiguration::Promised,
+            Stage::MergePrepared(_) => Reconfiguration::Promise,
+            Stage::MergeLeaving(_) => Reconfiguration::Decision,
+        };
+        Some(Self::Reconfiguring { leader, step, index })
+    }
+}
+
+/// Whether a node of the leader's cluster refuses its entries because of their term.
+#[must_use]
+pub fn is_in_later_term(node: &Node, leader: &Node) -> bool {
+    node.cluster() == leader.cluster() && node.at() > leader.at()
+}
+
+/// The leader of a cluster, unless a log shows that a later term has had a leader.
+#[must_use]
+pub fn latest_leader(world: &World, cluster: ClusterId) -> Option<&Node> {
+    let leader = world.nodes_in(cluster).filter(|node| node.is_leader()).max_by_key(|node| node.at())?;
+    if world.nodes_in(cluster).any(|node| node.log().last().at > leader.at()) {
+        return None;
+    }
+    Some(leader)
+}
+
+/// The nodes that ask for votes or pre-votes, and reach a quorum. A node that has already voted need not be reachable any more.
+pub fn contenders(world: &World, cluster: ClusterId) -> impl Iterator<Item = &Node> {
+    world.active_nodes().filter(move |node| {
+        let (Role::PreCandidate { votes } | Role::Candidate { votes, .. }) = node.role() else {
+            return false;
+        };
+        if node.cluster() != Some(cluster) {
+            return false;
+        }
+        let has_voted = |voter: &&Node| voter.at() == node.at() && voter.voted_for() == Some(node.id());
+        let mut voters: NodeSet = world.contacts(node.id()).map(Node::id).chain(votes.iter()).collect();
+        if matches!(node.role(), Role::Candidate { .. }) {
+            voters = voters.union(&world.nodes_in(cluster).filter(has_voted).map(Node::id).collect());
+        }
+        world.changes_election_quorum() || node.election_quorum().is_met_by(&voters)
+    })
+}
