@@ -36,7 +36,7 @@ pub fn is_ours(press: &KeyPress) -> bool {
 
 /// Whether a key also works while a log is on the stage.
 fn is_for_logs(key: &str) -> bool {
-    let keys = "o| |arrowleft|,|home|end|arrowright|.|n|+|=|-|−|escape|search|?|f|l";
+    let keys = "o| |arrowleft|,|home|end|arrowright|.|n|b|+|=|-|−|escape|search|?|f|l";
     keys.split('|').any(|own| own == key)
 }
 
@@ -91,7 +91,8 @@ impl App {
             "undo" => self.page.act(Action::Travel(Travel::Undo)),
             "redo" => self.page.act(Action::Travel(Travel::Redo)),
             "arrowright" | "." => self.page.act(Action::NextEvent),
-            "n" => self.page.act(Action::SkipAhead),
+            "n" => self.page.act(Action::NEXT_STEP),
+            "b" => self.page.act(Action::PREVIOUS_STEP),
             "[" => self.page.act(Action::Walk { onward: false }),
             "]" => self.page.act(Action::Walk { onward: true }),
             "+" | "=" => self.page.act(Action::SetSpeed(speed.faster())),

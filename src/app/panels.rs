@@ -49,7 +49,7 @@ impl Panels {
         let offers = Offers::of(session);
         Self {
             playback: session.playback().clone(),
-            now: Now::of(session.world()),
+            now: session.headline(),
             feed: session.feed().clone(),
             view: View::of(tab, session),
             violations: session.world().checks().violations().count(),

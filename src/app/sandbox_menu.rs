@@ -83,7 +83,7 @@ fn this_run(header: &header::Props, playback: &Playback, timeline: &Timeline) ->
         .child(memo(seed, header.clone()))
         .child(undoing(entry("menu-undo", Icon::Undo, t!("Undo"), "Ctrl Z"), timeline, on))
         .child(redoing(entry("menu-redo", Icon::Redo, t!("Redo"), "Ctrl ⇧ Z"), timeline, on))
-        .child(entry("menu-skip", Icon::Skip, t!("Skip ahead"), "N").on_click(act(on, Action::SkipAhead)))
+        .child(entry("menu-next", Icon::Next, t!("Next event"), "→").on_click(act(on, Action::NextEvent)))
         .child(
             div("row")
                 .child(

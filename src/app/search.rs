@@ -163,6 +163,8 @@ impl App {
         let mut all = vec![
             act(if playing { t!("Pause") } else { t!("Play") }, "", Action::TogglePlay),
             act(t!("Next event"), "", Action::NextEvent),
+            act(t!("Next step"), "", Action::NEXT_STEP),
+            act(t!("Previous step"), "", Action::PREVIOUS_STEP),
             act(t!("Skip ahead"), "", Action::SkipAhead),
             act(t!("Go to the beginning"), "", Action::Travel(Travel::Start)),
             act(t!("Undo"), "", Action::Travel(Travel::Undo)),

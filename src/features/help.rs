@@ -34,7 +34,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 33] {
         (&["←", ","], t!("Step back to the previous event")),
         (&["Home", "End"], t!("Go to the beginning, go to the latest moment")),
         (&["Ctrl Z", "Ctrl ⇧ Z"], t!("Undo or redo a command")),
-        (&["N"], t!("Skip ahead to the next important event")),
+        (&["N", "B"], t!("Go to the next or previous step, such as an election or a step of a split")),
         (&["N", "Enter"], t!("In a lesson: continue, or skip the part that is playing")),
         (&["B"], t!("In a lesson: go back (press Page Up if B is one of the answers)")),
         (
@@ -83,7 +83,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 33] {
 pub fn help(props: &Props) -> Html {
     fragment()
     .child(p("lead")
-        .child(t!("Every node here runs the real protocol. The nodes of a cluster agree on one log: the leader appends entries, and an entry is committed when a quorum has it. With ReCraft, clusters can change members, split and merge while they keep serving clients.")))
+        .child(t!("Every node here runs the real protocol. The nodes of a cluster agree on one log: the leader appends entries, and commits a new entry when a quorum has it. With ReCraft, clusters can change members, split and merge while they keep serving clients.")))
     .child(language_menu(&props.on))
     .child(el("h3").child(t!("Keyboard shortcuts")))
     .child(

@@ -163,3 +163,8 @@ pub enum Action {
     /// Go back to the user's own run, which the activities have kept.
     OpenOwnRun,
 }
+
+impl Action {
+    pub const NEXT_STEP: Self = Self::Travel(Travel::On(Stop::NamedStep));
+    pub const PREVIOUS_STEP: Self = Self::Travel(Travel::Back(Stop::NamedStep));
+}

@@ -6,8 +6,13 @@ use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::flight::Flight;
 use recraft_sim::server::Server;
-use recraft_telling::facts::Facts;
-use recraft_telling::waiting::{node_waits_for, waiting_for};
+use recraft_telling::account::Account;
+use recraft_telling::claims::{Claim, Topic};
+use recraft_telling::diagnosis::Fault;
+use recraft_telling::now::{Now, headline};
+use recraft_telling::waiting::node_waits_for;
+use recraft_telling::words::lists::sentence;
+use recraft_words::punctuation::paragraph;
 use recraft_words::{NodeNames, t};
 
 use super::Session;
@@ -61,9 +66,34 @@ impl Session {
         self.world().partition().is_some() || self.world().cut_links().next().is_some()
     }
 
-    /// What a cluster waits for.
+    /// Whether the headline tells the run. Lessons, tasks and levels have their own texts.
+    pub fn has_headline(&self) -> bool {
+        !self.has_lesson() && self.task.is_none() && self.you().is_none()
+    }
+
+    pub fn headline(&self) -> Now {
+        Now::diagnosed(self.world(), &self.record.diagnosis)
+    }
+
+    /// The first node that the headline advises to restart.
+    pub fn advised_restart(&self) -> Option<NodeId> {
+        let account = headline(self.world(), &self.record.diagnosis)?;
+        let Claim::Advice(faults) = account.claims.last()? else { return None };
+        let down =
+            faults.iter().filter_map(|fault| if let Fault::Down(node) = fault { Some(*node) } else { None });
+        down.min()
+    }
+
+    /// The present step of a cluster, and what it needs. Empty if its leader has nothing to do.
     pub fn waits_of_cluster(&self, cluster: ClusterId) -> Vec<String> {
-        waiting_for(&Facts::of(self.world()), cluster).map(|waiting| waiting.text).into_iter().collect()
+        let diagnosis = &self.record.diagnosis;
+        let account = Account::diagnosed(self.world(), cluster, diagnosis);
+        if matches!(account.topic, Topic::Leads { .. }) && !diagnosis.is_stuck(cluster) {
+            return Vec::new();
+        }
+        let mut sentences = vec![sentence(&account.topic.words(self.names()), self.names())];
+        sentences.extend(account.claims.iter().map(|claim| claim.words(self.names())));
+        vec![paragraph(&sentences)]
     }
 
     /// What a node waits for: data, or whatever its cluster waits for if the node is leader or candidate.

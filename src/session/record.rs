@@ -7,6 +7,7 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;
 use recraft_scene::kin::Kin;
 use recraft_scene::spacetime::Lives;
+use recraft_telling::diagnosis::Diagnosis;
 
 use super::compare::Compared;
 use super::feed::Feed;
@@ -21,6 +22,8 @@ pub struct Record {
     /// The colour of each cluster.
     kin: Table<ClusterId, Kin>,
     pub lives: Lives,
+    /// Which clusters are stuck. It takes too long to find this out for each refresh of the panels.
+    pub diagnosis: Diagnosis,
     /// The state of the selected node before and after its last event.
     pub node_changes: NodeChanges,
     /// The comparison of two branches.
@@ -47,6 +50,7 @@ impl Record {
         if leapt {
             self.feed.forgotten = true;
             self.lives.clear();
+            self.diagnosis = Diagnosis::default();
             self.node_changes = NodeChanges::default();
         } else if !self.feed.forgotten {
             self.feed.take(history.world().events_since(self.feed.last_seq()), history.world().names());

@@ -9,6 +9,7 @@ use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
+use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::pace::pace;
 
 use super::action::{Action, Editor, Selection};
@@ -223,6 +224,12 @@ impl Session {
     /// Updates what only the panels need.
     pub fn refresh(&mut self) {
         self.record.refresh(&self.history);
+        if !self.has_headline() {
+            // Advice would give away the answer of a question or a task.
+            self.record.diagnosis = Diagnosis::default();
+        } else if !self.record.diagnosis.holds_for(self.world()) {
+            self.record.diagnosis = Diagnosis::of(self.world());
+        }
         self.watch();
     }
 

@@ -162,7 +162,11 @@ impl Session {
         let playing = self.playback.is_playing();
         match travel {
             Travel::Back(stop) => {
-                let to = self.history.previous(stop);
+                let mut to = self.history.previous(stop);
+                // The first step begins with the run.
+                if stop == Stop::NamedStep && self.world().now_us() > 0 {
+                    to = to.or(Some(Moment::after(0)));
+                }
                 let otherwise = nothing_before(stop, self.names());
                 self.go(to, || otherwise);
             }
@@ -265,6 +269,7 @@ fn nothing_before(stop: Stop, names: &NodeNames) -> String {
         }
         Stop::At(Kinds::COMMANDS) => t!("There is no earlier command or fault in this run.").to_owned(),
         Stop::At(Kinds::VIOLATIONS) => t!("There is no earlier violation in this run.").to_owned(),
+        Stop::NamedStep => t!("This is the beginning of the run.").to_owned(),
         Stop::Anything | Stop::At(_) => t!("There is no earlier event in this run.").to_owned(),
     }
 }
@@ -291,6 +296,9 @@ fn nothing_after(stop: Stop, names: &NodeNames) -> String {
         }
         Stop::At(Kinds::VIOLATIONS) => {
             t!("There is no violation in the next ten seconds unless you change something.").to_owned()
+        }
+        Stop::NamedStep => {
+            t!("There is no new step in the next ten seconds unless you change something.").to_owned()
         }
         Stop::Anything | Stop::At(_) => {
             t!("There is no event in the next ten seconds unless you change something.").to_owned()

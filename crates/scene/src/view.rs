@@ -65,6 +65,8 @@ pub struct View {
     /// Whether a text below each cluster says what it waits for. The page has its own text for this, but a
     /// figure needs it.
     pub captions: bool,
+    /// Whether the headline is above the picture. Then the trays show the quorum that it counts.
+    pub has_headline: bool,
     /// Whether the reader must answer a question about the picture. Then it does not show which nodes can elect a leader.
     pub asks: bool,
     /// Whether all nodes and log cells show their terms, even in the place of their data.

@@ -168,8 +168,15 @@ fn not_leader(node: NodeId, why: &NotLeader) -> String {
         }
         NotLeader::NoMajority(election) => {
             let Election { votes, later, longer, members } = (**election).clone();
-            Chance { candidate: node, votes, later, longer, quorum: Quorum(vec![Count::majority(&members)]) }
-                .account(NUMBERS)
+            Chance {
+                candidate: node,
+                votes,
+                later,
+                longer,
+                loyal: Default::default(),
+                quorum: Quorum(vec![Count::majority(&members)]),
+            }
+            .account(NUMBERS)
         }
     }
 }

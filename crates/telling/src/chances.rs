@@ -3,16 +3,17 @@
 //! Nodes that are down stay down, and links that are cut stay cut.
 
 use recraft_protocol::log::Log;
+use recraft_protocol::message::Candidacy;
 use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
-use recraft_words::punctuation::signs;
+use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{NodeNames, t, tn};
 
 use crate::facts::{Facts, NodeFacts};
 use crate::reach::has_data;
 use crate::words::lists::{all_of, quorum};
 
-/// The votes that a node would get if it started an election now.
+/// The votes that a node can get with its log, in a term that is new to its voters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chance {
     pub candidate: NodeId,
@@ -22,12 +23,20 @@ pub struct Chance {
     /// The nodes whose last entry has the same term, and which have more entries.
     pub longer: NodeSet,
     pub quorum: Quorum,
+    /// The voters that refuse for now, because a leader was alive recently (Pre-Vote, CheckQuorum or leases).
+    pub loyal: NodeSet,
 }
 
 impl Chance {
     #[must_use]
     pub fn wins(&self) -> bool {
         self.quorum.is_met_by(&self.votes)
+    }
+
+    /// Whether it has enough votes only after its voters have stopped hearing from a leader.
+    #[must_use]
+    pub fn must_wait(&self) -> bool {
+        self.wins() && !self.quorum.is_met_by(&self.votes.without(&self.loyal))
     }
 
     /// The votes that count.
@@ -77,8 +86,15 @@ impl Chance {
             t!("{node} refuses, because its log is longer.", node = names(&self.longer)),
             t!("{nodes} refuse, because their logs are longer.", nodes = names(&self.longer)),
         );
+        if self.must_wait() {
+            account = two_sentences(account, only_without_leader());
+        }
         account
     }
+}
+
+fn only_without_leader() -> &'static str {
+    t!("With these settings, a node gives its vote only after it has stopped hearing from a leader.")
 }
 
 /// What can happen to an entry that one node has.
@@ -125,6 +141,7 @@ impl Facts<'_> {
     pub fn winners_in_words(&self) -> String {
         let mut winners: Vec<Chance> = self.nodes.iter().filter_map(|node| self.chance(node.id)).collect();
         winners.retain(Chance::wins);
+        let must_wait = winners.iter().any(Chance::must_wait);
         let mut sentences = Vec::new();
         while let Some(first) = winners.first() {
             let votes = first.voters();
@@ -137,6 +154,9 @@ impl Facts<'_> {
                 nodes = all_of(self.names.each(same.iter())),
                 votes = all_of(self.names.each(votes.iter()))
             ));
+        }
+        if must_wait {
+            sentences.push(only_without_leader().into());
         }
         if sentences.is_empty() {
             t!("No node can win an election now.").into()
@@ -166,7 +186,17 @@ impl Facts<'_> {
             later: of(&|other| other.at > last.at).intersection(&voters),
             longer: of(&|other| other.at == last.at && other.index > last.index).intersection(&voters),
             quorum,
+            loyal: voters
+                .iter()
+                .filter(|&voter| voter != candidate && self.sticks_to_leader(voter))
+                .collect(),
         })
+    }
+
+    fn sticks_to_leader(&self, voter: NodeId) -> bool {
+        let Some((_, node)) = self.running(voter) else { return false };
+        let how = if node.settings().extensions.pre_vote { Candidacy::PreVote } else { Candidacy::Timeout };
+        node.sticks_to_leader(how)
     }
 
     /// What can happen to the entry at this index on a node. `None` if the node does not have such an entry.

@@ -10,9 +10,7 @@ impl Facts<'_> {
     /// The last index in the logs of a cluster that some node has ever committed.
     #[must_use]
     pub fn committed_up_to(&self, cluster: ClusterId) -> Index {
-        // A new cluster begins with entries that are committed from the start.
-        let known = self.nodes.iter().filter(|node| node.cluster == Some(cluster)).map(|node| node.commit);
-        known.fold(self.checks.ever_committed(cluster), Index::max)
+        self.world.committed_up_to(cluster)
     }
 
     /// Whether another entry is committed in the place of this one.

@@ -1,5 +1,4 @@
-//! Computes [`Facts`] from the state of the world. This is the only file that depends on the structure of the
-//! world.
+//! Computes [`Facts`] from the state of the world.
 
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{MergeDecision, Stage};
@@ -27,6 +26,7 @@ impl<'a> Facts<'a> {
         let clusters = cluster_facts(world);
         let newest = world.checks().violations().max_by_key(|violation| violation.at_us);
         let mut facts = Self {
+            world,
             now_us: world.now_us(),
             nodes,
             names: world.names(),

@@ -3,10 +3,10 @@
 use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::steps::Phase;
 use recraft_words::t;
 
 use crate::facts::{ClusterFacts, Facts, Standing};
-use crate::situation::Situation;
 use crate::waiting::{Tally, tallies};
 
 /// The status of a cluster.
@@ -58,7 +58,7 @@ impl Doing {
         if facts.lineage.has_ended(cluster.id) {
             return Self::Ends;
         }
-        if Situation::of(facts, cluster).leader().is_none() {
+        if Phase::of(facts.world, cluster.id).working_leader().is_none() {
             return Self::ClientsWait;
         }
         match &cluster.configuration.stage {

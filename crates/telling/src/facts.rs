@@ -1,7 +1,4 @@
 //! The facts about the world that the texts and the picture need. They are computed once for each frame.
-//!
-//! Texts, layout, movements and marks use only [`Facts`]. So you can test them with facts that no run has
-//! produced. And only one file depends on the structure of the world.
 
 use recraft_checks::Checker;
 use recraft_checks::lineage::Lineage;
@@ -15,6 +12,7 @@ use recraft_protocol::types::{ClusterId, Epoch, EpochTerm, Index, NodeId, NodeSe
 use recraft_sim::client::ClientView;
 use recraft_sim::flight::Flight;
 use recraft_sim::requests::Requests;
+use recraft_sim::world::World;
 use recraft_words::NodeNames;
 
 pub use crate::digest::plain_raft;
@@ -83,6 +81,7 @@ pub struct ClusterFacts<'a> {
 
 #[derive(Clone, Debug)]
 pub struct Facts<'a> {
+    pub world: &'a World,
     pub now_us: u64,
     pub nodes: Vec<NodeFacts<'a>>,
     /// What pictures and sentences call the nodes.

@@ -4,7 +4,10 @@
 //! world, but it knows nothing about pictures.
 //!
 //! - [`facts`] has the facts about the present state. They are computed from the world once for each frame.
-//! - [`situation`] says what each cluster does or lacks. [`reach`] computes what prevents an election.
+//! - [`claims`] are the statements that the lab can make about a cluster. An [`account`] chooses those that describe its
+//!   present step, and [`now`] chooses the account for the headline. [`waiting`] shortens an account to one line.
+//! - [`diagnosis`] plays copies of the world, to find out whether a cluster is stuck and what frees it.
+//! - [`reach`] computes who can commit and elect, for the conditions of scenarios.
 //! - [`chances`] computes who could win an election, and which entries could disappear.
 //! - [`committed`] says which entries are committed, whichever node knows it, and which of them are lost.
 //! - [`harm`] says which logs have lost a committed entry through a violation, and which still have it.
@@ -12,8 +15,6 @@
 //! - [`doing`] says in a few words what each group of nodes needs or does.
 //! - [`learners`] says which nodes do not vote.
 //! - [`managing`] says what the external manager does, and [`promise`] what a promise to merge has just prevented.
-//! - [`now`] describes the present state in two sentences, and [`waiting`] says what each cluster waits for. Both
-//!   are phrasings of its situation.
 //! - [`words`] says what happened, and why. It also has the legend and the names of messages and settings.
 //! - [`outline`] is the picture in words, and [`pace`] says how slowly time must pass for a reader to follow.
 //! - [`node_log`] reads the log of a node across epoch boundaries.
@@ -23,11 +24,14 @@
 //!
 //! Texts never guess: they use observations, the state of the nodes, and the quorums of the protocol itself.
 
+pub mod account;
 pub mod chances;
+pub mod claims;
 pub mod committed;
 pub mod crashes;
 pub mod csv;
 pub mod data;
+pub mod diagnosis;
 mod digest;
 pub mod doing;
 pub mod facts;
@@ -43,7 +47,6 @@ pub mod pace;
 pub mod promise;
 pub mod reach;
 pub mod safety;
-pub mod situation;
 pub mod target;
 pub mod waiting;
 pub mod words;

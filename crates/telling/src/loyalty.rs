@@ -8,54 +8,44 @@ use recraft_protocol::types::NodeSet;
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::reach::{has_data, is_active};
-use crate::situation::members;
 
-/// How a cluster ends up if nobody wins an election, and the network stays as it is.
-pub(crate) struct Loyalty {
-    /// The leaders that never step down. Each is in another term.
-    pub leaders: NodeSet,
-    /// The nodes that go on following one of them, with these leaders. They neither ask for votes nor give any.
-    pub followers: NodeSet,
-}
+/// The nodes that go on following a leader if no election is won and the network stays as it is, with these leaders. They
+/// neither ask for votes nor give any. Call this only if no leader of the cluster can commit.
+pub(crate) fn loyal_followers(facts: &Facts, cluster: &ClusterFacts) -> NodeSet {
+    let mut nodes: Vec<&NodeFacts> = cluster.nodes.iter().filter_map(|node| facts.node(node)).collect();
+    nodes.retain(|node| is_active(node));
+    let mut leaders = nodes.clone();
+    leaders.retain(|node| node.standing == Standing::Leader && !checks_quorum(node));
+    let first_leaders = leaders.clone();
+    // The nodes whose term rises without end, because a candidate asks them again and again.
+    let mut asked = NodeSet::new();
 
-impl Loyalty {
-    /// Call this only if no leader of the cluster can commit.
-    pub(crate) fn of(facts: &Facts, cluster: &ClusterFacts) -> Self {
-        let mut nodes = members(facts, cluster);
-        nodes.retain(|node| is_active(node));
-        let mut leaders = nodes.clone();
-        leaders.retain(|node| node.standing == Standing::Leader && !checks_quorum(node));
-        let first_leaders = leaders.clone();
-        // The nodes whose term rises without end, because a candidate asks them again and again.
-        let mut asked = NodeSet::new();
-
-        // Each round takes a leader or a follower away, or is the last one.
-        loop {
-            let follows = |node: &NodeFacts, leader: &NodeFacts| {
-                let is_later = |other: &&NodeFacts| other.at > leader.at && facts.reaches(other.id, node.id);
-                facts.reaches(leader.id, node.id)
-                    && node.at <= leader.at
-                    && !asked.contains(node.id)
-                    && !first_leaders.iter().any(is_later)
-            };
-            let (followers, others): (Vec<&NodeFacts>, Vec<&NodeFacts>) =
-                nodes.iter().partition(|node| leaders.iter().any(|leader| follows(node, leader)));
-            // A node that refuses a heartbeat tells the leader of its later term.
-            let stays = |leader: &&NodeFacts| {
-                nodes.iter().all(|node| follows(node, leader) || !facts.are_connected(leader.id, node.id))
-            };
-            let staying: Vec<&NodeFacts> = leaders.iter().copied().filter(stays).collect();
-            let is_asked = |node: &&NodeFacts| {
-                !sticks_to_leader(node)
-                    && others.iter().any(|other| asks_for_votes(other) && facts.reaches(other.id, node.id))
-            };
-            let newly_asked = ids(followers.iter().copied().filter(is_asked));
-            if staying.len() == leaders.len() && newly_asked.is_empty() {
-                return Self { leaders: ids(leaders), followers: ids(followers) };
-            }
-            leaders = staying;
-            asked = asked.union(&newly_asked);
+    // Each round takes a leader or a follower away, or is the last one.
+    loop {
+        let follows = |node: &NodeFacts, leader: &NodeFacts| {
+            let is_later = |other: &&NodeFacts| other.at > leader.at && facts.reaches(other.id, node.id);
+            facts.reaches(leader.id, node.id)
+                && node.at <= leader.at
+                && !asked.contains(node.id)
+                && !first_leaders.iter().any(is_later)
+        };
+        let (followers, others): (Vec<&NodeFacts>, Vec<&NodeFacts>) =
+            nodes.iter().partition(|node| leaders.iter().any(|leader| follows(node, leader)));
+        // A node that refuses a heartbeat tells the leader of its later term.
+        let stays = |leader: &&NodeFacts| {
+            nodes.iter().all(|node| follows(node, leader) || !facts.are_connected(leader.id, node.id))
+        };
+        let staying: Vec<&NodeFacts> = leaders.iter().copied().filter(stays).collect();
+        let is_asked = |node: &&NodeFacts| {
+            !sticks_to_leader(node)
+                && others.iter().any(|other| asks_for_votes(other) && facts.reaches(other.id, node.id))
+        };
+        let newly_asked = ids(followers.iter().copied().filter(is_asked));
+        if staying.len() == leaders.len() && newly_asked.is_empty() {
+            return ids(followers);
         }
+        leaders = staying;
+        asked = asked.union(&newly_asked);
     }
 }
 

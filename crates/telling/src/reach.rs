@@ -1,26 +1,14 @@
-//! Computes which nodes can commit entries, which can become leader, and what prevents it.
+//! Computes which nodes can commit entries, and which can become leader, if logs and configurations stay as they are.
+//!
+//! The conditions of scenarios have this meaning. It is no forecast: for that, see [`crate::diagnosis`].
 
 use recraft_protocol::node::Node;
 use recraft_protocol::quorum::Count;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::steps::Phase;
 
-use crate::facts::{ClusterFacts, Facts, NodeFacts};
-use crate::loyalty::Loyalty;
-
-/// Why no node of a cluster can get the votes that it needs.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Obstacle {
-    /// Too few of these nodes are up.
-    Down(Count),
-    /// Enough nodes are up, but these are paused.
-    Paused(NodeSet),
-    /// A partition separates these nodes. `largest` of them are on the same side.
-    Partition { count: Count, largest: usize },
-    /// Several majorities are needed, and a partition separates them from each other.
-    Apart,
-    /// Too many single links are cut.
-    Links,
-}
+use crate::facts::{Facts, NodeFacts};
+use crate::loyalty::loyal_followers;
 
 /// Whether the node has all data of its cluster. After a merge, a node takes part only then.
 pub(crate) fn has_data(node: &NodeFacts) -> bool {
@@ -59,18 +47,9 @@ impl Facts<'_> {
         if cluster.leader.is_some_and(|leader| self.can_commit(leader)) {
             return true;
         }
-        let loyal = Loyalty::of(self, cluster).followers;
+        let loyal = loyal_followers(self, cluster);
         let votes = |node: &NodeFacts| has_data(node) && !loyal.contains(node.id);
         cluster.nodes.iter().any(|node| self.can_win(node, &votes))
-    }
-
-    /// The leader that cannot commit, and whose heartbeats prevent the election of another one.
-    pub(crate) fn blocking_leader(&self, cluster: &ClusterFacts) -> Option<NodeId> {
-        if self.cluster_can_commit(cluster.id) || !self.can_elect(cluster.id, None) {
-            return None;
-        }
-        let leaders = Loyalty::of(self, cluster).leaders;
-        leaders.iter().max_by_key(|&leader| self.node(leader).map(|leader| leader.at))
     }
 
     /// Whether the leader can write to a majority of each of these groups. A split waits until it can.
@@ -92,45 +71,23 @@ impl Facts<'_> {
             .is_some_and(|cluster| cluster.nodes.iter().any(|node| self.can_win(node, &votes)))
     }
 
-    /// What prevents each node of a cluster from becoming leader. `None` if nothing does, or if a node still
-    /// waits for data that other nodes have.
-    pub(crate) fn obstacle(&self, cluster: &ClusterFacts) -> Option<Obstacle> {
-        if cluster.nodes.iter().any(|node| self.can_win(node, &|_| true)) {
-            return None;
-        }
-        let running = cluster.nodes.iter().filter_map(|node| self.running(node));
-        let (_, latest) = running.max_by_key(|(facts, _)| facts.log.last())?;
-        let counts = latest.election_quorum().0;
-        // Nodes that have not entered this cluster yet will vote in it as soon as they enter it.
-        let up: NodeSet = self.nodes.iter().filter(|node| node.node.is_some()).map(|node| node.id).collect();
-        if let Some(count) = counts.iter().find(|count| count.missing(&up) > 0) {
-            return Some(Obstacle::Down(count.clone()));
-        }
-        let active: NodeSet = self.nodes.iter().filter(|node| is_active(node)).map(|node| node.id).collect();
-        if let Some(count) = counts.iter().find(|count| count.missing(&active) > 0) {
-            return Some(Obstacle::Paused(count.of.intersection(&up).without(&active)));
-        }
-        let sides = self.sides(&active);
-        let meets = |side: &NodeSet| counts.iter().all(|count| count.missing(side) == 0);
-        if sides.iter().any(meets) {
-            return Some(Obstacle::Links);
-        }
-        let is_divided = |count: &&Count| sides.iter().all(|side| count.missing(side) > 0);
-        Some(counts.iter().find(is_divided).map_or(Obstacle::Apart, |count| Obstacle::Partition {
-            largest: sides.iter().map(|side| side.intersection(&count.of).len()).max().unwrap_or(0),
-            count: count.clone(),
-        }))
-    }
-
     /// The sides of a cluster that have no quorum: their nodes can neither elect a leader nor commit an
     /// entry. The whole cluster is one side if no partition divides it.
     pub fn without_quorum(&self, cluster: ClusterId) -> Vec<NodeSet> {
         let Some(cluster) = self.cluster(cluster).filter(|one| !self.lineage.has_ended(one.id)) else {
             return Vec::new();
         };
-        let leads = |node| cluster.leader == Some(node) && self.can_commit(node);
-        let has_quorum =
-            |side: &NodeSet| side.iter().any(|node| leads(node) || self.can_win(node, &|_| true));
+        let leader = Phase::under_leader(self.world, cluster.id).and(cluster.leader);
+        let has_quorum = |side: &NodeSet| {
+            let is_electable = |node: &Node| {
+                // A member that has not entered the cluster yet is in none of its sides.
+                let is_here = side.contains(node.id())
+                    || (!cluster.nodes.contains(node.id())
+                        && side.iter().any(|own| self.are_connected(own, node.id())));
+                is_here && self.world.is_electable(node, cluster.id)
+            };
+            leader.is_some_and(|leader| side.contains(leader)) || self.world.active_nodes().any(is_electable)
+        };
         let mut sides = self.sides(&cluster.nodes);
         sides.retain(|side| !has_quorum(side));
         sides

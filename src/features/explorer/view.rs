@@ -170,7 +170,7 @@ fn find(card: &FindCard, on: &Callback<Msg>) -> Html {
                         .child(t!("Open this run")),
                 )
                 .child(span("dim small grow").child(t!(
-                    "{size}. It opens just before this moment: press “Next event” to see it.",
+                    "{size}. It opens just before this moment: press “Next step” to see it.",
                     size = card.size
                 ))),
         )

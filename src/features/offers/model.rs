@@ -8,10 +8,10 @@ use recraft_protocol::node::Node;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
+use recraft_sim::steps::Phase;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_telling::facts::{ClusterFacts, Facts};
-use recraft_telling::situation::Situation;
 use recraft_words::t;
 
 use crate::session::acts::{Act, client, cluster, node};
@@ -94,7 +94,7 @@ impl Offers {
         };
         let fault_words = if down.is_some() { Words::of(&fault) } else { Words::new(crash, t!("Crash")) };
         let cut_words = heal.as_ref().map_or_else(|| Words::new(cut_off, t!("Cut off")), Words::of);
-        let keys = keys_to_write(&facts, &latest, working.map(|(view, _)| view), session.world());
+        let keys = keys_to_write(&latest, working.map(|(view, _)| view), session.world());
         Some(Self {
             split: split(session, &facts).map(|act| session.checked(act)),
             merge: merge(&facts).map(|act| session.checked(act)),
@@ -114,7 +114,8 @@ impl Offers {
 fn is_ready(facts: &Facts, cluster: &ClusterFacts) -> bool {
     let leader = cluster.leader.and_then(|leader| facts.node(leader)?.node);
     leader.is_some_and(Node::has_committed_in_term)
-        && matches!(Situation::of(facts, cluster), Situation::Working { .. })
+        && matches!(Phase::of(facts.world, cluster.id), Phase::Leading { .. })
+        && cluster.gathering.is_none()
 }
 
 /// The clusters without heirs, in the order of their keys. New clusters count before a node has entered them. Both buttons look
@@ -128,15 +129,9 @@ fn latest<'a>(facts: &'a Facts<'a>) -> Vec<&'a ClusterRecord> {
 
 /// The keys of the first cluster, so that the button says the same during an election, a split and a merge. Only if this cluster
 /// may never answer, they are those of one that works.
-fn keys_to_write(
-    facts: &Facts,
-    latest: &[&ClusterRecord],
-    working: Option<&ClusterView>,
-    world: &World,
-) -> KeyRanges {
+fn keys_to_write(latest: &[&ClusterRecord], working: Option<&ClusterView>, world: &World) -> KeyRanges {
     let Some(first) = latest.first() else { return KeyRanges::everything() };
-    let situation = facts.cluster(first.cluster).map(|cluster| Situation::of(facts, cluster));
-    let is_stuck = matches!(situation, Some(Situation::AllDown | Situation::NoQuorum(_)));
+    let is_stuck = Phase::of(world, first.cluster) == Phase::Stuck;
     match working {
         Some(view) if is_stuck || world.checks().violations().next().is_some() => view.ranges().clone(),
         _ => first.ranges.clone(),
@@ -174,11 +169,16 @@ fn merge(facts: &Facts) -> Option<Act> {
     Some(cluster::merge(first.cluster, second.cluster).unless(why_not))
 }
 
-/// The first node that the user can restart.
+/// A node that the user can restart: the one that the headline advises, or else the first.
 pub fn restartable(session: &Session) -> Option<NodeId> {
     let world = session.world();
     let can_restart = |server: &&Server| !server.is_up() && !world.manager().has_stopped(server.id());
-    world.servers().find(can_restart).map(Server::id)
+    let first = world.servers().find(can_restart)?;
+    let advised = session.advised_restart().and_then(|node| world.server(node));
+    match advised {
+        Some(server) if can_restart(&server) => Some(server.id()),
+        _ => Some(first.id()),
+    }
 }
 
 /// The clusters that have not ended.
@@ -191,7 +191,7 @@ pub fn led<'a>(
     facts: &'a Facts,
     clusters: &'a [ClusterView],
 ) -> impl Iterator<Item = (&'a ClusterView, NodeId)> {
-    let leader = |view: &ClusterView| Situation::of(facts, facts.cluster(view.cluster)?).leader();
+    let leader = |view: &ClusterView| Phase::of(facts.world, view.cluster).working_leader();
     clusters.iter().filter_map(move |view| Some((view, leader(view)?)))
 }
 

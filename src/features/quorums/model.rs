@@ -45,7 +45,7 @@ impl Quorums {
             let says = t!("No cluster has any nodes left.").to_owned();
             return Self { says, members: 3, ..Self::default() };
         };
-        let waiting = waiting_for(&facts, view.cluster);
+        let waiting = waiting_for(world, view.cluster);
         let speaks = view.leader.or_else(|| view.nodes.first());
         let node = speaks.and_then(|id| world.server(id)).map(Server::node_or_disk);
         let up: NodeSet = world.servers().filter(|server| server.is_up()).map(Server::id).collect();
@@ -83,7 +83,7 @@ fn chosen(session: &Session) -> Option<ClusterId> {
 /// The first cluster that is waiting for responses, or else the first that is waiting for anything, or else
 /// the first.
 fn busiest(facts: &Facts) -> Option<ClusterId> {
-    let rank = |id: ClusterId| match waiting_for(facts, id) {
+    let rank = |id: ClusterId| match waiting_for(facts.world, id) {
         Some(waiting) if !waiting.tallies.is_empty() => 0,
         Some(_) => 1,
         None => 2,

@@ -247,7 +247,7 @@ fn result(props: &Props) -> Html {
                     .child(if found.is_short {
                         t!("The board shows this run.")
                     } else {
-                        t!("The run is on the stage, just before it happens. Press “Next event” to see it.")
+                        t!("The run is on the stage, just before it happens. Press “Next step” to see it.")
                     })
                     .child(" ")
                     .child(does("link", "rule-show", on, RulesMsg::Show).child(t!("Show it again")))

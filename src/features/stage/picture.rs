@@ -90,6 +90,9 @@ impl Stage {
             asks: page.activity().hides_the_answer(&page.session) || self.is_unanswered_slide(page),
             terms: self.shows_terms(page),
             is_puzzle: page.session.is_puzzle(),
+            has_headline: page.session.has_headline()
+                && !page.is_first_screen()
+                && page.embedded.as_ref().is_none_or(|embed| embed.shows("caption")),
             large: page.places.presenting,
             you: page.session.you_in_picture(),
             board: self.board(page),

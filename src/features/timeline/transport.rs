@@ -63,14 +63,16 @@ pub fn transport(props: &Props) -> Html {
         .into()
 }
 
-/// The buttons Play and Next event, the clock, and the buttons that open views.
+/// The buttons that play and step, the clock, and the buttons that open views. The Sandbox moves by named steps, and figures
+/// and logs by single events.
 fn few_controls(props: &Props) -> Html {
     let on = &props.on;
     let line = &props.timeline;
     let has_views = props.lab.is_none() && line.log.is_none();
     div("controls few")
+        .child(has_views.then(|| previous_step(props)))
         .child(play(props))
-        .child(step(props))
+        .child(if has_views { next_step(props) } else { next_event(props) })
         .child(clock(props))
         .child(past(line, on))
         .child(span("gap"))
@@ -116,8 +118,8 @@ fn all_controls(props: &Props) -> Html {
     div("controls")
         .child(back(props))
         .child(play(props))
-        .child(step(props))
-        .child(skip(props))
+        .child(next_event(props))
+        .child(next_step(props))
         .child(menu(line, on))
         .child(undo_and_redo(line, on))
         .child(speed(props))
@@ -133,7 +135,7 @@ fn log_controls(log: &Log, props: &Props) -> Html {
     div("controls of-log")
         .child(back(props))
         .child(play(props))
-        .child(step(props))
+        .child(next_event(props))
         .child(skip(props))
         .child(speed_menu(&props.playback, Some(log), &props.on))
         .child(layout_button("layout", props.logs, &props.on))
@@ -180,11 +182,26 @@ fn play(props: &Props) -> Html {
         .into()
 }
 
-fn step(props: &Props) -> Html {
+fn next_event(props: &Props) -> Html {
     word_button("button", Icon::Next, t!("Next event"), t!("Step to the next event (→)"))
         .id("next")
         .on_click(act(&props.on, Action::NextEvent))
         .into()
+}
+
+fn next_step(props: &Props) -> Html {
+    let title = t!("Go to the next step, such as an election or a step of a split (N)");
+    word_button("button", Icon::Skip, t!("Next step"), title)
+        .id("next-step")
+        .on_click(act(&props.on, Action::NEXT_STEP))
+        .into()
+}
+
+fn previous_step(props: &Props) -> Element {
+    let why_not = (props.timeline.now_us == 0).then(|| t!("This is the beginning of the run."));
+    let back =
+        word_button("button", Icon::Back, t!(in "in time": "Back"), t!("Go back to the previous step (B)"));
+    unless(back.id("previous-step"), why_not, Action::PREVIOUS_STEP, &props.on)
 }
 
 fn skip(props: &Props) -> Html {

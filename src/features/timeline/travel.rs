@@ -36,6 +36,7 @@ pub fn redoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
 /// The entries of the menu in groups. Each group has a title, and each entry has a name and an action.
 fn choices(line: &Timeline) -> Vec<(&'static str, Vec<(String, Action)>)> {
     let mut stops = vec![
+        (t!("Next step"), t!("Previous step"), Stop::NamedStep),
         (t!("Next election"), t!("Previous election"), Stop::At(Kinds::ELECTIONS)),
         (t!("Next commit"), t!("Previous commit"), Stop::At(Kinds::COMMITS)),
         (t!("Next reconfiguration"), t!("Previous reconfiguration"), Stop::At(Kinds::RECONFIGURATIONS)),

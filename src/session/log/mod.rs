@@ -258,7 +258,12 @@ impl LogSession {
     /// The nearest event of this kind in this direction. If a node is selected, single steps are only its events.
     pub fn find(&self, stop: Stop, onward: bool) -> Option<usize> {
         let now = self.event();
-        let Stop::At(kinds) = stop else { return self.log.step(now, onward, self.node) };
+        let kinds = match stop {
+            Stop::At(kinds) => kinds,
+            // A log has no named steps.
+            Stop::NamedStep => marks::IMPORTANT,
+            Stop::Anything | Stop::ArrivalAt(_) => return self.log.step(now, onward, self.node),
+        };
         let counts = |(kind, event): &&(MarkKind, usize)| {
             kinds.0.contains(kind) && if onward { *event > now } else { *event < now }
         };

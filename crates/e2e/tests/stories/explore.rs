@@ -36,8 +36,8 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
             let verdict = page.find("#verdict")?.text()?;
             Ok(verdict == "Safe")
         })?;
-        page.wait_until("the violation, after the next event", || {
-            page.find("#next")?.click()?;
+        page.wait_until("the violation, after the next step", || {
+            page.find("#next-step")?.click()?;
             page.wait_for_rest()?;
             let verdict = page.find("#verdict")?.text()?;
             Ok(verdict.contains("Violations"))

@@ -186,3 +186,41 @@ fn a_run_stops_when_the_memory_is_full() {
         wait_for_clock(page, "time to go on", |now| now > stopped_at + 300.0).map(drop)
     });
 }
+
+fn wait_for_headline(page: &Page, start: &str) -> Outcome {
+    page.wait_until(start, || Ok(page.find("#now-what")?.text()?.starts_with(start)))?;
+    page.wait_for_rest()
+}
+
+#[test]
+fn next_step_and_back_lead_through_a_split_and_the_advice_frees_it() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=five&seed=3&speed=1&play=1&panels=0")?;
+        page.find("#offer-split:not([aria-disabled])")?;
+        page.find("#play")?.click()?;
+        page.find("#offer-split")?.click()?;
+        wait_for_headline(page, "Step 1: J is the plan")?;
+        page.find("#next-step")?.click()?;
+        wait_for_headline(page, "Step 2: N ends c1")?;
+        page.press("n")?;
+        wait_for_headline(page, "c1 has split")?;
+        page.find("#previous-step")?.click()?;
+        wait_for_headline(page, "Step 2")?;
+        page.press("b")?;
+        wait_for_headline(page, "Step 1")?;
+
+        for key in ["1", "c", "4", "c", "5", "c", key::ESCAPE] {
+            page.press(key)?;
+        }
+        wait_for_headline(page, "No ")?;
+        assert!(page.find("#now-why")?.text()?.ends_with("Restart n4 and n5."));
+        page.expect_accessible("a stuck split")?;
+        for node in ["n4", "n5"] {
+            page.wait_until("the advised button", || Ok(page.find("#offer-fault")?.text()?.ends_with(node)))?;
+            page.find("#offer-fault")?.click()?;
+        }
+        page.find("#play")?.click()?;
+        page.leader("c2")?;
+        page.leader("c3").map(drop)
+    });
+}

@@ -194,6 +194,8 @@ pub struct Votes {
     /// `None` if several majorities are needed.
     pub needed: Option<usize>,
     pub wins: bool,
+    /// Whether it wins only after its voters have stopped hearing from a leader.
+    pub must_wait: bool,
 }
 
 /// The entry that the follower of the selected message will compare with its own.

@@ -226,6 +226,7 @@ fn row<'a>(
             of: chance.quorum.voters().len(),
             needed: if let [one] = &chance.quorum.0[..] { Some(one.need) } else { None },
             wins: chance.wins(),
+            must_wait: chance.must_wait(),
         }),
     }
 }

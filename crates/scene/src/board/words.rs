@@ -45,6 +45,11 @@ fn line(row: &Row<'_>, harm: &[HarmedEntry], names: &NodeNames) -> String {
     let progress =
         row.progress.map(|progress| format!("nextIndex {}, matchIndex {}", progress.next, progress.matched));
     let chance = row.chance.as_ref().map(|votes| match votes.wins {
+        true if votes.must_wait => t!(
+            "can win with {given} of {all} votes, once no leader is heard",
+            given = votes.given,
+            all = votes.of
+        ),
         true => t!("can win with {given} of {all} votes", given = votes.given, all = votes.of),
         false => t!("cannot win with {given} of {all} votes", given = votes.given, all = votes.of),
     });

@@ -6,6 +6,7 @@ use std::cmp::Reverse;
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_telling::waiting::Tally;
+use recraft_telling::words::lists::entries;
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
 use recraft_words::{NodeNames, t, tn};
 
@@ -47,7 +48,7 @@ enum Length {
 struct Count<'a> {
     subject: &'a Subject<'a>,
     places: &'a Places,
-    /// The latest term comes first, and in it the candidate with the most votes.
+    /// The quorums of leaders come first, then the latest term, and in it the candidate with the most votes.
     elections: Vec<&'a Election>,
 }
 
@@ -66,7 +67,8 @@ pub(super) fn count(subject: &Subject, motion: &Motion, scene: &mut Scene, place
     let others = &count.elections[in_strip.len()..];
     scene.marks.extend(in_strip.into_iter().map(Mark::Ballots));
     let rank = if subject.cue.names(Shown::Kind(Kind::Votes)) { Rank::Named } else { Rank::Status };
-    for election in others {
+    // For a leader, a label would only repeat the headline.
+    for election in others.iter().filter(|election| !election.is_of_leader()) {
         placer.offer(rank, count.labels(election, scene).into_iter().map(Mark::Ballots));
     }
 }
@@ -98,7 +100,9 @@ impl<'a> Count<'a> {
         // The rows of the board do not show the groups of a joint phase, so only a candidate's count makes sense there.
         let is_clear = |election: &&Election| places.grid.is_none() || election.candidate().is_some();
         let mut elections: Vec<&Election> = subject.elections.iter().filter(is_clear).collect();
-        elections.sort_by_cached_key(|election| Reverse((term(subject, election), election.given().len())));
+        elections.sort_by_cached_key(|election| {
+            Reverse((election.is_of_leader(), term(subject, election), election.given().len()))
+        });
         elections.truncate(ELECTIONS_MAX);
         Self { subject, places, elections }
     }
@@ -196,7 +200,7 @@ impl<'a> Count<'a> {
                 let near = in_a_row(self.mark(election, length, self.elections.len() > 1, size));
                 let places = match election.seeker {
                     Seeker::Candidate { .. } => beside(anchor, near.bounds(), stage),
-                    Seeker::NewLeader | Seeker::CandidateWithPlan => across(anchor, near.bounds()),
+                    _ => across(anchor, near.bounds()),
                 };
                 choices.extend(places.into_iter().map(|at| moved(near.clone(), at)));
             }
@@ -284,7 +288,26 @@ fn sentence(seeker: Seeker, tally: &Tally, length: Length) -> String {
         (Seeker::CandidateWithPlan, Length::Longest | Length::Full) => {
             t!("a candidate with J needs {need}", need)
         }
-        (Seeker::NewLeader, _) => t!("needs {need}", need),
+        (Seeker::Commit { index, letter }, Length::Longest | Length::Full) => {
+            let entry = letter.map_or_else(|| entries(index, index), str::to_owned);
+            tn!(
+                have,
+                "{entry}: {count} confirmation, needs {need}",
+                "{entry}: {count} confirmations, needs {need}",
+                entry,
+                need
+            )
+        }
+        (Seeker::Up, Length::Longest | Length::Full) => {
+            tn!(have, "{count} is up, needs {need}", "{count} are up, needs {need}", need)
+        }
+        (Seeker::Reach, Length::Longest | Length::Full) => {
+            t!("the leader reaches {have}, needs {need}", have, need)
+        }
+        (Seeker::Commit { .. } | Seeker::Up | Seeker::Reach, _) => t!("needs {count}", count = need),
+        (Seeker::NewLeader, _) => {
+            t!("needs {need}", need)
+        }
         (Seeker::CandidateWithPlan, Length::Brief) => t!("with J, needs {need}", need),
         (Seeker::CandidateWithPlan, Length::Shortest) => t!("with J: {need}", need),
     }

@@ -258,7 +258,8 @@ fn votes(row: &RowMark, &VotesMark { ref votes, x, has_pips }: &VotesMark, brush
         brush.stroke(Stroke::new(Ink::Text, 2.0));
     }
     if votes.wins {
-        brush.text(t!("can win"), pt(x + pitch * (votes.of as f32 + 0.8), y), face);
+        let verdict = if votes.must_wait { t!(in "can win": "not yet") } else { t!("can win") };
+        brush.text(verdict, pt(x + pitch * (votes.of as f32 + 0.8), y), face);
     }
 }
 

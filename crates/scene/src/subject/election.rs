@@ -1,13 +1,13 @@
 //! What is known about the votes of a candidate.
 
-use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_telling::waiting::Tally;
 
-/// The votes of one candidate in its own term, or those that a new leader needs in a joint phase.
+/// The votes of one candidate in its own term, those that a new leader needs in a joint phase, or the quorum of a leader.
 pub(crate) struct Election {
     pub cluster: ClusterId,
     pub seeker: Seeker,
-    /// One for each majority that is needed. Without a candidate, no votes are given.
+    /// One for each majority that is needed.
     pub tallies: Vec<Tally>,
 }
 
@@ -21,14 +21,27 @@ pub(crate) enum Seeker {
     NewLeader,
     /// Only a node that has `C_joint`. Some running nodes lack it, and still follow the old rule.
     CandidateWithPlan,
+    /// The leader, which collects confirmations of the entry at `index`. A step of a split or a merge has a `letter`.
+    Commit {
+        index: Index,
+        letter: Option<&'static str>,
+    },
+    /// The leader, for which too few voters are up.
+    Up,
+    /// The leader, which reaches too few voters.
+    Reach,
 }
 
 impl Election {
     pub(crate) const fn candidate(&self) -> Option<NodeId> {
         match self.seeker {
             Seeker::Candidate { node, .. } => Some(node),
-            Seeker::NewLeader | Seeker::CandidateWithPlan => None,
+            _ => None,
         }
+    }
+
+    pub(crate) const fn is_of_leader(&self) -> bool {
+        matches!(self.seeker, Seeker::Commit { .. } | Seeker::Up | Seeker::Reach)
     }
 
     /// The nodes whose votes count.

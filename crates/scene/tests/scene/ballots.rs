@@ -180,3 +180,21 @@ fn a_free_run_counts_the_votes_on_stages_of_all_sizes() {
         }
     }
 }
+
+#[test]
+fn below_the_headline_the_tray_has_the_quorum_that_it_counts() {
+    let start = "recraft scenario 1\nnodes 4\nspares n5 n6\nn1 times out\nat 500ms\n";
+    let split = "split c1 into n1 n2 with keys up to n | n3 n4 with keys from n\n";
+    for (steps, sentence, given) in [
+        (split.to_owned(), "J: 1 confirmation, needs 3", NodeSet::from([1])),
+        (format!("{split}until c1 stage split-leaving"), "N: 1 confirmation, needs 2", NodeSet::from([1])),
+        ("add n5 n6 to c1".to_owned(), "entry 2: 1 confirmation, needs 4", NodeSet::from([1])),
+        ("partition n1 n2".to_owned(), "the leader reaches 2, needs 3", NodeSet::from([1, 2])),
+        ("crash n2 n3".to_owned(), "2 are up, needs 3", NodeSet::from([1, 4])),
+    ] {
+        let world = recraft_script::play(&recraft_script::parse(&format!("{start}{steps}")).unwrap()).world;
+        let scene = still(&world, &View { has_headline: true, ..view((1440.0, 620.0)) });
+        assert_eq!(sentences(&scene), [sentence]);
+        assert_eq!(ticks(scene.ballots().next().unwrap()), given);
+    }
+}

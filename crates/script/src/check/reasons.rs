@@ -7,9 +7,10 @@ use recraft_protocol::quorum::majority;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::event::What;
 use recraft_sim::world::World;
+use recraft_telling::account::Account;
 use recraft_telling::chances;
+use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::facts::Facts;
-use recraft_telling::waiting::waiting_for;
 use recraft_telling::words::lists::{all_of, quorum, sentence};
 use recraft_telling::words::observed;
 use recraft_words::punctuation::signs;
@@ -49,7 +50,9 @@ fn reason(world: &World, names: Scope<'_>, condition: &Condition) -> Option<Stri
             let found = facts.reserve(*cluster)?;
             if found.spare().is_some() && !facts.cluster_can_commit(*cluster) {
                 // Enough members are running, so their number explains nothing.
-                return waiting_for(&facts, *cluster).map(|waiting| sentence(&waiting.text, world.names()));
+                return Some(
+                    Account::diagnosed(world, *cluster, &Diagnosis::of(world)).sentences(world.names()),
+                );
             }
             Some(tn!(
                 found.running,

@@ -8,6 +8,7 @@ mod earlier;
 mod editions;
 mod environment;
 mod errors;
+mod headlines;
 mod histories;
 mod lasting;
 mod learners;

@@ -60,14 +60,17 @@ fn committed_entries_that_no_disk_has_are_named() {
 
 #[test]
 fn the_headline_does_not_count_a_copy_that_a_disk_has_lost() {
-    let start =
-        "nodes 3\nn1 times out\nafter 200ms\npartition n3\nk1 puts x = 1 at n1\nuntil k1 is answered\n";
+    let start = "nodes 3\nn1 times out\nafter 200ms\ncrash n3\nk1 puts x = 1 at n1\nuntil k1 is answered\n";
     let why = |steps: &str| Now::of(&must_pass(&format!("{start}{steps}")).world).why;
     let lost = "n2 loses its last entry\nrestart n2\n";
-    assert_eq!(why(lost), "x = 1 is committed, but a disk has lost it. Too few nodes have it now.");
+    let rest = "n3 is down. The rest are still enough.";
     assert_eq!(
-        why(&format!("{lost}until key x = 1 in n2")),
-        "x = 1 is committed: a majority has it in its log."
+        why(lost),
+        format!("x = 1 is committed, and 1 of 3 members has it. The disk of n2 has lost entries. {rest}")
+    );
+    assert_eq!(
+        why(&format!("{lost}until key x = 1 in n2\nafter 1s")),
+        format!("x = 1 is committed, and 2 of 3 members have it. {rest}")
     );
 }
 

@@ -7,7 +7,7 @@ use crate::managing::Managing;
 use crate::node_log::NodeLog;
 use crate::promise::Forbidden;
 use crate::words::environment::span;
-use crate::words::lists::{all_of, duration, missing};
+use crate::words::lists::{all_of, duration};
 use crate::words::reconfiguration::{config_letter, config_short};
 use crate::words::{messages, quorum, roles};
 use recraft_protocol::keys::Key;
@@ -177,7 +177,7 @@ fn connections(facts: &Facts, node: &NodeFacts) -> impl Iterator<Item = String> 
         Standing::Candidate { votes, quorum } => Some(t!(
             "has votes from {votes}, and needs {more} more",
             votes = all_of(names.each(votes.iter())),
-            more = missing(quorum, votes)
+            more = quorum.missing(votes)
         )),
         _ => None,
     };

@@ -7,7 +7,7 @@ use recraft_sim::ballot::SplitVote;
 use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t, tn};
 
-use super::lists::{all_of, missing, nodes, quorum, still_asked, time};
+use super::lists::{all_of, nodes, quorum, still_asked, time};
 use super::refusals::vote_refusal;
 use super::{Importance, Kind, Sentence};
 
@@ -81,7 +81,7 @@ pub(super) fn split_vote(vote: &SplitVote, names: &NodeNames) -> Sentence {
 }
 
 fn received(node: NodeId, from: NodeId, votes: &NodeSet, quorum: &Quorum, names: &NodeNames) -> Sentence {
-    let text = match missing(quorum, votes) {
+    let text = match quorum.missing(votes) {
         0 => t!(
             "{node} gets the vote of {from}: with votes from {votes}, it has enough",
             node = names.of(node),

@@ -248,7 +248,9 @@ fn clusters_and_faults() -> [Item; 16] {
         item(
             Mark::Ballots,
             t!("Ballots"),
-            t!("A tick is a vote that has reached the candidate. A group that lacks votes is yellow."),
+            t!(
+                "A tick is a vote that has reached the candidate, or a member that counts for the leader. A group that lacks votes is yellow."
+            ),
         ),
         item(
             Mark::Pips,

@@ -125,12 +125,6 @@ pub fn quorum(quorum: &Quorum, names: &NodeNames) -> String {
     }
 }
 
-/// How many votes or acknowledgements a quorum still needs. If it has several majorities, this is the sum.
-#[must_use]
-pub fn missing(quorum: &Quorum, answered: &NodeSet) -> usize {
-    quorum.0.iter().map(|count| count.missing(answered)).sum()
-}
-
 /// The nodes that can still help to complete the quorum.
 pub(crate) fn still_asked(quorum: &Quorum, answered: &NodeSet) -> NodeSet {
     let open = quorum.0.iter().filter(|count| count.missing(answered) > 0);
@@ -212,7 +206,7 @@ mod tests {
         let subs = [NodeSet::from([1, 2, 3]), NodeSet::from([4, 5])];
         let both = Quorum(subs.iter().map(Count::majority).collect());
         let answered = NodeSet::from([1, 2, 4]);
-        assert_eq!(missing(&both, &answered), 1);
+        assert_eq!(both.missing(&answered), 1);
         assert_eq!(still_asked(&both, &answered), NodeSet::from([5]));
         assert_eq!(quorum(&both, NUMBERS), "2 of {n1, n2, n3} and 2 of {n4, n5}");
     }

@@ -10,8 +10,10 @@
 //! Rules: a sentence says what happened, and gives the reason after a colon. If the user can solve a problem,
 //! it says how. It uses only the facts in its event, and never guesses.
 
+mod advice;
 pub mod catch_up;
 pub mod checks;
+mod claims;
 pub mod election;
 pub mod environment;
 mod extensions;
@@ -33,6 +35,7 @@ pub mod rules;
 mod run_rules;
 pub mod settings;
 pub mod spoken;
+mod topics;
 pub mod turn;
 pub mod violations;
 pub mod worlds;

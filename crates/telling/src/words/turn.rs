@@ -8,7 +8,7 @@ use recraft_sim::turn::{Answer, OldCluster, Turn};
 use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{NodeNames, t, tn};
 
-use super::lists::{all_of, entries, missing, quorum, time};
+use super::lists::{all_of, entries, quorum, time};
 
 #[must_use]
 pub fn role(turn: &Turn, names: &NodeNames) -> String {
@@ -287,7 +287,7 @@ pub fn reason(turn: &Turn, names: &NodeNames) -> String {
             } else {
                 t!("You need these votes: {votes}.", votes = quorum(&needed, names))
             };
-            match missing(&needed, &turn.votes()) {
+            match needed.missing(&turn.votes()) {
                 0 => rule + signs().space + t!("You have enough votes."),
                 count => rule + signs().space + &tn!(count, "{count} vote is missing.", "{count} votes are missing."),
             }

@@ -10,9 +10,9 @@ use recraft_sim::rng::Rng;
 use recraft_sim::server::Server;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::facts::Facts;
 use recraft_telling::now::Now;
-use recraft_telling::situation::Situation;
 
 use crate::run::{Run, leader};
 
@@ -23,11 +23,7 @@ fn can_commit(world: &World) -> bool {
 }
 
 fn is_stuck(world: &World) -> bool {
-    let facts = Facts::of(world);
-    matches!(
-        Situation::of(&facts, facts.cluster(C1).unwrap()),
-        Situation::AllDown | Situation::NoQuorum(_) | Situation::Powerless { is_heard: true, .. }
-    )
+    Diagnosis::of(world).is_stuck(C1)
 }
 
 /// Leaves time for an election. Then gives writes to each node that believes that it leads.
@@ -134,12 +130,12 @@ fn a_paused_node_takes_part_in_nothing() {
     let first = leader(&run.world, 1).unwrap();
     run.command(Command::Pause { node: first });
     assert!(!run.world.can_commit(first) && can_commit(&run.world));
-    assert_eq!(Now::of(&run.world).why, "It is paused. The other nodes will elect a new leader.");
+    assert_eq!(Now::of(&run.world).what, format!("{first}, the leader, is paused"));
     run.command(Command::Resume { node: first });
     let others = run.world.everyone().without(&NodeSet::from_iter([first]));
     others.iter().for_each(|node| run.command(Command::Pause { node }));
     assert!(!run.world.can_commit(first) && !can_commit(&run.world));
-    assert!(Now::of(&run.world).why.ends_with("are paused, and the others are too few. Resume them."));
+    assert!(Now::of(&run.world).why.ends_with("n2 and n3 are paused. Resume n2."));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests of the texts. They play runs, and compare what the texts say with what is true.
 
 mod can_commit;
+mod claims;
 mod doing;
 mod now;
 mod possible;

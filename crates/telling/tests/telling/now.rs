@@ -6,9 +6,8 @@ use recraft_protocol::settings::MembershipScheme;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
-use recraft_telling::facts::Facts;
+use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::now::Now;
-use recraft_telling::situation::Situation;
 use recraft_telling::waiting::waiting_for;
 use recraft_telling::words::sentence;
 use recraft_words::NUMBERS;
@@ -43,7 +42,7 @@ fn the_text_explains_raft_and_then_the_first_election() {
     run.run_ms(100);
     let now = Now::of(&run.world);
     assert_eq!(now.what, format!("{node} leads term 1"));
-    assert!(now.why.ends_with("voted for it: 3 of 5 are enough."), "{}", now.why);
+    assert!(now.why.ends_with("That election needed 3 of 5."), "{}", now.why);
 }
 
 #[test]
@@ -53,8 +52,8 @@ fn a_missing_majority_is_shown_first() {
         run.command(Command::Crash { node: NodeId(node) });
     }
     let now = Now::of(&run.world);
-    assert_eq!(now.what, "No majority: nothing can be committed");
-    assert_eq!(now.why, "2 of 5 nodes are up, and 3 are needed. Restart one.");
+    assert_eq!(now.what, "No majority: new writes cannot be committed");
+    assert_eq!(now.why, "2 of 5 members are up; the cluster needs 3. Restart n1.");
     run.command(Command::Restart { node: NodeId(1) });
     run.run_ms(2_000);
     assert!(headline(&run).contains(" leads term "), "{}", headline(&run));
@@ -66,10 +65,7 @@ fn a_partition_without_a_majority_suggests_healing_the_network() {
     let groups = [[1, 2].as_slice(), &[3, 4], &[5]];
     let groups = groups.map(|group| group.iter().copied().map(NodeId).collect::<NodeSet>()).to_vec();
     run.command(Command::Partition { groups });
-    assert_eq!(
-        Now::of(&run.world).why,
-        "The largest part of the network has 2 of 5 nodes, and 3 are needed. Heal the network."
-    );
+    assert_eq!(Now::of(&run.world).why, "n1 reaches 2 of 5 members; it needs 3. Heal the network.");
 }
 
 #[test]
@@ -77,7 +73,7 @@ fn an_old_leader_does_not_know_about_the_new_leader() {
     let mut run = run_with_leader();
     let old = leader(&run.world, 1).unwrap();
     run.command(Command::Partition { groups: vec![NodeSet::from_iter([old])] });
-    assert_eq!(headline(&run), format!("{old} still leads, but cannot commit anything"));
+    assert_eq!(headline(&run), format!("{old} still leads, but has no quorum"));
     let mut elections = false;
     while leader(&run.world, 1).is_none_or(|leader| leader == old) {
         run.run_ms(1);
@@ -122,11 +118,11 @@ fn a_write_without_a_majority_waits() {
     others.take(3).for_each(|node| run.command(Command::Crash { node }));
     run.command(write_apple(node));
     run.run_ms(50);
-    let why = "2 of 5 nodes are up, and 3 are needed. Restart one.";
-    assert_eq!(Now::of(&run.world).why, format!("apple = 1 waits in the log of {node}. {why}"));
+    let why = "2 of 5 members are up; the cluster needs 3.";
+    assert_eq!(Now::of(&run.world).why, format!("{why} {node} has not committed apple = 1. Restart n2."));
     run.command(Command::Crash { node });
-    let why = "1 of 5 nodes is up, and 3 are needed. Restart one.";
-    assert_eq!(Now::of(&run.world).why, format!("apple = 1 waits for a leader. {why}"));
+    let why = "1 of 5 members is up; the cluster needs 3.";
+    assert_eq!(Now::of(&run.world).why, format!("{why} apple = 1 has no response yet. Restart n1 and n2."));
 }
 
 #[test]
@@ -139,7 +135,7 @@ fn a_lost_write_is_committed_when_the_client_sends_it_again() {
     let now = Now::of(&run.world);
     assert_eq!(
         now.why,
-        "apple = 1 is in its log, but can still be lost. The other nodes will elect a new leader."
+        "n1 cannot exchange messages with any other member; it needs 3 of 5 members. n1 has not committed apple = 1."
     );
     run.until(|world| leader(world, 1).is_some_and(|leader| leader != old));
     run.command(Command::Heal);
@@ -165,12 +161,17 @@ fn the_number_of_copies_comes_from_the_logs() {
     for _ in 0..400 {
         run.run_ms(1);
         let why = Now::of(&run.world).why;
-        if why.contains("nodes have it") && told.last() != Some(&why) {
+        if why.contains("To commit") && told.last() != Some(&why) {
             told.push(why);
         }
     }
-    assert_eq!(told.first().unwrap(), "1 of 5 nodes have it. It is committed when 3 have it.");
-    let knows = format!(" of 5 nodes have it. {node} commits it when it knows that 3 have it.");
+    assert_eq!(
+        told.first().unwrap(),
+        "1 of 5 members has it. To commit entry 2, n1 needs 3 of 5 members; 1 has confirmed it."
+    );
+    let knows = format!(
+        "5 of 5 members have it. To commit entry 2, {node} needs 3 of 5 members; 2 have confirmed it."
+    );
     assert!(told.last().unwrap().ends_with(&knows), "{told:?}");
 }
 
@@ -182,7 +183,7 @@ fn several_clusters_share_one_text_until_one_loses_its_majority() {
     for node in members.iter().take(2) {
         run.command(Command::Crash { node });
     }
-    assert_eq!(headline(&run), "c3: No majority: nothing can be committed");
+    assert_eq!(headline(&run), "c3: No majority: new writes cannot be committed");
 }
 
 #[test]
@@ -193,8 +194,8 @@ fn after_a_split_the_text_names_the_cluster_that_has_a_leader() {
     run.until(|world| [2, 3, 4].into_iter().any(|cluster| leader(world, cluster).is_some()));
     let now = Now::of(&run.world);
     let (first, node) = [2, 3, 4].into_iter().find_map(|id| Some((id, leader(&run.world, id)?))).unwrap();
-    assert_eq!(now.what, format!("c{first} already has a leader: {node}"));
-    assert!(now.why.ends_with(" must elect one first."), "{}", now.why);
+    assert_eq!(now.what, "c1 has split into c2, c3 and c4");
+    assert!(now.why.starts_with(&format!("{node} leads c{first}. c3 and c4 have no leader.")), "{}", now.why);
 }
 
 #[test]
@@ -208,7 +209,7 @@ fn nodes_that_are_down_cannot_decide_an_election() {
     for node in [4, 5] {
         run.command(Command::Crash { node: NodeId(node) });
     }
-    assert_eq!(headline(&run), "Split vote: no node has a majority", "n3 can give only one vote");
+    assert_eq!(headline(&run), "Split vote: no node can win term 1", "n3 can give only one vote");
 }
 
 /// Cuts the links between all nodes in `some` and all nodes in `others`.
@@ -221,7 +222,7 @@ fn cut_links(run: &mut Run, some: &[u32], others: &[u32]) {
 }
 
 fn waits(run: &Run) -> String {
-    waiting_for(&Facts::of(&run.world), ClusterId(1)).map(|waiting| waiting.text).unwrap_or_default()
+    waiting_for(&run.world, ClusterId(1)).map(|waiting| waiting.text).unwrap_or_default()
 }
 
 #[test]
@@ -230,8 +231,8 @@ fn the_inspector_also_knows_that_a_leader_without_links_cannot_commit() {
     let old = leader(&run.world, 1).unwrap();
     let others: Vec<u32> = (1..=5).filter(|&node| node != old.0).collect();
     cut_links(&mut run, &[old.0], &others);
-    assert_eq!(headline(&run), format!("{old} still leads, but cannot commit anything"));
-    let says = format!("{old} does not reach a quorum, so it cannot commit anything");
+    assert_eq!(headline(&run), format!("{old} still leads, but has no quorum"));
+    let says = format!("{old} cannot exchange messages with any other member");
     assert!(waits(&run).starts_with(&says), "{}", waits(&run));
 }
 
@@ -240,9 +241,12 @@ fn no_text_promises_a_leader_if_all_links_are_cut() {
     let mut run = Run::with_leader(3);
     cut_links(&mut run, &[1, 2, 3], &[1, 2, 3]);
     let now = Now::of(&run.world);
-    assert_eq!(now.what, "No majority: nothing can be committed");
-    assert_eq!(now.why, "Too many links are cut, so no node can get enough votes. Heal the network.");
-    assert!(waits(&run).ends_with("cannot commit anything: too many links are cut; heal the network"));
+    assert_eq!(now.what, "No majority: new writes cannot be committed");
+    assert_eq!(
+        now.why,
+        "n1 cannot exchange messages with any other member; it needs 2 of 3 members. Heal the network."
+    );
+    assert!(waits(&run).ends_with("with any other member; it needs 2 of 3 members"));
 }
 
 #[test]
@@ -265,24 +269,21 @@ fn no_text_promises_a_leader_if_a_partition_separates_two_majorities() {
     });
     run.command(Command::Partition { groups: vec![NodeSet::from([1, 2, 3]), NodeSet::from([4, 5, 6])] });
     let now = Now::of(&run.world);
-    assert_eq!(now.what, "No quorum: nothing can be committed");
-    assert_eq!(now.why, "The partition separates the majorities that are needed. Heal the network.");
-    assert!(
-        waits(&run).ends_with("the partition separates the majorities that are needed; heal the network")
-    );
+    assert_eq!(now.what, "No quorum: new writes cannot be committed");
+    assert_eq!(now.why, "n1 reaches 0 of {n4, n5, n6}; this reconfiguration needs 2. Heal the network.");
+    assert!(waits(&run).ends_with("0 of {n4, n5, n6}; this reconfiguration needs 2"));
 }
 
 /// Whether a leader that can commit entries appears within ten seconds.
 fn recovers(run: &mut Run) -> bool {
     (0..1_000).any(|_| {
         run.run_ms(10);
-        let facts = Facts::of(&run.world);
-        facts.cluster(ClusterId(1)).is_some_and(|cluster| Situation::of(&facts, cluster).leader().is_some())
+        leader(&run.world, 1).is_some_and(|leader| run.world.can_commit(leader))
     })
 }
 
 #[test]
-fn a_cluster_recovers_by_itself_exactly_when_the_situation_says_so() {
+fn a_cluster_recovers_by_itself_exactly_when_the_diagnosis_says_so() {
     let (mut stuck, mut recovered) = (0, 0);
     for seed in 1..=60_u32 {
         let mut setup = Setup::one_cluster(5, u64::from(seed));
@@ -301,12 +302,7 @@ fn a_cluster_recovers_by_itself_exactly_when_the_situation_says_so() {
         if seed % 3 == 0 {
             run.command(Command::Crash { node: NodeId(1 + seed % 5) });
         }
-        let facts = Facts::of(&run.world);
-        let situation = Situation::of(&facts, facts.cluster(ClusterId(1)).unwrap());
-        let is_stuck =
-            matches!(situation, Situation::NoQuorum(_) | Situation::Powerless { is_heard: true, .. });
-        drop(situation);
-        drop(facts);
+        let is_stuck = Diagnosis::of(&run.world).is_stuck(ClusterId(1));
         let text = headline(&run);
         assert_eq!(recovers(&mut run), !is_stuck, "seed {seed}: {text}");
         *(if is_stuck { &mut stuck } else { &mut recovered }) += 1;
@@ -319,9 +315,9 @@ fn all_nodes_have_a_write_only_when_the_last_one_has_carried_it_out() {
     let mut run = run_with_leader();
     run.command(write_apple(leader(&run.world, 1).unwrap()));
     run.until(|world| Now::of(world).why.starts_with("apple = 1 is committed"));
-    assert_eq!(Now::of(&run.world).why, "apple = 1 is committed: a majority has it in its log.");
+    assert_eq!(Now::of(&run.world).why, "apple = 1 is committed, and 5 of 5 members have it.");
     run.run_ms(200);
-    assert_eq!(Now::of(&run.world).why, "apple = 1 is committed, and all 5 nodes have carried it out.");
+    assert_eq!(Now::of(&run.world).why, "apple = 1 is committed, and all 5 members have carried it out.");
 }
 
 /// All headlines of the next seconds, with their reasons.
@@ -345,14 +341,14 @@ fn the_text_promises_no_commit_that_a_changed_rule_prevents() {
     let operation = Operation::Put { key: "x".into(), value: "1".into() };
     run.command(Command::Request { client: ClientId(1), operation });
     let said = all_said(&mut run);
-    for claim in ["This is normal", "commits it when", "It is committed when"] {
+    for claim in ["To commit", "still enough"] {
         assert!(!said.contains(claim), "{claim}");
     }
     let now = Now::of(&run.world);
     assert_eq!(now.what, format!("{node} has not committed entry 2"));
     assert_eq!(
         now.why,
-        "It knows that 4 of 5 nodes have the entry. Without a changed rule, that would have been enough."
+        "4 of 5 members have it. Without a changed rule, that would have been enough. n2 is down. Restart n2."
     );
 }
 
@@ -363,6 +359,6 @@ fn the_text_promises_no_leader_that_a_changed_rule_prevents() {
     run.command(Command::SetRules { text });
     run.command(Command::Crash { node: leader(&run.world, 1).unwrap() });
     let said = all_said(&mut run);
-    assert!(said.contains("It has 4 votes. A changed rule decides how many it needs."));
-    assert!(!said.contains("elect a new leader") && !said.contains(" more."));
+    assert!(said.contains(" has 4 votes. A changed rule decides how many it needs."));
+    assert!(!said.contains("A new leader needs") && !said.contains(" more."));
 }

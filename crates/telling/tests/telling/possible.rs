@@ -18,7 +18,7 @@ use crate::run::{Run, leader};
 const C1: ClusterId = ClusterId(1);
 
 fn waiting_text(run: &Run) -> Option<String> {
-    waiting_for(&Facts::of(&run.world), C1).map(|waiting| waiting.text)
+    waiting_for(&run.world, C1).map(|waiting| waiting.text)
 }
 
 fn release_messages(run: &mut Run) {
@@ -49,21 +49,21 @@ fn with_lagging_node() -> Run {
 }
 
 #[test]
-fn a_candidate_does_not_wait_for_refused_votes() {
+fn refused_votes_are_named() {
     let mut run = with_lagging_node();
     run.command(Command::Crash { node: NodeId(4) });
     run.command(Command::Timeout { node: NodeId(5) });
-    assert!(waiting_text(&run).is_some_and(|text| text.starts_with("waiting for votes: n5 needs 2 more")));
+    assert!(waiting_text(&run).is_some_and(|text| text.starts_with("n5 has 1 vote and needs 2 more")));
     release_messages(&mut run);
     release_messages(&mut run);
     assert_eq!(
         waiting_text(&run).as_deref(),
-        Some("n5 cannot win this election: n1, n2 and n3 will not vote for it")
+        Some("n5 has 1 vote and needs 2 more. n1, n2 and n3 have refused. n4 is down")
     );
 }
 
 #[test]
-fn two_leaders_of_one_term_can_both_commit() {
+fn a_second_leader_with_a_quorum_is_not_called_powerless() {
     let mut run = Run::nodes(3);
     let settings = Settings { mistakes: Mistakes::only(Mistake::ForgetVoteAtRestart), ..Settings::default() };
     run.command(Command::SetSettings { settings });
@@ -81,7 +81,7 @@ fn two_leaders_of_one_term_can_both_commit() {
         .filter(|server| server.node().is_some_and(recraft_protocol::node::Node::is_leader));
     assert_eq!(leaders.count(), 2);
     let text = waiting_text(&run).expect("two leaders are worth a word");
-    assert_eq!(text, "n1 and n2 are both leaders in term 1, and both can commit entries");
+    assert_eq!(text, "n1 also acts as leader, in term 1");
 }
 
 #[test]
@@ -93,8 +93,8 @@ fn a_replaced_leader_cannot_commit() {
     run.until(|world| leader(world, 1).is_some_and(|leader| leader != old));
     run.run_ms(200);
     let text = waiting_text(&run).expect("a leader that does not know it");
-    assert!(text.starts_with(&format!("{old} still believes")) && text.contains("has ended"), "{text}");
-    assert!(text.ends_with("it cannot commit anything"), "{text}");
+    assert!(text.starts_with(&format!("{old} still believes")), "{text}");
+    assert!(text.ends_with("it cannot commit new entries"), "{text}");
 }
 
 #[test]

@@ -8,7 +8,6 @@ use recraft_protocol::types::{ClusterId, EpochTerm, LogId, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
-use recraft_telling::facts::Facts;
 use recraft_telling::waiting::waiting_for;
 use recraft_telling::words::{observed, sentence};
 use recraft_words::NUMBERS;
@@ -71,10 +70,9 @@ fn a_refused_vote_gives_the_reason() {
 
 #[test]
 fn a_cluster_explains_what_it_waits_for() {
-    let waiting_text =
-        |run: &Run| waiting_for(&Facts::of(&run.world), ClusterId(1)).map(|waiting| waiting.text);
+    let waiting_text = |run: &Run| waiting_for(&run.world, ClusterId(1)).map(|waiting| waiting.text);
     let mut run = Run::nodes(3);
-    assert!(waiting_text(&run).expect("an election").starts_with("waiting for an election: n"));
+    assert_eq!(waiting_text(&run).expect("an election"), "There is no leader");
     run.until(|world| leader(world, 1).is_some());
     run.run_ms(300);
     assert_eq!(waiting_text(&run), None, "a cluster at rest waits for nothing");
@@ -83,14 +81,9 @@ fn a_cluster_explains_what_it_waits_for() {
     run.command(Command::Crash { node: others[0] });
     run.command(Command::Crash { node: others[1] });
     let stuck = waiting_text(&run).expect("a quorum");
-    assert_eq!(
-        stuck,
-        format!(
-            "{lead} cannot commit anything: 2 of n1, n2 and n3 are needed, but only {lead} is up; restart one"
-        )
-    );
+    assert_eq!(stuck, "1 of 3 members is up; the cluster needs 2");
     run.command(Command::Crash { node: lead });
-    assert_eq!(waiting_text(&run).expect("everyone"), "every node is down: restart one");
+    assert_eq!(waiting_text(&run).expect("everyone"), "All members are down");
 }
 
 #[test]
@@ -98,17 +91,12 @@ fn waiting_for_votes_also_names_the_crashed_nodes() {
     let mut run = Run::nodes(3);
     run.command(Command::Crash { node: NodeId(3) });
     let votes = |world: &World| {
-        let waiting = waiting_for(&Facts::of(world), ClusterId(1));
-        waiting.is_some_and(|waiting| waiting.text.starts_with("waiting for votes"))
+        let waiting = waiting_for(world, ClusterId(1));
+        waiting.is_some_and(|waiting| !waiting.tallies.is_empty())
     };
     run.until(votes);
-    let waiting = waiting_for(&Facts::of(&run.world), ClusterId(1)).expect("votes");
-    assert!(
-        waiting.text.ends_with("needs 1 more: n1 (n3 is down)")
-            || waiting.text.ends_with("needs 1 more: n2 (n3 is down)"),
-        "{}",
-        waiting.text
-    );
+    let waiting = waiting_for(&run.world, ClusterId(1)).expect("votes");
+    assert!(waiting.text.ends_with("needs 1 more. n3 is down"), "{}", waiting.text);
 }
 
 #[test]
@@ -119,8 +107,8 @@ fn the_votes_of_every_candidate_are_counted() {
         run.command(Command::Timeout { node: NodeId(node) });
     }
     run.run_ms(1);
-    let waiting = waiting_for(&Facts::of(&run.world), ClusterId(1)).expect("votes");
-    assert_eq!(waiting.text, "votes: n1 needs 2, n4 needs 2");
+    let waiting = waiting_for(&run.world, ClusterId(1)).expect("votes");
+    assert_eq!(waiting.text, "n1 has 1 vote and needs 2 more. n4 has 1 vote and needs 2 more");
     let have: Vec<NodeSet> = waiting.tallies.iter().map(|tally| tally.have.clone()).collect();
     assert_eq!(have, [NodeSet::from([1]), NodeSet::from([4])]);
 }
@@ -129,13 +117,17 @@ fn the_votes_of_every_candidate_are_counted() {
 fn a_split_vote_waits_for_the_next_timeout() {
     let mut run = Run::nodes(3);
     run.command(Command::Hold);
-    let waiting_text = |run: &Run| waiting_for(&Facts::of(&run.world), ClusterId(1)).expect("votes").text;
+    let waiting_text = |run: &Run| waiting_for(&run.world, ClusterId(1)).expect("votes").text;
     for node in [1, 2] {
         run.command(Command::Timeout { node: NodeId(node) });
     }
-    assert_eq!(waiting_text(&run), "votes: n1 needs 1, n2 needs 1", "n3 can vote for either");
+    assert_eq!(
+        waiting_text(&run),
+        "n1 has 1 vote and needs 1 more. n2 has 1 vote and needs 1 more",
+        "n3 can vote for either"
+    );
     run.command(Command::Timeout { node: NodeId(3) });
-    assert_eq!(waiting_text(&run), "split vote: the next timer that runs out starts a new term");
+    assert_eq!(waiting_text(&run), "Split vote: no node can win term 1");
 }
 
 #[test]
@@ -144,8 +136,8 @@ fn texts_show_the_quorum_of_a_deliberate_mistake() {
     let settings = Settings { mistakes: Mistakes::only(Mistake::MajorityOffByOne), ..Settings::default() };
     run.command(Command::SetSettings { settings });
     run.command(Command::Timeout { node: NodeId(1) });
-    let waiting = waiting_for(&Facts::of(&run.world), ClusterId(1)).expect("votes");
-    assert!(waiting.text.starts_with("waiting for votes: n1 needs 1 more"), "{}", waiting.text);
+    let waiting = waiting_for(&run.world, ClusterId(1)).expect("votes");
+    assert!(waiting.text.starts_with("n1 has 1 vote and needs 1 more"), "{}", waiting.text);
 }
 
 #[test]
@@ -154,6 +146,6 @@ fn a_partition_without_a_quorum_is_explained() {
     run.run_ms(200);
     let groups = (1..=3).map(|n| NodeSet::from([n])).collect();
     run.command(Command::Partition { groups });
-    let waiting = waiting_for(&Facts::of(&run.world), ClusterId(1)).expect("a quorum");
-    assert!(waiting.text.ends_with("but the partition separates them; heal the network"), "{}", waiting.text);
+    let waiting = waiting_for(&run.world, ClusterId(1)).expect("a quorum");
+    assert!(waiting.text.ends_with("with any other member; it needs 2 of 3 members"), "{}", waiting.text);
 }

@@ -114,7 +114,9 @@ fn meaning(card: &ClusterCard) -> &'static str {
     match (card.ended, &card.config.stage) {
         (true, _) => t!("Its epoch has ended."),
         (false, Stage::Stable) => {
-            t!("Its nodes share one replicated log. An entry is committed when a quorum has it.")
+            t!(
+                "Its nodes share one replicated log. The leader commits an entry of its own term when a quorum has it, and with it all earlier entries."
+            )
         }
         (false, Stage::MergeLeaving(_)) => {
             t!("It no longer accepts commands. Its data moves into the merged cluster.")

@@ -2,8 +2,9 @@
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::ClusterId;
+use recraft_telling::account::yes_votes;
 use recraft_telling::doing::{has_agreed_to_split, has_promised};
-use recraft_telling::waiting::{waiting_for, yes_votes};
+use recraft_telling::waiting::waiting_for;
 
 use crate::facts::{ClusterFacts, Facts};
 use crate::proposal::Proposal;
@@ -38,7 +39,7 @@ fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
         lacks_leader: cluster.leader.is_none(),
         without_quorum: if view.asks { Vec::new() } else { facts.without_quorum(id) },
         can_forget_split: !has_agreed_to_split(facts, cluster),
-        waiting: if has_rings && view.captions { waiting_for(facts, id) } else { None },
+        waiting: if has_rings && view.captions { waiting_for(facts.world, id) } else { None },
         ..named(facts, id)
     }
 }

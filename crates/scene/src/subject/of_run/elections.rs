@@ -3,8 +3,11 @@
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::NodeSet;
+use recraft_telling::account::Account;
+use recraft_telling::claims::Claim;
 use recraft_telling::doing::Joint;
 use recraft_telling::waiting::tallies;
+use recraft_telling::words::reconfiguration::config_letter;
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::subject::{Election, Seeker};
@@ -17,6 +20,9 @@ pub(super) fn all(facts: &Facts, view: &View) -> Vec<Election> {
     }
     let mut elections: Vec<Election> = facts.nodes.iter().filter_map(of_candidate).collect();
     for cluster in &facts.clusters {
+        if view.has_headline {
+            elections.extend(of_leader(facts, cluster));
+        }
         if elections.iter().all(|election| election.cluster != cluster.id) {
             elections.extend(in_joint_consensus(facts, cluster).or_else(|| in_split(facts, cluster)));
         }
@@ -31,6 +37,23 @@ pub(super) fn of_candidate(node: &NodeFacts) -> Option<Election> {
         cluster: node.cluster?,
         seeker: Seeker::Candidate { node: node.id, is_pre_vote },
         tallies: tallies(quorum, votes),
+    })
+}
+
+/// The quorum that the account of a cluster counts for its leader.
+fn of_leader(facts: &Facts, cluster: &ClusterFacts) -> Option<Election> {
+    let leader = cluster.leader?;
+    Account::of(facts.world, cluster.id).claims.into_iter().find_map(|claim| {
+        let (seeker, need, have) = match claim {
+            Claim::Confirmations { entry, need, confirmed, .. } => {
+                let letter = entry.config().and_then(config_letter);
+                (Seeker::Commit { index: entry.id.index, letter }, need, confirmed)
+            }
+            Claim::Up { need, up } => (Seeker::Up, need, up),
+            Claim::Reach { node, need, reached, .. } if node == leader => (Seeker::Reach, need, reached),
+            _ => return None,
+        };
+        Some(Election { cluster: cluster.id, seeker, tallies: tallies(&need.quorum, &have) })
     })
 }
 

@@ -1,0 +1,181 @@
+//! The account of a cluster whose leader has a quorum.
+
+use recraft_protocol::node::{Node, Role};
+use recraft_protocol::observation::Leadership;
+use recraft_protocol::types::NodeId;
+use recraft_sim::flight::Endpoint;
+
+use crate::claims::{Claim, Note, Topic};
+
+use super::election::refusals;
+use super::entries::confirmed;
+use super::shortfall::need_to_elect;
+use super::{Account, Cluster, about};
+
+impl<'a> Cluster<'a> {
+    pub(super) fn leading(&self, leader: &Node) -> Account {
+        self.held_back(leader)
+            .or_else(|| self.replicates(leader))
+            .or_else(|| self.two_leaders(leader))
+            .or_else(|| self.retry())
+            .or_else(|| self.challenge(leader))
+            .unwrap_or_else(|| self.leads(leader))
+    }
+
+    pub(super) fn transfer(&self, leader: &Node, to: NodeId) -> Account {
+        if let Some(successor) = self.node(to)
+            && is_challenger(successor, leader)
+        {
+            return self.candidacy_against(leader, successor);
+        }
+        self.says(Topic::Transfer { leader: leader.id(), to }, vec![Claim::Note(Note::TransferHoldsRequests)])
+    }
+
+    fn held_back(&self, leader: &Node) -> Option<Account> {
+        // Under load, a rule that is only slower would change the headline all the time.
+        if !self.changes_commit_rule() || (self.world.load().clients > 0 && !self.is_stuck) {
+            return None;
+        }
+        let mut open = leader.log().slice(leader.commit() + 1, leader.log().last().index);
+        let entry = open.find(|entry| entry.id.at == leader.at())?.id;
+        if !leader.commit_quorum().is_met_by(&confirmed(leader, entry.index)) {
+            return None;
+        }
+        let claims = vec![self.copies(entry), Claim::Note(Note::EnoughByThePapers)];
+        Some(self.says(Topic::HeldBack { leader: leader.id(), index: entry.index }, claims))
+    }
+
+    pub(super) fn replicates(&self, leader: &Node) -> Option<Account> {
+        let entry = self.open_entry(leader)?;
+        let mut claims = vec![self.copies(entry.id)];
+        claims.extend(self.to_commit(leader, entry.id.index));
+        Some(self.says(Topic::Replicates { leader: leader.id(), entry: entry.clone() }, claims))
+    }
+
+    fn two_leaders(&self, leader: &Node) -> Option<Account> {
+        let other = self.other_leader()?;
+        Some(self.says(
+            Topic::TwoLeaders { leader: leader.id(), other: other.id() },
+            vec![self.about_other_leader(other)],
+        ))
+    }
+
+    /// A node that believes that it leads, and is not the latest leader.
+    pub(super) fn other_leader(&self) -> Option<&'a Node> {
+        self.world
+            .nodes_in(self.id)
+            .find(|node| node.is_leader() && Some(node.id()) != self.leader.map(Node::id))
+    }
+
+    pub(super) fn about_other_leader(&self, node: &Node) -> Claim {
+        let reaches_quorum = self.world.can_commit(node.id());
+        let is_powerless = !reaches_quorum && !self.world.changes_commit_quorum();
+        Claim::OtherLeader { node: node.id(), at: node.at(), is_powerless }
+    }
+
+    /// A client has asked a node that is down, or has had to repeat its request.
+    fn retry(&self) -> Option<Account> {
+        for (client, request) in self.requests() {
+            if self.world.flights().any(|flight| flight.to == Endpoint::Client(client)) {
+                continue;
+            }
+            let node = request.node;
+            let repeats = Claim::Note(Note::ClientRepeats);
+            if !self.is_up(node) {
+                let down = Claim::Down([node].into_iter().collect());
+                return Some(self.says(Topic::NoResponse { client, node }, vec![down, repeats]));
+            }
+            if request.attempt > 1 {
+                return Some(self.says(Topic::Retry { client, node }, vec![repeats]));
+            }
+        }
+        None
+    }
+
+    pub(super) fn challenge(&self, leader: &Node) -> Option<Account> {
+        let challengers = self.world.active_nodes().filter(|node| is_challenger(node, leader));
+        let candidate = challengers.max_by_key(|node| node.at())?;
+        Some(self.candidacy_against(leader, candidate))
+    }
+
+    fn candidacy_against(&self, leader: &Node, candidate: &Node) -> Account {
+        let mut claims: Vec<Claim> = self.cause_of_election(candidate).into_iter().collect();
+        match self.too_few_reached(candidate, &need_to_elect(candidate)) {
+            Some(reach) if !self.world.changes_election_quorum() => claims.push(reach),
+            _ => {
+                claims.push(self.votes(candidate));
+                claims.extend(refusals(candidate));
+            }
+        }
+        claims.push(Claim::StillLeads { leader: leader.id() });
+        self.says(Topic::Election { candidate: candidate.id(), at: candidate.at() }, claims)
+    }
+
+    pub(super) fn leads(&self, node: &Node) -> Account {
+        let leader = node.id();
+        let mut claims = Vec::new();
+        let last = node.log().last();
+        if last.at < node.at() {
+            // A leader that a scenario starts with has no no-op entry.
+            let longer = self.among(&self.members, |other| {
+                other.log().last().index > last.index && other.log().holds(last)
+            });
+            claims.extend(about(longer, |nodes| Claim::ExtraEntries { leader, nodes }));
+            claims.push(Claim::NoOwnEntry { leader });
+        } else if self.is_stuck {
+            claims.extend(self.to_commit(node, node.commit() + 1));
+        } else {
+            claims.extend(self.record_of(node));
+        }
+        if let Some(Claim::Answered { answer, .. }) = claims.last() {
+            let entry = answer.entry;
+            let nodes = self.among(&self.members, |other| {
+                self.world.has_lost_entries(other.id()) && other.log().last().index < entry.index
+            });
+            claims.extend(about(nodes, |nodes| Claim::DiskLoss { nodes, entry }));
+        }
+        claims.extend(self.absences(leader));
+        self.says(Topic::Leads { leader, at: node.at() }, claims)
+    }
+
+    /// The leader's latest response to the user, or else how it came into office.
+    fn record_of(&self, node: &Node) -> Option<Claim> {
+        let leader = node.id();
+        let tenure = self.world.steps().tenure(self.id)?;
+        if tenure.leader != leader || tenure.at != node.at() {
+            return None;
+        }
+        if let Some(answer) = &tenure.answer {
+            return Some(self.answered(node, answer));
+        }
+        match tenure.how.as_ref()? {
+            Leadership::CarriedAcross { .. } => Some(Claim::CarriedAcross { leader }),
+            Leadership::Elected { votes } => {
+                let quorum = tenure.quorum.clone()?;
+                Some(Claim::Elected { leader, votes: votes.intersection(&quorum.voters()), quorum })
+            }
+        }
+    }
+
+    /// The members that do not take part.
+    fn absences(&self, leader: NodeId) -> Vec<Claim> {
+        let absent = self.members.without(&self.contacts(leader));
+        let down = self.among(&absent, |node| !self.is_up(node.id()));
+        let paused = self.among(&absent, |node| self.world.is_paused(node.id()));
+        let cut_off = absent.without(&down).without(&paused);
+        let mut claims = Vec::new();
+        claims.extend(about(down, Claim::Down));
+        claims.extend(about(paused, Claim::Paused));
+        claims.extend(about(cut_off, |nodes| Claim::OutOfReach { leader, nodes }));
+        if !absent.is_empty() && !self.is_stuck && !self.changes_commit_rule() {
+            claims.push(Claim::Enough { leader });
+        }
+        claims
+    }
+}
+
+fn is_challenger(node: &Node, leader: &Node) -> bool {
+    node.cluster() == leader.cluster()
+        && matches!(node.role(), Role::Candidate { .. })
+        && node.at() > leader.at()
+}

@@ -1,0 +1,181 @@
+//! Chooses the [claims](crate::claims) that describe the present step of one cluster.
+//!
+//! The headline, the cards, the trays and the lines below the clusters all show this account. So they cannot contradict each
+//! other.
+
+mod election;
+mod entries;
+mod leading;
+mod news;
+mod reconfiguration;
+mod shortfall;
+
+use recraft_protocol::node::Node;
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::server::Server;
+use recraft_sim::steps::phase::latest_leader;
+use recraft_sim::steps::{News, Phase};
+use recraft_sim::world::World;
+use recraft_words::NodeNames;
+use recraft_words::punctuation::paragraph;
+
+use crate::claims::{Claim, Note, Topic};
+use crate::diagnosis::{Diagnosis, Fault, Remedy};
+use crate::managing::Managing;
+
+pub use reconfiguration::yes_votes;
+pub(crate) use reconfiguration::{leaders, left_behind};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Account {
+    pub cluster: ClusterId,
+    pub phase: Phase,
+    pub topic: Topic,
+    pub claims: Vec<Claim>,
+}
+
+impl Account {
+    /// The account without any forecast or advice. It is cheap enough for each frame.
+    #[must_use]
+    pub fn of(world: &World, cluster: ClusterId) -> Self {
+        Cluster::new(world, cluster, false).account()
+    }
+
+    /// The whole account. If the cluster is stuck, it also says why, and what helps.
+    #[must_use]
+    pub fn diagnosed(world: &World, cluster: ClusterId, diagnosis: &Diagnosis) -> Self {
+        let mut account = Cluster::new(world, cluster, diagnosis.is_stuck(cluster)).account();
+        match diagnosis.remedy(cluster) {
+            Some(Remedy::Repair(faults)) => account.advise(faults),
+            Some(Remedy::Nothing) => account.claims.push(Claim::BeyondRepair),
+            None if world.is_held() => account.claims.push(Claim::Note(Note::Held)),
+            Some(Remedy::Unknown) | None => {}
+        }
+        account
+    }
+
+    /// `None` if the account of the phase tells this news, or if it no longer holds.
+    pub(crate) fn of_news(world: &World, cluster: ClusterId, news: &News) -> Option<Self> {
+        Cluster::new(world, cluster, false).news(news)
+    }
+
+    /// The sentences below the topic.
+    #[must_use]
+    pub fn sentences(&self, names: &NodeNames) -> String {
+        paragraph(&self.claims.iter().map(|claim| claim.words(names)).collect::<Vec<_>>())
+    }
+
+    /// Adds the faults that no claim has named yet, and the advice.
+    fn advise(&mut self, faults: &[Fault]) {
+        let mut down = NodeSet::new();
+        let mut paused = NodeSet::new();
+        let has_told_cut =
+            self.claims.iter().any(|claim| matches!(claim, Claim::Reach { .. } | Claim::Partitioned { .. }));
+        for &fault in faults {
+            match fault {
+                Fault::Down(node) => _ = down.insert(node),
+                Fault::Paused(node) => _ = paused.insert(node),
+                Fault::Cut { .. } if has_told_cut => {}
+                Fault::ManagerDown if matches!(self.topic, Topic::Manager(_)) => {}
+                _ => self.claims.push(Claim::Cause(fault)),
+            }
+        }
+        match self.topic {
+            Topic::AllDown => down = NodeSet::new(),
+            Topic::LeaderDown { leader } => _ = down.remove(leader),
+            Topic::LeaderPaused { leader } => _ = paused.remove(leader),
+            _ => {}
+        }
+        for claim in &self.claims {
+            match claim {
+                Claim::Up { need, .. } => down = down.without(&need.quorum.voters()),
+                Claim::Down(nodes) => down = down.without(nodes),
+                Claim::Paused(nodes) => paused = paused.without(nodes),
+                _ => {}
+            }
+        }
+        self.claims.extend(about(down, Claim::Down));
+        self.claims.extend(about(paused, Claim::Paused));
+        self.claims.push(Claim::Advice(faults.to_vec()));
+    }
+}
+
+/// The cluster that an account is about.
+struct Cluster<'a> {
+    world: &'a World,
+    id: ClusterId,
+    phase: Phase,
+    leader: Option<&'a Node>,
+    /// The voting members, whether they have entered the cluster or not.
+    members: NodeSet,
+    /// Whether a diagnosis has found it stuck.
+    is_stuck: bool,
+}
+
+impl<'a> Cluster<'a> {
+    fn new(world: &'a World, id: ClusterId, is_stuck: bool) -> Self {
+        let members = match speaker(world, id) {
+            Some(node) => node.configuration().members.clone(),
+            None => world.lineage().get(id).map(|record| record.members.clone()).unwrap_or_default(),
+        };
+        Self { world, id, phase: Phase::of(world, id), leader: latest_leader(world, id), members, is_stuck }
+    }
+
+    fn account(&self) -> Account {
+        if self.phase != Phase::Ended
+            && self.members.iter().any(|node| self.world.manager().has_stopped(node))
+        {
+            let topic = Topic::Manager(Managing::of(self.world));
+            return self.says(topic, vec![Claim::Note(Note::OnlyManagerStarts)]);
+        }
+        match (self.phase, self.leader) {
+            (Phase::Ended, _) => self.ended(),
+            (Phase::Stuck, _) => self.stuck(),
+            (Phase::Exchange, _) => self.exchange(),
+            (Phase::PreVote | Phase::Election { .. }, _) => self.election(),
+            (Phase::Leaderless, _) | (_, None) => self.leaderless(),
+            (Phase::Stalled { .. }, Some(leader)) => self.stalled(leader),
+            (Phase::Leading { .. }, Some(leader)) => self.leading(leader),
+            (Phase::Transfer { to, .. }, Some(leader)) => self.transfer(leader, to),
+            (Phase::Reconfiguring { step, index, .. }, Some(leader)) => {
+                self.reconfiguring(leader, step, index)
+            }
+        }
+    }
+
+    const fn says(&self, topic: Topic, claims: Vec<Claim>) -> Account {
+        Account { cluster: self.id, phase: self.phase, topic, claims }
+    }
+
+    /// The node, or its disk if it is down.
+    fn node(&self, id: NodeId) -> Option<&'a Node> {
+        self.world.server(id).map(Server::node_or_disk)
+    }
+
+    /// Those of these nodes that meet a condition.
+    fn among(&self, nodes: &NodeSet, condition: impl Fn(&Node) -> bool) -> NodeSet {
+        nodes.iter().filter(|&id| self.node(id).is_some_and(&condition)).collect()
+    }
+
+    fn is_up(&self, id: NodeId) -> bool {
+        self.world.server(id).is_some_and(Server::is_up)
+    }
+
+    fn contacts(&self, id: NodeId) -> NodeSet {
+        self.world.contacts(id).map(Node::id).collect()
+    }
+
+    fn follows_the_papers(&self) -> bool {
+        self.world.changed_rules().is_none() && self.world.settings().mistakes.is_empty()
+    }
+}
+
+/// The node whose configuration counts as that of the cluster: its leader, or else the node with the most up-to-date log.
+fn speaker(world: &World, cluster: ClusterId) -> Option<&Node> {
+    latest_leader(world, cluster).or_else(|| world.nodes_in(cluster).max_by_key(|node| node.log().last()))
+}
+
+/// A claim about these nodes, unless there are none.
+fn about(nodes: NodeSet, claim: impl FnOnce(NodeSet) -> Claim) -> Option<Claim> {
+    if nodes.is_empty() { None } else { Some(claim(nodes)) }
+}

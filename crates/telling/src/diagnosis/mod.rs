@@ -1,0 +1,103 @@
+//! Finds out which clusters are stuck, and what frees them, by trying it.
+//!
+//! A model of Raft would miss messages in flight, loss, extensions and changed rules. So a copy of the world runs ahead. The
+//! world is deterministic, so this copy shows exactly what the user will see if they do nothing.
+
+mod fault;
+mod remedy;
+mod trial;
+
+use std::cell::OnceCell;
+use std::ops::Range;
+
+use recraft_protocol::node::Node;
+use recraft_protocol::table::Table;
+use recraft_protocol::types::ClusterId;
+use recraft_sim::steps::phase::latest_leader;
+use recraft_sim::steps::{Phase, Reconfiguration};
+use recraft_sim::world::World;
+
+pub use fault::Fault;
+pub use remedy::Remedy;
+use trial::{Trial, commits};
+
+/// For how many election timeouts a diagnosis without a stuck cluster holds at most.
+const TIMEOUTS_VALID: u64 = 5;
+
+/// The clusters that make no progress unless the user acts. A held world is judged as if it were released.
+#[derive(Default)]
+pub struct Diagnosis {
+    /// The times for which it holds.
+    valid_us: Range<u64>,
+    commands: u64,
+    /// Each remedy is searched only when it is asked for.
+    stuck: Table<ClusterId, OnceCell<Remedy>>,
+    /// The world that was examined, if a cluster is stuck.
+    world: Option<Box<World>>,
+}
+
+impl Diagnosis {
+    #[must_use]
+    pub fn of(world: &World) -> Self {
+        let until_us = world.now_us() + TIMEOUTS_VALID * world.settings().timing.election.max_us;
+        let mut diagnosis = Self {
+            valid_us: world.now_us()..until_us,
+            commands: world.steps().commands(),
+            ..Self::default()
+        };
+        let mut open: Vec<ClusterId> = world.lineage().live().map(|record| record.cluster).collect();
+        open.retain(|&cluster| !has_progressed(world, world, cluster));
+        if open.is_empty() {
+            return diagnosis;
+        }
+        let mut trial = Trial::new(world, if world.is_held() { &[Fault::Held] } else { &[] });
+        while !open.iter().all(|&cluster| trial.is_hopeless(cluster)) && trial.advance() {
+            open.retain(|&cluster| !has_progressed(world, &trial.world, cluster));
+        }
+        open.retain(|&cluster| trial.has_waited_enough() || trial.lacks_quorum(cluster));
+        if !open.is_empty() {
+            let is_final = open.iter().all(|&cluster| trial.is_hopeless(cluster));
+            diagnosis.valid_us.end = if is_final { u64::MAX } else { trial.world.now_us() };
+            diagnosis.stuck = open.into_iter().map(|cluster| (cluster, OnceCell::new())).collect();
+            diagnosis.world = Some(Box::new(world.clone()));
+        }
+        diagnosis
+    }
+
+    /// Whether this still holds for a later moment of the same run.
+    #[must_use]
+    pub fn holds_for(&self, world: &World) -> bool {
+        let mut steps_since = world.steps().iter().rev().take_while(|step| step.at_us > self.valid_us.start);
+        self.commands == world.steps().commands()
+            && self.valid_us.contains(&world.now_us())
+            && steps_since.all(|step| self.is_stuck(step.cluster))
+    }
+
+    #[must_use]
+    pub fn is_stuck(&self, cluster: ClusterId) -> bool {
+        self.stuck.contains_key(&cluster)
+    }
+
+    /// `None` if the cluster is not stuck.
+    #[must_use]
+    pub fn remedy(&self, cluster: ClusterId) -> Option<&Remedy> {
+        let world = self.world.as_ref()?;
+        Some(self.stuck.get(&cluster)?.get_or_init(|| Remedy::search(world, cluster)))
+    }
+}
+
+/// Whether a cluster has got what it waited for at the start.
+fn has_progressed(start: &World, world: &World, cluster: ClusterId) -> bool {
+    if world.lineage().has_ended(cluster) {
+        return true;
+    }
+    let Some(phase) = Phase::under_leader(world, cluster) else { return false };
+    // A cluster that has promised to merge still serves its clients, but it waits for more than that.
+    let has_promised = |phase| matches!(phase, Phase::Reconfiguring { step: Reconfiguration::Promised, .. });
+    if Phase::under_leader(start, cluster).is_some_and(has_promised) {
+        let stage = |world| latest_leader(world, cluster).map(|leader: &Node| &leader.configuration().stage);
+        return stage(start) != stage(world);
+    }
+    let is_reachable = |leader| world.clients_reach(leader);
+    phase.working_leader().is_some_and(is_reachable) && commits(start, world, cluster)
+}

@@ -1,0 +1,126 @@
+//! What people do in the Sandbox, but the explorer does not.
+
+use recraft_protocol::machine::Operation;
+use recraft_protocol::mistakes::{Mistake, Mistakes};
+use recraft_protocol::settings::Delay;
+use recraft_protocol::types::{ClientId, NodeId};
+use recraft_sim::command::Command;
+use recraft_sim::rng::Rng;
+use recraft_sim::setup::{NetworkSetup, Setup};
+use recraft_sim::stage::{NodeStage, StagedEntry};
+use recraft_sim::world::World;
+
+use crate::run::{Run, leader};
+
+const COMMITS_WITH_ALL: &str = "function reached(matched) { return Math.min(...matched); }";
+const WINS_WITH_ALL: &str = "function wins(votes, members) { return votes.length === members.length; }";
+
+/// Stops the load, sends a request, and causes up to two faults. Returns the faults.
+pub(super) fn begin(world: &mut World, rng: &mut Rng) -> Vec<Command> {
+    let _ = world.command(Command::Load { clients: 0, pause_us: 1_000 });
+    let key = (*rng.pick(&["apple", "plum"]).unwrap()).into();
+    let operation = match rng.below(4) {
+        0 => Operation::CompareAndSet { key, expected: Some("blue".into()), value: "green".into() },
+        _ => Operation::Put { key, value: "red".into() },
+    };
+    let _ = world.command(Command::Request { client: ClientId(7), operation });
+    let mut given = Vec::new();
+    for _ in 0..rng.below(3) {
+        world.run_until(world.now_us() + rng.below(40_000));
+        for command in fault(world, rng) {
+            if world.command(command.clone()).is_ok() {
+                given.push(command);
+            }
+        }
+    }
+    given
+}
+
+fn fault(world: &World, rng: &mut Rng) -> Vec<Command> {
+    let nodes: Vec<NodeId> = world.everyone().iter().collect();
+    let leaders: Vec<NodeId> = world.clusters().iter().filter_map(|view| view.leader).collect();
+    let leader = *rng.pick(if leaders.is_empty() { &nodes } else { &leaders }).unwrap();
+    let some: Vec<NodeId> = nodes.iter().copied().filter(|_| rng.percent(55)).collect();
+    let some = some.into_iter();
+    let network = world.network();
+    match rng.below(13) {
+        0 => vec![Command::Hold],
+        1 => world.flights().map(|flight| Command::Catch { flight: flight.id }).collect(),
+        2 => vec![Command::SetNetwork { network: NetworkSetup { loss_ppm: 1_000_000, ..network } }],
+        3 => vec![Command::SetNetwork {
+            network: NetworkSetup { latency: Delay::exactly(400_000), ..network },
+        }],
+        4 => some.map(|from| Command::CutLink { from, to: leader }).collect(),
+        5 => some.map(|to| Command::CutLink { from: leader, to }).collect(),
+        6 => some.map(|node| Command::Crash { node }).collect(),
+        7 => some.map(|node| Command::Pause { node }).collect(),
+        8 => some.map(|node| Command::Timeout { node }).collect(),
+        9 => {
+            vec![Command::SetRules { text: (*rng.pick(&[COMMITS_WITH_ALL, WINS_WITH_ALL]).unwrap()).into() }]
+        }
+        10 => vec![world.isolation(leader)],
+        _ => vec![Command::Crash { node: leader }],
+    }
+}
+
+/// States that random runs rarely or never reach.
+pub(super) fn staged() -> Vec<(&'static str, World)> {
+    vec![
+        ("all disks are lost", lost_disks()),
+        ("a disk has lost a committed write", lost_write()),
+        ("two leaders in one term", two_leaders()),
+        ("a leader without an entry of its own", staged_leader()),
+        ("a rule that waits for a dead node", strict_rule()),
+        ("the only hub lags", lagging_hub()),
+    ]
+}
+
+fn lost_disks() -> World {
+    let mut run = Run::with_leader(3);
+    run.run_ms(200);
+    (1..=3).for_each(|node| run.command(Command::LoseDisk { node: NodeId(node) }));
+    run.world
+}
+
+fn lost_write() -> World {
+    let mut run = Run::with_leader(3);
+    let operation = Operation::Put { key: "apple".into(), value: "red".into() };
+    run.command(Command::Request { client: ClientId(1), operation });
+    run.run_ms(500);
+    run.command(Command::LoseEntries { node: NodeId(leader(&run.world, 1).unwrap().0 % 3 + 1), count: 1 });
+    run.world
+}
+
+fn two_leaders() -> World {
+    let mut setup = Setup::one_cluster(3, 1);
+    setup.settings.mistakes = Mistakes::only(Mistake::MajorityOffByOne);
+    let mut run = Run::of(setup);
+    (1..=2).for_each(|node| run.command(Command::Timeout { node: NodeId(node) }));
+    run.world
+}
+
+fn with_entries(count: usize) -> NodeStage {
+    NodeStage { term: 2, log: vec![StagedEntry { term: 1, operation: None }; count], ..NodeStage::default() }
+}
+
+fn staged_leader() -> World {
+    let nodes = [NodeStage { leads: true, ..with_entries(1) }, with_entries(2), with_entries(1)];
+    World::new(Setup { stage: (1..).map(NodeId).zip(nodes).collect(), ..Setup::one_cluster(3, 1) })
+}
+
+fn strict_rule() -> World {
+    let mut run = Run::with_leader(3);
+    run.command(Command::SetRules { text: COMMITS_WITH_ALL.into() });
+    run.command(Command::Crash { node: NodeId(leader(&run.world, 1).unwrap().0 % 3 + 1) });
+    run.run_ms(200);
+    run.world
+}
+
+fn lagging_hub() -> World {
+    let stage = (1..).map(NodeId).zip([0, 1, 1, 1, 1].map(with_entries)).collect();
+    let mut run = Run::of(Setup { stage, ..Setup::one_cluster(5, 1) });
+    for from in 2..=5 {
+        (2..from).for_each(|to| run.command(Command::CutLink { from: NodeId(from), to: NodeId(to) }));
+    }
+    run.world
+}

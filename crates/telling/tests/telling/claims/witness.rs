@@ -1,0 +1,146 @@
+//! Reads the plain state of the nodes and the events. It uses neither the steps nor anything that `telling` computes.
+
+use recraft_protocol::io::{Input, Output};
+use recraft_protocol::message::{Body, Message};
+use recraft_protocol::node::Node;
+use recraft_protocol::observation::Observation;
+use recraft_protocol::quorum::Quorum;
+use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
+use recraft_sim::event::What;
+use recraft_sim::flight::Endpoint;
+use recraft_sim::server::Server;
+use recraft_sim::world::World;
+
+pub(super) struct Witness<'a> {
+    pub(super) world: &'a World,
+    pub(super) cluster: ClusterId,
+    /// Varies the copies of the world that run on.
+    pub(super) seed: u64,
+}
+
+impl Witness<'_> {
+    pub(super) fn node(&self, id: NodeId) -> &Node {
+        self.world.server(id).unwrap().node_or_disk()
+    }
+
+    pub(super) fn nodes(&self) -> impl Iterator<Item = &Node> {
+        self.world.servers().map(Server::node_or_disk).filter(|node| node.cluster() == Some(self.cluster))
+    }
+
+    pub(super) fn all(&self, nodes: &NodeSet, condition: impl Fn(&Node) -> bool) -> bool {
+        !nodes.is_empty() && nodes.iter().all(|id| condition(self.node(id)))
+    }
+
+    pub(super) fn among(&self, nodes: &NodeSet, condition: impl Fn(&Node) -> bool) -> NodeSet {
+        nodes.iter().filter(|&id| condition(self.node(id))).collect()
+    }
+
+    pub(super) fn is_up(&self, id: NodeId) -> bool {
+        self.world.server(id).unwrap().is_up()
+    }
+
+    pub(super) fn is_active(&self, id: NodeId) -> bool {
+        self.is_up(id) && !self.world.is_paused(id)
+    }
+
+    pub(super) fn leads(&self, id: NodeId) -> bool {
+        self.node(id).is_leader() && self.node(id).cluster() == Some(self.cluster)
+    }
+
+    /// The node that leads, unless a later term has had a leader.
+    pub(super) fn leader(&self) -> Option<&Node> {
+        self.nodes()
+            .filter(|node| node.is_leader() && self.nodes().all(|other| other.log().last().at <= node.at()))
+            .last()
+    }
+
+    pub(super) fn about(&self, cluster: ClusterId) -> Self {
+        Self { cluster, ..*self }
+    }
+
+    pub(super) fn members(&self) -> NodeSet {
+        match self.leader().or_else(|| self.nodes().max_by_key(|node| node.log().last())) {
+            Some(node) => node.configuration().members.clone(),
+            None => self.world.lineage().get(self.cluster).unwrap().members.clone(),
+        }
+    }
+
+    pub(super) fn sends(&self, from: NodeId, to: NodeId) -> bool {
+        let way =
+            self.world.environment().way(Endpoint::Node(from), Endpoint::Node(to), self.world.network());
+        from == to || (self.world.can_reach(from, to) && way.loss_ppm < 1_000_000)
+    }
+
+    pub(super) fn reached_by(&self, id: NodeId) -> NodeSet {
+        self.world
+            .everyone()
+            .iter()
+            .filter(|&other| self.is_active(other) && self.sends(id, other) && self.sends(other, id))
+            .collect()
+    }
+
+    pub(super) fn has_quorum(&self, leader: NodeId) -> bool {
+        let own = self.node(leader);
+        let followers = self
+            .among(&self.reached_by(leader), |node| node.cluster() != own.cluster() || node.at() <= own.at());
+        self.is_active(leader) && own.commit_quorum().is_met_by(&followers)
+    }
+
+    pub(super) fn is_committed(&self, entry: LogId) -> bool {
+        self.world.checks().committed_entry(self.cluster, entry.index) == Some(entry)
+    }
+
+    pub(super) fn holders(&self, entry: LogId) -> NodeSet {
+        let has = |node: &&Node| {
+            node.log().holds(entry) || (self.is_committed(entry) && node.log().base().index > entry.index)
+        };
+        self.nodes().filter(has).map(Node::id).collect::<NodeSet>().intersection(&self.members())
+    }
+
+    /// What a node has reported, the latest first.
+    pub(super) fn reports(&self, id: NodeId) -> impl Iterator<Item = &Observation> {
+        self.world.events().rev().filter_map(move |event| match &event.what {
+            What::Observed { node, observation } if *node == id => Some(observation),
+            _ => None,
+        })
+    }
+
+    /// Whether a node has reported this. In a very long run, the world may have forgotten it.
+    pub(super) fn has_reported(&self, id: NodeId, is_meant: impl Fn(&Observation) -> bool) -> bool {
+        self.reports(id).any(is_meant) || self.world.events().next().is_some_and(|first| first.seq > 1)
+    }
+
+    /// What a copy of a node reports when each of `senders` sends it a message.
+    pub(super) fn reaction(
+        &self,
+        to: NodeId,
+        senders: &NodeSet,
+        body: impl Fn(NodeId) -> Body,
+    ) -> Vec<Observation> {
+        let mut node = self.node(to).clone();
+        let (cluster, at) = (node.cluster(), node.at());
+        let mut out = Output::default();
+        for from in senders.iter() {
+            node.handle(Input::Message(Message { from, to, cluster, at, body: body(from) }), &mut out);
+        }
+        out.observations
+    }
+}
+
+/// A smallest set of further voters that completes a quorum. It is found by trying all sets.
+pub(super) fn smallest_addition(quorum: &Quorum, have: &NodeSet) -> NodeSet {
+    let open: Vec<NodeId> = quorum.voters().without(have).iter().collect();
+    let mut best: NodeSet = open.iter().copied().collect();
+    let mut size = best.len();
+    for mask in 0..1_u32 << open.len() {
+        if (mask.count_ones() as usize) < size {
+            let added: NodeSet =
+                (0..open.len()).filter(|bit| mask >> bit & 1 == 1).map(|bit| open[bit]).collect();
+            if quorum.is_met_by(&have.union(&added)) {
+                size = added.len();
+                best = added;
+            }
+        }
+    }
+    best
+}
