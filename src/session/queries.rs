@@ -78,7 +78,10 @@ impl Session {
     /// The first node that the headline advises to restart.
     pub fn advised_restart(&self) -> Option<NodeId> {
         let account = headline(self.world(), &self.record.diagnosis)?;
-        let Claim::Advice(faults) = account.claims.last()? else { return None };
+        let faults = account
+            .claims
+            .iter()
+            .find_map(|claim| if let Claim::Advice(faults) = claim { Some(faults) } else { None })?;
         let down =
             faults.iter().filter_map(|fault| if let Fault::Down(node) = fault { Some(*node) } else { None });
         down.min()

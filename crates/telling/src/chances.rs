@@ -141,8 +141,11 @@ impl Facts<'_> {
     pub fn winners_in_words(&self) -> String {
         let mut winners: Vec<Chance> = self.nodes.iter().filter_map(|node| self.chance(node.id)).collect();
         winners.retain(Chance::wins);
-        let must_wait = winners.iter().any(Chance::must_wait);
         let mut sentences = Vec::new();
+        if winners.iter().any(Chance::must_wait) {
+            sentences.push(only_without_leader().into());
+            sentences.push(t!("After that:").into());
+        }
         while let Some(first) = winners.first() {
             let votes = first.voters();
             let same: NodeSet =
@@ -154,9 +157,6 @@ impl Facts<'_> {
                 nodes = all_of(self.names.each(same.iter())),
                 votes = all_of(self.names.each(votes.iter()))
             ));
-        }
-        if must_wait {
-            sentences.push(only_without_leader().into());
         }
         if sentences.is_empty() {
             t!("No node can win an election now.").into()

@@ -145,6 +145,10 @@ pub enum Topic {
         into: ClusterId,
     },
     MembersChanged,
+    TransferFailed {
+        leader: NodeId,
+        to: NodeId,
+    },
     MergeAborted,
     Overwrite {
         nodes: NodeSet,
@@ -292,10 +296,9 @@ pub enum Claim {
         answer: Answer,
         spread: Spread,
     },
-    /// The disks of these members have lost entries, and they lack this committed one.
+    /// The disks of these nodes have lost data.
     DiskLoss {
         nodes: NodeSet,
-        entry: LogId,
     },
     /// The members of the leader's configuration.
     Members {
@@ -336,6 +339,20 @@ pub enum Claim {
     Leaders(Vec<(NodeId, ClusterId)>),
     WithoutLeader(Vec<ClusterId>),
     StuckClusters(Vec<ClusterId>),
+    /// The leader's configuration does not have this node as a member.
+    NotMember {
+        node: NodeId,
+    },
+    /// A snapshot for these nodes is on its way, and takes longer than an election timeout.
+    SlowSnapshot {
+        nodes: NodeSet,
+    },
+    /// A write to the disks of these nodes can take longer than an election timeout.
+    SlowDisk {
+        nodes: NodeSet,
+    },
+    /// All links that were cut one by one, as (from, to).
+    CutLinks(Vec<(NodeId, NodeId)>),
     Down(NodeSet),
     Paused(NodeSet),
     OutOfReach {
@@ -346,7 +363,7 @@ pub enum Claim {
     Enough {
         leader: NodeId,
     },
-    /// This fault exists, and the cluster stays stuck unless it is repaired.
+    /// This fault exists, and the advice repairs it.
     Cause(Fault),
     /// The cluster works again if all these faults are repaired.
     Advice(Vec<Fault>),
@@ -390,4 +407,6 @@ pub enum Note {
     MissedEpoch,
     TransferHoldsRequests,
     Held,
+    Repetition,
+    Risk,
 }

@@ -36,7 +36,10 @@ impl Facts<'_> {
             let has_log =
                 |node: &&NodeFacts| node.disk.base.as_ref().is_some_and(|base| base.cluster == cluster);
             let most = self.nodes.iter().filter(has_log).map(kept).max().unwrap_or(0);
-            (most < last).then_some((cluster, most + 1..=last))
+            // After a split, the log begins with entries of the old cluster, which other nodes may still have.
+            let first =
+                (most + 1..=last).find(|&index| self.checks.committed_entry(cluster, index).is_some())?;
+            Some((cluster, first..=last))
         })
     }
 }

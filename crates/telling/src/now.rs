@@ -9,7 +9,7 @@ use recraft_words::t;
 
 use crate::account::{Account, leaders, left_behind};
 use crate::claims::{Claim, Note, Topic};
-use crate::diagnosis::Diagnosis;
+use crate::diagnosis::{Diagnosis, with_partners};
 use crate::facts::Facts;
 
 /// The headline in words.
@@ -68,10 +68,16 @@ pub fn headline(world: &World, diagnosis: &Diagnosis) -> Option<Account> {
         }
         None => Account::diagnosed(world, worst, diagnosis),
     };
-    let stuck: Vec<ClusterId> =
+    let mut stuck: Vec<ClusterId> =
         live.into_iter().filter(|&other| other != account.cluster && diagnosis.is_stuck(other)).collect();
-    // The clusters of a merge wait for each other, so one piece of advice is usually enough.
-    if !stuck.is_empty() && !diagnosis.is_stuck(account.cluster) {
+    if diagnosis.is_stuck(account.cluster) {
+        // The advice also frees the partners of a merge, and the cluster that it creates.
+        let partners = with_partners(world, account.cluster);
+        stuck.retain(|other| {
+            !partners.iter().any(|&partner| world.lineage().descendants(partner).contains(other))
+        });
+    }
+    if !stuck.is_empty() {
         account.claims.push(Claim::StuckClusters(stuck));
     }
     Some(account)

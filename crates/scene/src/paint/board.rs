@@ -230,15 +230,16 @@ fn block(cells: &[BoardCell], brush: &mut dyn Brush) {
 fn votes(row: &RowMark, &VotesMark { ref votes, x, has_pips }: &VotesMark, brush: &mut dyn Brush) {
     let y = row.frame.centre().y;
     let size = row.letters;
-    let ink = if votes.wins { Ink::Text } else { Ink::Muted };
-    let face = Face { align: Align::Start, bold: votes.wins, ..Face::middle(ink, size) };
+    let wins_now = votes.wins && !votes.must_wait;
+    let ink = if wins_now { Ink::Text } else { Ink::Muted };
+    let face = Face { align: Align::Start, bold: wins_now, ..Face::middle(ink, size) };
     if !has_pips {
-        let text = format!("{}/{}{}", votes.given, votes.of, if votes.wins { " ✓" } else { "" });
+        let text = format!("{}/{}{}", votes.given, votes.of, if wins_now { " ✓" } else { "" });
         brush.text(&text, pt(x, y), Face { bold: false, ..face });
         return;
     }
     if let Some(names) = &votes.names {
-        if votes.wins {
+        if wins_now {
             brush.text("✓", pt(x, y), face);
         }
         brush.text(names, pt(x + 1.2 * size, y), Face { size: NAMES * size, ..face });

@@ -78,6 +78,11 @@ pub enum News {
         candidate: NodeId,
         voters: NodeSet,
     },
+    /// A leader has stopped the transfer of its leadership to this node.
+    TransferFailed {
+        leader: NodeId,
+        to: NodeId,
+    },
     /// The votes of a term are split, so that no candidate can win it.
     SplitVote,
     /// A node has started an election, although the leader had a quorum.

@@ -69,6 +69,7 @@ impl Steps {
                 self.absent.remove(node);
                 Some(News::Snapshot { nodes: nodes() })
             }
+            Observation::TransferGivenUp { to, .. } => Some(News::TransferFailed { leader: node, to: *to }),
             Observation::PullStarted { .. } => {
                 // Right after the end of an epoch, a notice usually arrives before the answer.
                 let ended_us = world.lineage().get(cluster)?.ended_us?;

@@ -20,6 +20,7 @@ impl World {
         if let Some(server) = self.servers.get_mut(node) {
             server.node = Node::spare(node, settings).in_edition(self.setup.edition);
             self.checker.forget_node(node);
+            self.counted.note_lost_disk(node);
         }
         Ok(())
     }

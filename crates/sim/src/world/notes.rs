@@ -19,6 +19,8 @@ pub(super) struct Counted {
     truncated: SmallSet<NodeId>,
     /// The nodes whose disks have lost their last entries.
     shortened: SmallSet<NodeId>,
+    /// The nodes that have lost their whole disks.
+    wiped: SmallSet<NodeId>,
     /// How many snapshots have arrived at each node, each with its last chunk.
     snapshots: Table<NodeId, u64>,
     /// How many snapshots the leaders have begun to send.
@@ -28,6 +30,10 @@ pub(super) struct Counted {
 impl Counted {
     pub(super) fn note_lost_entries(&mut self, node: NodeId) {
         self.shortened.insert(node);
+    }
+
+    pub(super) fn note_lost_disk(&mut self, node: NodeId) {
+        self.wiped.insert(node);
     }
 
     pub(super) fn note_departure(&mut self, message: &Message) {
@@ -60,6 +66,12 @@ impl World {
     #[must_use]
     pub fn has_lost_entries(&self, node: NodeId) -> bool {
         self.counted.shortened.contains(&node)
+    }
+
+    /// Whether a node has ever lost entries, or its whole disk.
+    #[must_use]
+    pub fn has_lost_data(&self, node: NodeId) -> bool {
+        self.has_lost_entries(node) || self.counted.wiped.contains(&node)
     }
 
     /// How many snapshots of a leader have arrived at a node, whether it needed them or not.

@@ -75,6 +75,14 @@ impl World {
         self.servers().map(Server::node_or_disk).filter(move |node| node.cluster() == Some(cluster))
     }
 
+    /// The nodes of a cluster that have all its committed entries, up or down. Only they may become leader.
+    pub fn complete_nodes(&self, cluster: ClusterId) -> impl Iterator<Item = &Node> {
+        let index = self.committed_up_to(cluster);
+        let entry = self.checker.committed_entry(cluster, index);
+        self.nodes_in(cluster)
+            .filter(move |node| node.commit() >= index || entry.is_some_and(|entry| node.log().holds(entry)))
+    }
+
     /// Whether a node is still in a cluster from which this one came, by any number of splits and merges.
     #[must_use]
     pub fn is_in_ancestor(&self, node: &Node, cluster: ClusterId) -> bool {

@@ -65,10 +65,11 @@ impl Cluster<'_> {
         let index_of_configuration =
             |node: &Node| node.configurations().last().map_or(0, |(index, _)| *index);
         let node = self
-            .complete_nodes()
+            .world
+            .complete_nodes(self.id)
             .max_by_key(|node| (index_of_configuration(node) > committed, node.log().last()))?;
         let need = need_to_elect(node);
-        if self.complete_nodes().all(|other| other.election_quorum() == need.quorum) {
+        if self.world.complete_nodes(self.id).all(|other| other.election_quorum() == need.quorum) {
             return Some(Claim::ToElect { need, entry: None });
         }
         let entry = node.log().get(index_of_configuration(node))?.config()?;

@@ -15,6 +15,9 @@ use crate::claims::{Claim, Note, Spread};
 use super::Cluster;
 use super::shortfall::need_to_commit;
 
+/// How far back the first entry of a repeated request is searched.
+const ENTRIES_SEARCHED: usize = 256;
+
 impl<'a> Cluster<'a> {
     /// The requests of the user's clients for the keys of this cluster that have no response yet.
     pub(super) fn requests(&self) -> impl Iterator<Item = (ClientId, &'a Outstanding)> {
@@ -77,6 +80,8 @@ impl<'a> Cluster<'a> {
                 confirmed,
                 more,
             });
+        } else if log.last().at < leader.at() {
+            claims.push(Claim::NoOwnEntry { leader: leader.id() });
         }
         claims
     }
@@ -104,10 +109,12 @@ impl<'a> Cluster<'a> {
     }
 }
 
-/// Whether the leader has already applied an earlier entry with the same request.
-fn is_repetition(leader: &Node, entry: &Entry) -> bool {
+/// Whether the leader has an earlier entry with the same request, in its log or in its data.
+pub(super) fn is_repetition(leader: &Node, entry: &Entry) -> bool {
     let Payload::Command(command) = &entry.payload else { return false };
-    leader.machine().sessions.get(&command.client).is_some_and(|session| session.seq >= command.seq)
+    let mut recent = leader.log().slice(1, entry.id.index - 1).rev().take(ENTRIES_SEARCHED);
+    recent.any(|earlier| earlier.payload == entry.payload)
+        || leader.machine().sessions.get(&command.client).is_some_and(|session| session.seq >= command.seq)
 }
 
 /// The voters that have the entry at `index`, as far as the leader knows.

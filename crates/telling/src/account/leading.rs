@@ -8,12 +8,15 @@ use recraft_sim::flight::Endpoint;
 use crate::claims::{Claim, Note, Topic};
 
 use super::election::refusals;
-use super::entries::confirmed;
+use super::entries::{confirmed, is_repetition};
 use super::shortfall::need_to_elect;
 use super::{Account, Cluster, about};
 
 impl<'a> Cluster<'a> {
     pub(super) fn leading(&self, leader: &Node) -> Account {
+        if leader.log().last().at < leader.at() {
+            return self.leads(leader);
+        }
         self.held_back(leader)
             .or_else(|| self.replicates(leader))
             .or_else(|| self.two_leaders(leader))
@@ -28,7 +31,9 @@ impl<'a> Cluster<'a> {
         {
             return self.candidacy_against(leader, successor);
         }
-        self.says(Topic::Transfer { leader: leader.id(), to }, vec![Claim::Note(Note::TransferHoldsRequests)])
+        let mut claims = vec![Claim::Note(Note::TransferHoldsRequests)];
+        claims.extend(self.absences(leader.id()));
+        self.says(Topic::Transfer { leader: leader.id(), to }, claims)
     }
 
     fn held_back(&self, leader: &Node) -> Option<Account> {
@@ -47,7 +52,11 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn replicates(&self, leader: &Node) -> Option<Account> {
         let entry = self.open_entry(leader)?;
-        let mut claims = vec![self.copies(entry.id)];
+        let mut claims = vec![if is_repetition(leader, entry) {
+            Claim::Note(Note::Repetition)
+        } else {
+            self.copies(entry.id)
+        }];
         claims.extend(self.to_commit(leader, entry.id.index));
         Some(self.says(Topic::Replicates { leader: leader.id(), entry: entry.clone() }, claims))
     }
@@ -100,8 +109,11 @@ impl<'a> Cluster<'a> {
 
     fn candidacy_against(&self, leader: &Node, candidate: &Node) -> Account {
         let mut claims: Vec<Claim> = self.cause_of_election(candidate).into_iter().collect();
-        match self.too_few_reached(candidate, &need_to_elect(candidate)) {
-            Some(reach) if !self.world.changes_election_quorum() => claims.push(reach),
+        match self
+            .not_member(candidate)
+            .or_else(|| self.too_few_reached(candidate, &need_to_elect(candidate)))
+        {
+            Some(obstacle) if !self.world.changes_election_quorum() => claims.push(obstacle),
             _ => {
                 claims.push(self.votes(candidate));
                 claims.extend(refusals(candidate));
@@ -121,20 +133,19 @@ impl<'a> Cluster<'a> {
                 other.log().last().index > last.index && other.log().holds(last)
             });
             claims.extend(about(longer, |nodes| Claim::ExtraEntries { leader, nodes }));
-            claims.push(Claim::NoOwnEntry { leader });
+            claims.extend(self.to_commit(node, last.index));
         } else if self.is_stuck {
             claims.extend(self.to_commit(node, node.commit() + 1));
         } else {
             claims.extend(self.record_of(node));
+            claims.extend(self.disk_loss());
         }
-        if let Some(Claim::Answered { answer, .. }) = claims.last() {
-            let entry = answer.entry;
-            let nodes = self.among(&self.members, |other| {
-                self.world.has_lost_entries(other.id()) && other.log().last().index < entry.index
-            });
-            claims.extend(about(nodes, |nodes| Claim::DiskLoss { nodes, entry }));
+        let absences = self.absences(leader);
+        let is_enough = !absences.is_empty() && !self.is_stuck && !self.changes_commit_rule();
+        claims.extend(absences);
+        if is_enough {
+            claims.push(Claim::Enough { leader });
         }
-        claims.extend(self.absences(leader));
         self.says(Topic::Leads { leader, at: node.at() }, claims)
     }
 
@@ -155,22 +166,6 @@ impl<'a> Cluster<'a> {
                 Some(Claim::Elected { leader, votes: votes.intersection(&quorum.voters()), quorum })
             }
         }
-    }
-
-    /// The members that do not take part.
-    fn absences(&self, leader: NodeId) -> Vec<Claim> {
-        let absent = self.members.without(&self.contacts(leader));
-        let down = self.among(&absent, |node| !self.is_up(node.id()));
-        let paused = self.among(&absent, |node| self.world.is_paused(node.id()));
-        let cut_off = absent.without(&down).without(&paused);
-        let mut claims = Vec::new();
-        claims.extend(about(down, Claim::Down));
-        claims.extend(about(paused, Claim::Paused));
-        claims.extend(about(cut_off, |nodes| Claim::OutOfReach { leader, nodes }));
-        if !absent.is_empty() && !self.is_stuck && !self.changes_commit_rule() {
-            claims.push(Claim::Enough { leader });
-        }
-        claims
     }
 }
 

@@ -5,6 +5,7 @@
 
 mod election;
 mod entries;
+mod faults;
 mod leading;
 mod news;
 mod reconfiguration;
@@ -20,7 +21,7 @@ use recraft_words::NodeNames;
 use recraft_words::punctuation::paragraph;
 
 use crate::claims::{Claim, Note, Topic};
-use crate::diagnosis::{Diagnosis, Fault, Remedy};
+use crate::diagnosis::Diagnosis;
 use crate::managing::Managing;
 
 pub use reconfiguration::yes_votes;
@@ -44,12 +45,14 @@ impl Account {
     /// The whole account. If the cluster is stuck, it also says why, and what helps.
     #[must_use]
     pub fn diagnosed(world: &World, cluster: ClusterId, diagnosis: &Diagnosis) -> Self {
-        let mut account = Cluster::new(world, cluster, diagnosis.is_stuck(cluster)).account();
-        match diagnosis.remedy(cluster) {
-            Some(Remedy::Repair(faults)) => account.advise(faults),
-            Some(Remedy::Nothing) => account.claims.push(Claim::BeyondRepair),
-            None if world.is_held() => account.claims.push(Claim::Note(Note::Held)),
-            Some(Remedy::Unknown) | None => {}
+        let cluster = Cluster::new(world, cluster, diagnosis.is_stuck(cluster));
+        let mut account = cluster.account();
+        if let Some(remedy) = diagnosis.remedy(cluster.id) {
+            cluster.add_remedy(&mut account, remedy);
+        } else if world.is_held() {
+            account.claims.push(Claim::Note(Note::Held));
+        } else if !matches!(account.topic, Topic::Leads { .. }) && account.phase != Phase::Ended {
+            account.claims.extend(cluster.delays());
         }
         account
     }
@@ -63,40 +66,6 @@ impl Account {
     #[must_use]
     pub fn sentences(&self, names: &NodeNames) -> String {
         paragraph(&self.claims.iter().map(|claim| claim.words(names)).collect::<Vec<_>>())
-    }
-
-    /// Adds the faults that no claim has named yet, and the advice.
-    fn advise(&mut self, faults: &[Fault]) {
-        let mut down = NodeSet::new();
-        let mut paused = NodeSet::new();
-        let has_told_cut =
-            self.claims.iter().any(|claim| matches!(claim, Claim::Reach { .. } | Claim::Partitioned { .. }));
-        for &fault in faults {
-            match fault {
-                Fault::Down(node) => _ = down.insert(node),
-                Fault::Paused(node) => _ = paused.insert(node),
-                Fault::Cut { .. } if has_told_cut => {}
-                Fault::ManagerDown if matches!(self.topic, Topic::Manager(_)) => {}
-                _ => self.claims.push(Claim::Cause(fault)),
-            }
-        }
-        match self.topic {
-            Topic::AllDown => down = NodeSet::new(),
-            Topic::LeaderDown { leader } => _ = down.remove(leader),
-            Topic::LeaderPaused { leader } => _ = paused.remove(leader),
-            _ => {}
-        }
-        for claim in &self.claims {
-            match claim {
-                Claim::Up { need, .. } => down = down.without(&need.quorum.voters()),
-                Claim::Down(nodes) => down = down.without(nodes),
-                Claim::Paused(nodes) => paused = paused.without(nodes),
-                _ => {}
-            }
-        }
-        self.claims.extend(about(down, Claim::Down));
-        self.claims.extend(about(paused, Claim::Paused));
-        self.claims.push(Claim::Advice(faults.to_vec()));
     }
 }
 

@@ -22,6 +22,9 @@ impl Cluster<'_> {
             News::Request { .. } if self.is_changing_quorum() => None,
             News::Request { .. } => self.replicates(working_leader()?),
             News::Answer(_) => Some(self.leads(working_leader()?)),
+            News::TransferFailed { leader, to } => {
+                Some(self.says(Topic::TransferFailed { leader, to }, self.absences(leader)))
+            }
             News::SplitVote => Some(self.account()),
             News::Challenge { .. } => self.challenge(working_leader()?),
             News::Overwrite { nodes, first } if self.follows_the_papers() => {

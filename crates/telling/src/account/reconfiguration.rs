@@ -26,8 +26,9 @@ impl Cluster<'_> {
         match entry {
             ConfigEntry::MergePrepare(plan) => claims.extend(self.coordinator(plan)),
             ConfigEntry::MergeAbort { reason, .. } => claims.push(Claim::AbortReason(*reason)),
-            _ => {}
+            _ => claims.extend(self.not_member(leader)),
         }
+        claims.extend(self.absences(leader.id()));
         self.says(Topic::Reconfigures { cluster: self.id, entry: entry.clone() }, claims)
     }
 

@@ -9,15 +9,15 @@ use crate::claims::{Claim, Need, Note, Topic};
 
 use super::{Account, Cluster, about, speaker};
 
-impl<'a> Cluster<'a> {
+impl Cluster<'_> {
     pub(super) fn stuck(&self) -> Account {
         let is_any_up = |nodes: &NodeSet| nodes.iter().any(|node| self.is_up(node));
         let of_any_configuration: NodeSet =
-            self.complete_nodes().flat_map(|node| node.configuration().members.iter()).collect();
+            self.world.complete_nodes(self.id).flat_map(|node| node.configuration().members.iter()).collect();
         if !is_any_up(&self.members) && !is_any_up(&of_any_configuration) {
             let mut claims = Vec::new();
             if self.world.committed_up_to(self.id) > 0
-                && self.complete_nodes().any(|node| self.members.contains(node.id()))
+                && self.world.complete_nodes(self.id).any(|node| self.members.contains(node.id()))
             {
                 claims.push(Claim::Note(Note::OnDisks));
             }
@@ -31,8 +31,11 @@ impl<'a> Cluster<'a> {
         let voters = need.quorum.voters();
         let is_partitioned =
             self.world.partition().is_some_and(|sides| !sides.iter().any(|side| voters.is_subset(side)));
-        if is_partitioned && matches!(claims[..], [Claim::Up { .. }]) {
+        if is_partitioned && matches!(claims.first(), Some(Claim::Up { .. })) {
             claims.push(Claim::Partitioned { voters: voters.clone() });
+        }
+        if matches!(claims.first(), Some(Claim::Reach { .. })) {
+            claims.extend(about(self.among(&voters, |node| !self.is_up(node.id())), Claim::Down));
         }
         let mut hubs = NodeSet::new();
         for node in self.world.active_nodes().map(Node::id).filter(|node| voters.contains(*node)) {
@@ -97,7 +100,7 @@ impl<'a> Cluster<'a> {
     fn shortfall_of_leader(&self, leader: &Node) -> Vec<Claim> {
         let need = need_to_commit(leader);
         if let Some(claim) = self.too_few_up(&need).or_else(|| self.too_few_reached(leader, &need)) {
-            return vec![claim];
+            return [claim].into_iter().chain(self.not_member(leader)).collect();
         }
         let nodes = self.among(&need.quorum.voters(), |node| is_in_later_term(node, leader));
         about(nodes, |nodes| Claim::LaterTerm { leader: leader.id(), nodes }).into_iter().collect()
@@ -106,7 +109,7 @@ impl<'a> Cluster<'a> {
     /// What the node that is closest to winning needs and lacks. Nodes with different logs can need different quorums.
     fn shortfall_of_candidates(&self) -> (Need, Vec<Claim>) {
         let active: NodeSet = self.world.active_nodes().map(Node::id).collect();
-        let mut candidates: Vec<&Node> = self.complete_nodes().collect();
+        let mut candidates: Vec<&Node> = self.world.complete_nodes(self.id).collect();
         candidates.retain(|node| {
             active.contains(node.id())
                 && node.configuration().members.contains(node.id())
@@ -162,15 +165,6 @@ impl<'a> Cluster<'a> {
                 && (node.cluster() != Some(self.id) || other.log().last() > node.log().last())
         };
         self.world.contacts(node.id()).any(is_ahead)
-    }
-
-    /// The nodes that have all committed entries, up or down. Only they can ever become leader with their present logs.
-    pub(super) fn complete_nodes(&self) -> impl Iterator<Item = &'a Node> {
-        let index = self.world.committed_up_to(self.id);
-        let entry = self.world.checks().committed_entry(self.id, index);
-        self.world
-            .nodes_in(self.id)
-            .filter(move |node| node.commit() >= index || entry.is_some_and(|entry| node.log().holds(entry)))
     }
 }
 

@@ -19,6 +19,7 @@ use recraft_sim::world::World;
 
 pub use fault::Fault;
 pub use remedy::Remedy;
+pub(crate) use remedy::with_partners;
 use trial::{Trial, commits};
 
 /// For how many election timeouts a diagnosis without a stuck cluster holds at most.
@@ -53,6 +54,9 @@ impl Diagnosis {
         let mut trial = Trial::new(world, if world.is_held() { &[Fault::Held] } else { &[] });
         while !open.iter().all(|&cluster| trial.is_hopeless(cluster)) && trial.advance() {
             open.retain(|&cluster| !has_progressed(world, &trial.world, cluster));
+            if trial.is_waiting_for_data(world.now_us()) {
+                break;
+            }
         }
         open.retain(|&cluster| trial.has_waited_enough() || trial.lacks_quorum(cluster));
         if !open.is_empty() {

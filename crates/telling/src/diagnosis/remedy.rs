@@ -1,8 +1,9 @@
 //! Searches for advice: it repairs all faults in a copy of the world, and then leaves out the repairs that are not needed.
 
 use recraft_protocol::config::Stage;
+use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
-use recraft_protocol::types::ClusterId;
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
@@ -10,7 +11,7 @@ use super::Fault;
 use super::trial::{Trial, commits};
 
 /// In how many further trials advice must work. People follow it a while later, so it must not depend on luck.
-const CONFIRMATIONS: u64 = 8;
+const CONFIRMATIONS: u64 = 32;
 /// After this many messages and timers, no further trial begins. The advice then works, but may repair more than is needed.
 const EFFORT_MAX: u64 = 150_000;
 
@@ -18,6 +19,8 @@ const EFFORT_MAX: u64 = 150_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remedy {
     Repair(Vec<Fault>),
+    /// Disks have lost data. After these repairs, a node that lacks committed entries can become leader.
+    RiskyRepair(Vec<Fault>),
     /// It stays stuck even without any fault.
     Nothing,
     /// The trials have not proved anything.
@@ -27,6 +30,24 @@ pub enum Remedy {
 impl Remedy {
     pub(super) fn search(world: &World, cluster: ClusterId) -> Self {
         let all = Fault::all(world);
+        let safe = safe_to_repair(world, cluster, all.clone());
+        if safe != all
+            && let remedy @ Self::Repair(_) = Self::among(world, cluster, safe)
+        {
+            return remedy.with_risk(world, cluster);
+        }
+        Self::among(world, cluster, all).with_risk(world, cluster)
+    }
+
+    fn with_risk(self, world: &World, cluster: ClusterId) -> Self {
+        match self {
+            Self::Repair(faults) if is_risky(world, cluster, &faults) => Self::RiskyRepair(faults),
+            other => other,
+        }
+    }
+
+    /// Searches among the repairs of these faults.
+    fn among(world: &World, cluster: ClusterId, all: Vec<Fault>) -> Self {
         let mut search = Search { world, clusters: with_partners(world, cluster), effort: 0 };
         let mut verdict = search.attempt(world, &all);
         // If a partner in a merge is beyond repair, the cluster itself may still be freed.
@@ -79,7 +100,22 @@ impl Search<'_> {
     }
 
     fn helps_now(&mut self, faults: &[Fault]) -> bool {
-        self.attempt(self.world, faults) == Some(true)
+        !self.leaves_cut_link(faults) && self.attempt(self.world, faults) == Some(true)
+    }
+
+    /// Whether a single link between two active members stays cut. Then the outcome can depend on which of them wins an
+    /// election, and no number of trials rules that out.
+    fn leaves_cut_link(&self, repaired: &[Fault]) -> bool {
+        if self.world.cut_links().next().is_none() {
+            return false;
+        }
+        let after = Trial::new(self.world, repaired).world;
+        let mut members = NodeSet::new();
+        for view in self.clusters.iter().filter_map(|&cluster| after.cluster(cluster)) {
+            members = members.union(&view.configuration.members);
+        }
+        let active = members.intersection(&after.active_nodes().map(Node::id).collect());
+        after.cut_links().any(|(from, to)| active.contains(from) && active.contains(to))
     }
 
     /// Whether these repairs also help at later moments, and with other random numbers.
@@ -89,9 +125,7 @@ impl Search<'_> {
             if self.effort >= EFFORT_MAX {
                 break;
             }
-            for _ in 0..=nth {
-                waiting.advance();
-            }
+            waiting.advance();
             if self.attempt(&waiting.world.clone().reseeded(nth), faults) == Some(false) {
                 return false;
             }
@@ -107,8 +141,35 @@ impl Search<'_> {
     }
 }
 
+/// Whether a node that lacks committed entries is electable after these repairs, because disks have lost data.
+fn is_risky(world: &World, cluster: ClusterId, repaired: &[Fault]) -> bool {
+    if !world.everyone().iter().any(|node| world.has_lost_data(node)) {
+        return false;
+    }
+    let after = Trial::new(world, repaired).world;
+    let complete: NodeSet = after.complete_nodes(cluster).map(Node::id).collect();
+    after.active_nodes().any(|node| {
+        node.cluster() == Some(cluster) && !complete.contains(node.id()) && after.is_electable(node, cluster)
+    })
+}
+
+/// These faults, without those whose repair would put committed entries at risk. Nodes that have lost data are the first to stay away.
+fn safe_to_repair(world: &World, cluster: ClusterId, mut faults: Vec<Fault>) -> Vec<Fault> {
+    let complete: NodeSet = world.complete_nodes(cluster).map(Node::id).collect();
+    let members = world.cluster(cluster).map(|view| view.configuration.members).unwrap_or_default();
+    let mut lacking: Vec<NodeId> = members.without(&complete).iter().collect();
+    lacking.sort_by_key(|&node| !world.has_lost_data(node));
+    for node in lacking {
+        if !is_risky(world, cluster, &faults) {
+            break;
+        }
+        faults.retain(|&fault| fault != Fault::Down(node) && fault != Fault::Paused(node));
+    }
+    faults
+}
+
 /// A cluster, and those with which a node plans to merge it. A merge that lacks one of them ends only if another happens to vote no.
-fn with_partners(world: &World, cluster: ClusterId) -> SmallSet<ClusterId> {
+pub(crate) fn with_partners(world: &World, cluster: ClusterId) -> SmallSet<ClusterId> {
     let mut clusters = SmallSet::from_iter([cluster]);
     for server in world.servers() {
         if let Stage::MergePrepared(plan) = &server.node_or_disk().configuration().stage

@@ -1,5 +1,6 @@
 //! A copy of the world that runs ahead, and the limits of its patience.
 
+use recraft_protocol::config::Stage;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::message::Body;
 use recraft_protocol::types::{ClientId, ClusterId};
@@ -99,6 +100,14 @@ impl Trial {
         self.world.now_us() >= self.busy_until_us + TIMEOUTS_WAITED * self.timeout_us
     }
 
+    /// Whether the usual wait since `start_us` is over, and a slow snapshot is still on its way. That is a delay, not a standstill.
+    pub(super) fn is_waiting_for_data(&self, start_us: u64) -> bool {
+        let is_slow =
+            |flight: &Flight| flight.way_us() > self.timeout_us && brings_snapshot(&self.world, flight);
+        self.world.now_us() >= start_us + TIMEOUTS_WAITED * self.timeout_us
+            && self.world.flights().any(is_slow)
+    }
+
     /// Whether the nodes have had time to react to what happened at this time.
     pub(super) const fn has_settled_since(&self, at_us: u64) -> bool {
         self.world.now_us() >= at_us + TIMEOUTS_TO_SETTLE * self.timeout_us
@@ -106,7 +115,10 @@ impl Trial {
 
     /// Whether a cluster still lacks a quorum after all that was on its way has arrived. Then it is no use to wait.
     pub(super) fn is_hopeless(&self, cluster: ClusterId) -> bool {
-        self.has_settled_since(self.arrived_us) && self.lacks_quorum(cluster)
+        // Earlier confirmations can still help to commit a configuration, after which the quorum may be smaller.
+        let is_reconfiguring = latest_leader(&self.world, cluster)
+            .is_some_and(|leader| leader.configuration().stage != Stage::Stable);
+        !is_reconfiguring && self.has_settled_since(self.arrived_us) && self.lacks_quorum(cluster)
     }
 
     /// Nodes that the manager has stopped can return without the user's help, so they are not counted as lacking.

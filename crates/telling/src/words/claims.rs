@@ -153,7 +153,7 @@ impl Claim {
             Self::Unanswered { operation } => {
                 t!("{written} has no response yet.", written = request(operation))
             }
-            Self::DiskLoss { nodes, .. } => tn!(
+            Self::DiskLoss { nodes } => tn!(
                 nodes.len(),
                 "The disk of {nodes} has lost entries.",
                 "The disks of {nodes} have lost entries.",
@@ -230,6 +230,27 @@ impl Claim {
                 "{clusters} need your help.",
                 clusters = all_of(clusters)
             ),
+            Self::NotMember { node } => {
+                t!("{node} is no longer a member, and does not count.", node = names.of(node))
+            }
+            Self::SlowSnapshot { nodes } => {
+                t!("A snapshot is on its way to {nodes}, over a slow link.", nodes = list(nodes))
+            }
+            Self::SlowDisk { nodes } => tn!(
+                nodes.len(),
+                "{nodes} has a very slow disk.",
+                "{nodes} have very slow disks.",
+                nodes = list(nodes)
+            ),
+            Self::CutLinks(links) => {
+                let words = links.iter().map(|(from, to)| format!("{} → {}", names.of(from), names.of(to)));
+                tn!(
+                    links.len(),
+                    "The link {links} is cut.",
+                    "The links {links} are cut.",
+                    links = all_of(words)
+                )
+            }
             Self::Down(nodes) => advice::down(nodes, names),
             Self::Paused(nodes) => advice::paused(nodes, names),
             Self::OutOfReach { leader, nodes } => t!(
@@ -274,6 +295,8 @@ impl Note {
                 t!("A node that hears of a later epoch pulls the entries that ended its own.")
             }
             Self::TransferHoldsRequests => t!("New requests wait until the transfer has ended."),
+            Self::Repetition => t!("The request has arrived again, so this is another entry for it."),
+            Self::Risk => t!("Be careful: a node that lacks committed entries can then win."),
             Self::Held => t!("Everything is held until you release it."),
         }
     }

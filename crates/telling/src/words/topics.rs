@@ -109,6 +109,11 @@ impl Topic {
             Self::Merged { cluster, into } => {
                 t!("{cluster} has ended, to become part of {into}", cluster, into)
             }
+            Self::TransferFailed { leader, to } => t!(
+                "{leader} has given up the transfer to {node}",
+                leader = names.of(leader),
+                node = names.of(to)
+            ),
             Self::MembersChanged => t!("The membership change is complete").into(),
             Self::MergeAborted => t!("The merge is aborted").into(),
             Self::Overwrite { nodes, first } => tn!(

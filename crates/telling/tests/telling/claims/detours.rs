@@ -50,15 +50,24 @@ fn fault(world: &World, rng: &mut Rng) -> Vec<Command> {
         3 => vec![Command::SetNetwork {
             network: NetworkSetup { latency: Delay::exactly(400_000), ..network },
         }],
-        4 => some.map(|from| Command::CutLink { from, to: leader }).collect(),
-        5 => some.map(|to| Command::CutLink { from: leader, to }).collect(),
+        4 => some.filter(|&node| node != leader).map(|from| Command::CutLink { from, to: leader }).collect(),
+        5 => some.filter(|&node| node != leader).map(|to| Command::CutLink { from: leader, to }).collect(),
         6 => some.map(|node| Command::Crash { node }).collect(),
         7 => some.map(|node| Command::Pause { node }).collect(),
         8 => some.map(|node| Command::Timeout { node }).collect(),
         9 => {
             vec![Command::SetRules { text: (*rng.pick(&[COMMITS_WITH_ALL, WINS_WITH_ALL]).unwrap()).into() }]
         }
-        10 => vec![world.isolation(leader)],
+        10 => {
+            let node = *rng.pick(&nodes).unwrap();
+            let loss = if rng.percent(50) {
+                Command::LoseDisk { node }
+            } else {
+                Command::LoseEntries { node, count: 1 }
+            };
+            vec![loss, Command::Restart { node }]
+        }
+        11 => vec![world.isolation(leader)],
         _ => vec![Command::Crash { node: leader }],
     }
 }
@@ -68,6 +77,8 @@ pub(super) fn staged() -> Vec<(&'static str, World)> {
     vec![
         ("all disks are lost", lost_disks()),
         ("a disk has lost a committed write", lost_write()),
+        ("only a risky repair is left", risky()),
+        ("a request has arrived twice", repeated()),
         ("two leaders in one term", two_leaders()),
         ("a leader without an entry of its own", staged_leader()),
         ("a rule that waits for a dead node", strict_rule()),
@@ -88,6 +99,29 @@ fn lost_write() -> World {
     run.command(Command::Request { client: ClientId(1), operation });
     run.run_ms(500);
     run.command(Command::LoseEntries { node: NodeId(leader(&run.world, 1).unwrap().0 % 3 + 1), count: 1 });
+    run.world
+}
+
+/// The only node with a committed entry is a minority, and the others can elect each other as soon as the network heals.
+fn risky() -> World {
+    let mut run = Run::with_leader(3);
+    run.run_ms(200);
+    run.command(Command::Partition { groups: vec![[1].into(), [2].into()] });
+    for node in [NodeId(2), NodeId(3)] {
+        run.command(Command::LoseEntries { node, count: 1 });
+        run.command(Command::Restart { node });
+    }
+    run.world
+}
+
+fn repeated() -> World {
+    let mut run = Run::with_leader(3);
+    let operation = Operation::Put { key: "apple".into(), value: "red".into() };
+    run.command(Command::Hold);
+    run.command(Command::RequestAt { client: ClientId(1), node: leader(&run.world, 1).unwrap(), operation });
+    let flight = run.world.flights().next_back().unwrap().id;
+    run.command(Command::Duplicate { flight });
+    run.run_ms(50);
     run.world
 }
 

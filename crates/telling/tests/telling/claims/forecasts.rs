@@ -10,7 +10,7 @@ use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::account::Account;
-use recraft_telling::claims::Claim;
+use recraft_telling::claims::{Claim, Topic};
 use recraft_telling::diagnosis::{Diagnosis, Fault};
 use recraft_telling::facts::Facts;
 
@@ -29,6 +29,19 @@ fn becomes(world: &mut World, within_us: u64, condition: impl Fn(&World) -> bool
         }
     }
     false
+}
+
+const fn is_reason(claim: &Claim) -> bool {
+    matches!(
+        claim,
+        Claim::Up { .. }
+            | Claim::Reach { .. }
+            | Claim::Down(_)
+            | Claim::Paused(_)
+            | Claim::CutLinks(_)
+            | Claim::DiskLoss { .. }
+            | Claim::Cause(_)
+    )
 }
 
 impl Witness<'_> {
@@ -160,8 +173,13 @@ impl Witness<'_> {
     /// A cluster that is stuck gets a reason and advice. Any other one applies a write, or is found to be stuck by then.
     pub(super) fn is_told_if_stuck(&self, diagnosis: &Diagnosis) -> bool {
         if diagnosis.is_stuck(self.cluster) {
-            let claims = Account::diagnosed(self.world, self.cluster, diagnosis).claims;
-            return matches!(claims.last(), Some(Claim::Advice(_) | Claim::BeyondRepair));
+            let Account { topic, claims, .. } = Account::diagnosed(self.world, self.cluster, diagnosis);
+            let has_reason = matches!(
+                topic,
+                Topic::AllDown | Topic::LeaderDown { .. } | Topic::LeaderPaused { .. } | Topic::Manager(_)
+            ) || claims.iter().any(is_reason);
+            return has_reason
+                && claims.iter().any(|claim| matches!(claim, Claim::Advice(_) | Claim::BeyondRepair));
         }
         let mut world = self.released_copy();
         if self.applies_write(&mut world, 60 * SECOND_US) {

@@ -20,6 +20,7 @@ impl Witness<'_> {
     #[expect(clippy::too_many_lines, reason = "a table with one check for each claim")]
     pub(super) fn confirms(&self, claim: &Claim, topic: &Topic) -> bool {
         let world = self.world;
+        let timeout_us = world.settings().timing.election.max_us;
         match claim.clone() {
             Claim::Evidence { violation, is_past } => is_past == (violation.at_us < world.now_us()) && *topic == Topic::Violation(violation),
             Claim::Up { need, up } => {
@@ -72,7 +73,7 @@ impl Witness<'_> {
             Claim::Copies { entry, holders, members } => holders == self.holders(entry) && members == self.members().len(),
             Claim::Confirmations { leader, entry, need, confirmed, more } => {
                 let commits = |senders: &NodeSet| self.commits_with(leader, entry.id.index, senders);
-                self.is_in_force(&need) && confirmed.is_subset(&self.holders(entry.id)) && takes_exactly(more, &need.quorum, &confirmed, commits)
+                self.is_in_force(&need) && confirmed.without(&self.holders(entry.id)).iter().all(|node| self.has_lost_data(node)) && takes_exactly(more, &need.quorum, &confirmed, commits)
             }
             Claim::OldTerm { leader, entry, at } => {
                 at == self.node(leader).at() && !self.is_committed(entry.id) && !self.commits_with(leader, entry.id.index, &self.members())
@@ -82,7 +83,16 @@ impl Witness<'_> {
             Claim::Uncommitted { leader, entry } => self.node(leader).log().holds(entry.id) && !self.is_committed(entry.id),
             Claim::Unanswered { operation } => world.requests().iter().any(|(_, request)| request.operation == operation && request.answer.is_none()),
             Claim::Answered { answer, spread } => self.was_answered(&answer, spread),
-            Claim::DiskLoss { nodes, entry } => self.all(&nodes, |node| !node.log().holds(entry) && world.events().any(|event| event.name() == "entries-lost" && event.node() == Some(node.id()))),
+            Claim::DiskLoss { nodes } => self.all(&nodes, |node| self.has_lost_data(node.id())),
+            Claim::NotMember { node } => !self.leader().unwrap().configuration().members.contains(node),
+            Claim::SlowSnapshot { nodes } => nodes.iter().all(|node| {
+                world.flights().any(|flight| {
+                    let Cargo::Message(message) = &flight.cargo else { return false };
+                    message.to == node && matches!(message.body, Body::InstallSnapshot { .. }) && flight.due_us - flight.sent_us > timeout_us
+                })
+            }),
+            Claim::SlowDisk { nodes } => nodes.iter().all(|node| world.environment().disk_of(node).unwrap().max_us > timeout_us),
+            Claim::CutLinks(links) => !links.is_empty() && links.iter().all(|&(from, to)| !world.can_reach(from, to)),
             Claim::Members { need, learners } => {
                 let configuration = self.leader().unwrap().configuration();
                 need.quorum == configuration.election_quorum() && learners == configuration.learners
@@ -165,6 +175,12 @@ impl Witness<'_> {
             Note::MissedEntries => matches!(topic, Topic::CatchUp { .. }),
             Note::MissedEpoch => matches!(topic, Topic::Pull { .. } | Topic::Pulled { .. }),
             Note::TransferHoldsRequests => matches!(topic, Topic::Transfer { .. }),
+            Note::Repetition => {
+                let Topic::Replicates { entry, .. } = topic else { return false };
+                let is_earlier = |report: &O| matches!(report, O::Proposed { entry: other } if other.id != entry.id && other.payload == entry.payload);
+                world.everyone().iter().any(|node| self.has_reported(node, is_earlier))
+            }
+            Note::Risk => world.everyone().iter().any(|node| self.has_lost_data(node)),
             Note::Held => world.is_held(),
         }
     }

@@ -17,7 +17,7 @@ impl Witness<'_> {
             Topic::Violation(violation) => world.checks().violations().any(|found| *found == *violation),
             Topic::Lost { cluster, entries } => {
                 let entry = world.checks().committed_entry(cluster, *entries.start()).unwrap();
-                world.servers().all(|server| !server.durable().log.holds(entry))
+                self.about(cluster).nodes().all(|node| !node.log().holds(entry))
             }
             Topic::Manager(managing) => {
                 (managing == Managing::Down) != world.manager().is_up() && self.members().iter().any(|node| world.manager().has_stopped(node))
@@ -79,6 +79,7 @@ impl Witness<'_> {
             }
             Topic::Split { cluster, into } => into.len() > 1 && into.iter().all(|&part| self.parents(part) == [cluster]),
             Topic::Merged { cluster, into } => world.lineage().has_ended(cluster) && self.parents(into).contains(&cluster),
+            Topic::TransferFailed { leader, to } => self.has_reported(leader, |report| matches!(report, O::TransferGivenUp { to: own, .. } if *own == to)),
             Topic::MembersChanged => self.is_stable() && matches!(self.last_change(), None | Some(ConfigEntry::Membership { .. } | ConfigEntry::Learners(_))),
             Topic::MergeAborted => self.is_stable() && matches!(self.last_change(), Some(ConfigEntry::MergeAbort { .. })),
             Topic::Overwrite { nodes, first } => {

@@ -6,6 +6,7 @@ use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
+use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::flight::Endpoint;
 use recraft_sim::server::Server;
@@ -95,6 +96,12 @@ impl Witness<'_> {
             node.log().holds(entry) || (self.is_committed(entry) && node.log().base().index > entry.index)
         };
         self.nodes().filter(has).map(Node::id).collect::<NodeSet>().intersection(&self.members())
+    }
+
+    pub(super) fn has_lost_data(&self, id: NodeId) -> bool {
+        self.world.events().rev().any(|event| {
+            matches!(event.what, What::Commanded { command: Command::LoseDisk { node } | Command::LoseEntries { node, .. } } if node == id)
+        })
     }
 
     /// What a node has reported, the latest first.

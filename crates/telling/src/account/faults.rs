@@ -1,0 +1,122 @@
+//! Claims about what delays or stops a cluster, and the advice.
+
+use recraft_protocol::message::Body;
+use recraft_protocol::node::Node;
+use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_sim::flight::{Cargo, Fate};
+use recraft_sim::world::World;
+
+use crate::claims::{Claim, Note, Topic};
+use crate::diagnosis::{Fault, Remedy};
+
+use super::{Account, Cluster, about};
+
+/// At most this many cut links are named.
+const LINKS_NAMED: usize = 4;
+
+impl Cluster<'_> {
+    pub(super) fn add_remedy(&self, account: &mut Account, remedy: &Remedy) {
+        if *remedy == Remedy::Nothing {
+            // In a merge, the data of another cluster can be what is missing.
+            let nodes = self.among(&self.world.everyone(), |node| self.world.has_lost_data(node.id()));
+            account.claims.extend(about(nodes, |nodes| Claim::DiskLoss { nodes }));
+        } else {
+            account.claims.extend(self.disk_loss());
+        }
+        match remedy {
+            Remedy::Repair(faults) => account.advise(self.world, faults),
+            Remedy::RiskyRepair(faults) => {
+                account.advise(self.world, faults);
+                account.claims.push(Claim::Note(Note::Risk));
+            }
+            Remedy::Nothing => account.claims.push(Claim::BeyondRepair),
+            Remedy::Unknown => {}
+        }
+    }
+
+    pub(super) fn disk_loss(&self) -> Option<Claim> {
+        let lacking = self.members.without(&self.world.complete_nodes(self.id).map(Node::id).collect());
+        about(self.among(&lacking, |node| self.world.has_lost_data(node.id())), |nodes| Claim::DiskLoss {
+            nodes,
+        })
+    }
+
+    /// What makes a step take much longer than usual.
+    pub(super) fn delays(&self) -> Vec<Claim> {
+        let timeout_us = self.world.settings().timing.election.max_us;
+        let mut receivers = NodeSet::new();
+        for flight in self.world.flights().filter(|flight| flight.fate == Fate::Arrives) {
+            if let Cargo::Message(message) = &flight.cargo
+                && matches!(message.body, Body::InstallSnapshot { .. })
+                && self.members.contains(message.to)
+                && flight.way_us() > timeout_us
+            {
+                receivers.insert(message.to);
+            }
+        }
+        let is_slow = |node: &Node| {
+            self.world.environment().disk_of(node.id()).is_some_and(|write| write.max_us > timeout_us)
+        };
+        let snapshot = about(receivers, |nodes| Claim::SlowSnapshot { nodes });
+        let disk = about(self.among(&self.members, is_slow), |nodes| Claim::SlowDisk { nodes });
+        snapshot.into_iter().chain(disk).collect()
+    }
+
+    pub(super) fn not_member(&self, node: &Node) -> Option<Claim> {
+        if self.members.contains(node.id()) { None } else { Some(Claim::NotMember { node: node.id() }) }
+    }
+
+    /// The members that do not take part.
+    pub(super) fn absences(&self, leader: NodeId) -> Vec<Claim> {
+        let absent = self.members.without(&self.contacts(leader));
+        let down = self.among(&absent, |node| !self.is_up(node.id()));
+        let paused = self.among(&absent, |node| self.world.is_paused(node.id()));
+        let cut_off = absent.without(&down).without(&paused);
+        let mut claims = Vec::new();
+        claims.extend(about(down, Claim::Down));
+        claims.extend(about(paused, Claim::Paused));
+        claims.extend(about(cut_off, |nodes| Claim::OutOfReach { leader, nodes }));
+        claims
+    }
+}
+
+impl Account {
+    /// Adds the faults that no claim has named yet, and the advice.
+    fn advise(&mut self, world: &World, faults: &[Fault]) {
+        let mut down = NodeSet::new();
+        let mut paused = NodeSet::new();
+        let has_told_cut =
+            self.claims.iter().any(|claim| matches!(claim, Claim::Reach { .. } | Claim::Partitioned { .. }));
+        for &fault in faults {
+            match fault {
+                Fault::Down(node) => _ = down.insert(node),
+                Fault::Paused(node) => _ = paused.insert(node),
+                Fault::Cut { .. } if has_told_cut => {}
+                Fault::Cut { .. }
+                    if world.partition().is_none() && world.cut_links().count() <= LINKS_NAMED =>
+                {
+                    self.claims.push(Claim::CutLinks(world.cut_links().collect()));
+                }
+                Fault::ManagerDown if matches!(self.topic, Topic::Manager(_)) => {}
+                _ => self.claims.push(Claim::Cause(fault)),
+            }
+        }
+        match self.topic {
+            Topic::AllDown => down = NodeSet::new(),
+            Topic::LeaderDown { leader } => _ = down.remove(leader),
+            Topic::LeaderPaused { leader } => _ = paused.remove(leader),
+            _ => {}
+        }
+        for claim in &self.claims {
+            match claim {
+                Claim::Up { need, .. } => down = down.without(&need.quorum.voters()),
+                Claim::Down(nodes) => down = down.without(nodes),
+                Claim::Paused(nodes) => paused = paused.without(nodes),
+                _ => {}
+            }
+        }
+        self.claims.extend(about(down, Claim::Down));
+        self.claims.extend(about(paused, Claim::Paused));
+        self.claims.push(Claim::Advice(faults.to_vec()));
+    }
+}
