@@ -15,8 +15,8 @@ use recraft_telling::words::lists::sentence;
 use recraft_words::punctuation::paragraph;
 use recraft_words::{NodeNames, t};
 
-use super::Session;
 use super::commands::OWN_CLIENTS;
+use super::{Selection, Session};
 
 impl Session {
     /// What pictures and sentences call the nodes of this run.
@@ -72,12 +72,19 @@ impl Session {
     }
 
     pub fn headline(&self) -> Now {
-        Now::diagnosed(self.world(), &self.record.diagnosis)
+        Now::diagnosed(self.world(), &self.record.diagnosis, self.selected_cluster())
+    }
+
+    const fn selected_cluster(&self) -> Option<ClusterId> {
+        match self.selected.item {
+            Some(Selection::Cluster(cluster)) => Some(cluster),
+            _ => None,
+        }
     }
 
     /// The first node that the headline advises to restart.
     pub fn advised_restart(&self) -> Option<NodeId> {
-        let account = headline(self.world(), &self.record.diagnosis)?;
+        let account = headline(self.world(), &self.record.diagnosis, self.selected_cluster())?;
         let faults = account
             .claims
             .iter()

@@ -24,13 +24,13 @@ pub struct Now {
 impl Now {
     #[must_use]
     pub fn of(world: &World) -> Self {
-        Self::diagnosed(world, &Diagnosis::of(world))
+        Self::diagnosed(world, &Diagnosis::of(world), None)
     }
 
     /// The same, for a caller that keeps the diagnosis from one moment to the next.
     #[must_use]
-    pub fn diagnosed(world: &World, diagnosis: &Diagnosis) -> Self {
-        let Some(account) = headline(world, diagnosis) else { return Self::default() };
+    pub fn diagnosed(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId>) -> Self {
+        let Some(account) = headline(world, diagnosis, selected) else { return Self::default() };
         let mut what = account.topic.words(world.names());
         if world.lineage().iter().count() > 1 && !account.topic.needs_no_cluster() {
             what = t!("{cluster}: {what}", cluster = account.cluster, what);
@@ -39,9 +39,9 @@ impl Now {
     }
 }
 
-/// The claims of the headline. `None` for a world without clusters.
+/// The claims of the headline. A `selected` cluster comes first if it is stuck. `None` for a world without clusters.
 #[must_use]
-pub fn headline(world: &World, diagnosis: &Diagnosis) -> Option<Account> {
+pub fn headline(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId>) -> Option<Account> {
     let live: Vec<ClusterId> = world.lineage().live().map(|record| record.cluster).collect();
     let worst = *live
         .iter()
@@ -57,6 +57,11 @@ pub fn headline(world: &World, diagnosis: &Diagnosis) -> Option<Account> {
         let evidence =
             Claim::Evidence { violation: violation.clone(), is_past: world.now_us() > first.at_us };
         return of_run(Topic::Violation(violation), vec![evidence]);
+    }
+    if let Some(cluster) = selected
+        && diagnosis.is_stuck(cluster)
+    {
+        return Some(Account::diagnosed(world, cluster, diagnosis));
     }
     let is_calm = !diagnosis.is_stuck(worst) && matches!(Phase::of(world, worst), Phase::Leading { .. });
     let mut account = match latest_step(world, diagnosis, is_calm) {

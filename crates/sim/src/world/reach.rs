@@ -45,6 +45,12 @@ impl World {
             .filter(move |other| self.link_works(node, other.id()) && self.link_works(other.id(), node))
     }
 
+    /// Whether no rule is changed or switched off.
+    #[must_use]
+    pub fn follows_the_papers(&self) -> bool {
+        self.rules.is_none() && self.settings.mistakes.is_empty()
+    }
+
     /// Whether a reader has changed one of these rules.
     #[must_use]
     pub fn changes_any(&self, rules: &[Rule]) -> bool {

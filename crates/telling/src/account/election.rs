@@ -2,9 +2,10 @@
 
 use std::cmp::Reverse;
 
-use recraft_protocol::message::Candidacy;
+use recraft_protocol::message::{Body, Candidacy};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{EpochTerm, NodeSet};
+use recraft_sim::flight::{Cargo, Flight};
 use recraft_sim::steps::phase::contenders;
 use recraft_sim::steps::{Phase, TenureEnd};
 
@@ -29,6 +30,7 @@ impl Cluster<'_> {
                 None if !self.is_up(leader) => {
                     topic = Topic::LeaderDown { leader };
                     if !self.is_stuck
+                        && !self.world.flights().any(starts_election)
                         && self
                             .world
                             .active_nodes()
@@ -124,7 +126,7 @@ impl Cluster<'_> {
             let quorum = candidate.election_quorum();
             quorum.is_met_by(&self.among(&quorum.voters(), may_vote).union(&votes_of(candidate)))
         };
-        self.follows_the_papers() && !self.world.nodes_in(self.id).any(has_chance)
+        self.world.follows_the_papers() && !self.world.nodes_in(self.id).any(has_chance)
     }
 
     pub(super) fn votes(&self, candidate: &Node) -> Claim {
@@ -160,4 +162,8 @@ fn votes_of(node: &Node) -> NodeSet {
 pub(super) fn refusals(node: &Node) -> Option<Claim> {
     let Role::Candidate { votes, refusals } = node.role() else { return None };
     about(refusals.without(votes), |voters| Claim::Refused { candidate: node.id(), voters })
+}
+
+fn starts_election(flight: &Flight) -> bool {
+    matches!(&flight.cargo, Cargo::Message(message) if message.body == Body::TimeoutNow)
 }

@@ -30,7 +30,7 @@ impl Cluster<'_> {
                 account.claims.push(Claim::Note(Note::Risk));
             }
             Remedy::Nothing => account.claims.push(Claim::BeyondRepair),
-            Remedy::Unknown => {}
+            Remedy::Unknown => account.claims.extend(self.delays()),
         }
     }
 
@@ -47,7 +47,7 @@ impl Cluster<'_> {
         let mut receivers = NodeSet::new();
         for flight in self.world.flights().filter(|flight| flight.fate == Fate::Arrives) {
             if let Cargo::Message(message) = &flight.cargo
-                && matches!(message.body, Body::InstallSnapshot { .. })
+                && matches!(message.body, Body::InstallSnapshot { .. } | Body::PartSnapshot { .. })
                 && self.members.contains(message.to)
                 && flight.way_us() > timeout_us
             {

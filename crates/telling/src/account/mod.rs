@@ -133,10 +133,6 @@ impl<'a> Cluster<'a> {
     fn contacts(&self, id: NodeId) -> NodeSet {
         self.world.contacts(id).map(Node::id).collect()
     }
-
-    fn follows_the_papers(&self) -> bool {
-        self.world.changed_rules().is_none() && self.world.settings().mistakes.is_empty()
-    }
 }
 
 /// The node whose configuration counts as that of the cluster: its leader, or else the node with the most up-to-date log.

@@ -20,14 +20,18 @@ impl Cluster<'_> {
         match news.clone() {
             // The next step of a reconfiguration can change the quorum before a later entry is committed.
             News::Request { .. } if self.is_changing_quorum() => None,
-            News::Request { .. } => self.replicates(working_leader()?),
+            News::Request { .. } => {
+                let mut account = self.replicates(working_leader()?)?;
+                account.claims.extend(self.delays());
+                Some(account)
+            }
             News::Answer(_) => Some(self.leads(working_leader()?)),
             News::TransferFailed { leader, to } => {
                 Some(self.says(Topic::TransferFailed { leader, to }, self.absences(leader)))
             }
             News::SplitVote => Some(self.account()),
             News::Challenge { .. } => self.challenge(working_leader()?),
-            News::Overwrite { nodes, first } if self.follows_the_papers() => {
+            News::Overwrite { nodes, first } if self.world.follows_the_papers() => {
                 with_note(Topic::Overwrite { nodes, first }, Note::Conflict)
             }
             News::Overwrite { nodes, first } => {

@@ -49,7 +49,7 @@ impl Cluster<'_> {
             return self.says(Topic::Coordinates { leader, clusters, is_successor }, claims);
         }
         let mut claims = Vec::new();
-        if self.follows_the_papers() {
+        if self.world.follows_the_papers() {
             claims.push(Claim::Note(Note::NotAlone));
         }
         let is_aborted = self.world.is_aborted(plan.txid);

@@ -17,7 +17,10 @@ impl Cluster<'_> {
         if !is_any_up(&self.members) && !is_any_up(&of_any_configuration) {
             let mut claims = Vec::new();
             if self.world.committed_up_to(self.id) > 0
-                && self.world.complete_nodes(self.id).any(|node| self.members.contains(node.id()))
+                && self
+                    .world
+                    .complete_nodes(self.id)
+                    .any(|node| self.members.contains(node.id()) && node.exchange().is_none())
             {
                 claims.push(Claim::Note(Note::OnDisks));
             }

@@ -38,7 +38,7 @@ impl Fault {
     pub(super) fn all(world: &World) -> Vec<Self> {
         let mut faults = Vec::new();
         let settings = world.settings();
-        if world.changed_rules().is_some() || !settings.mistakes.is_empty() {
+        if !world.follows_the_papers() {
             faults.push(Self::Rules);
         }
         if settings.timing != Timing::default() {

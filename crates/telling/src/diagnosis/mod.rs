@@ -19,7 +19,7 @@ use recraft_sim::world::World;
 
 pub use fault::Fault;
 pub use remedy::Remedy;
-pub(crate) use remedy::with_partners;
+pub(crate) use trial::with_partners;
 use trial::{Trial, commits};
 
 /// For how many election timeouts a diagnosis without a stuck cluster holds at most.
@@ -40,29 +40,21 @@ pub struct Diagnosis {
 impl Diagnosis {
     #[must_use]
     pub fn of(world: &World) -> Self {
-        let until_us = world.now_us() + TIMEOUTS_VALID * world.settings().timing.election.max_us;
         let mut diagnosis = Self {
-            valid_us: world.now_us()..until_us,
+            valid_us: world.now_us()..u64::MAX,
             commands: world.steps().commands(),
             ..Self::default()
         };
-        let mut open: Vec<ClusterId> = world.lineage().live().map(|record| record.cluster).collect();
-        open.retain(|&cluster| !has_progressed(world, world, cluster));
-        if open.is_empty() {
-            return diagnosis;
-        }
-        let mut trial = Trial::new(world, if world.is_held() { &[Fault::Held] } else { &[] });
-        while !open.iter().all(|&cluster| trial.is_hopeless(cluster)) && trial.advance() {
-            open.retain(|&cluster| !has_progressed(world, &trial.world, cluster));
-            if trial.is_waiting_for_data(world.now_us()) {
-                break;
+        for record in world.lineage().live() {
+            if let Some(until_us) = stuck_until(world, record.cluster) {
+                diagnosis.valid_us.end = diagnosis.valid_us.end.min(until_us);
+                diagnosis.stuck.insert(record.cluster, OnceCell::new());
             }
         }
-        open.retain(|&cluster| trial.has_waited_enough() || trial.lacks_quorum(cluster));
-        if !open.is_empty() {
-            let is_final = open.iter().all(|&cluster| trial.is_hopeless(cluster));
-            diagnosis.valid_us.end = if is_final { u64::MAX } else { trial.world.now_us() };
-            diagnosis.stuck = open.into_iter().map(|cluster| (cluster, OnceCell::new())).collect();
+        if diagnosis.stuck.is_empty() {
+            diagnosis.valid_us.end =
+                world.now_us() + TIMEOUTS_VALID * world.settings().timing.election.max_us;
+        } else {
             diagnosis.world = Some(Box::new(world.clone()));
         }
         diagnosis
@@ -88,6 +80,29 @@ impl Diagnosis {
         let world = self.world.as_ref()?;
         Some(self.stuck.get(&cluster)?.get_or_init(|| Remedy::search(world, cluster)))
     }
+}
+
+/// Until when a cluster is known to be stuck. `None` if it makes progress, is only slow, or is too large for a trial.
+fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
+    if has_progressed(world, world, cluster) {
+        return None;
+    }
+    let mut trial = Trial::new(world, cluster, if world.is_held() { &[Fault::Held] } else { &[] });
+    while trial.advance() {
+        if has_progressed(world, &trial.world, cluster) {
+            return None;
+        }
+        if trial.is_hopeless(cluster) {
+            return Some(u64::MAX);
+        }
+        // A snapshot can end a step or an exchange of data. It cannot give a leader its quorum.
+        if trial.is_waiting_for_data() {
+            let lacks_quorum =
+                matches!(Phase::of(&trial.world, cluster), Phase::Stuck | Phase::Stalled { .. });
+            return if lacks_quorum { Some(trial.world.now_us()) } else { None };
+        }
+    }
+    if trial.has_waited_enough() || trial.lacks_quorum(cluster) { Some(trial.world.now_us()) } else { None }
 }
 
 /// Whether a cluster has got what it waited for at the start.

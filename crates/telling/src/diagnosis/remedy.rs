@@ -1,6 +1,5 @@
 //! Searches for advice: it repairs all faults in a copy of the world, and then leaves out the repairs that are not needed.
 
-use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
@@ -8,7 +7,7 @@ use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
 use super::Fault;
-use super::trial::{Trial, commits};
+use super::trial::{Trial, after_repair, commits, with_partners};
 
 /// In how many further trials advice must work. People follow it a while later, so it must not depend on luck.
 const CONFIRMATIONS: u64 = 32;
@@ -48,7 +47,8 @@ impl Remedy {
 
     /// Searches among the repairs of these faults.
     fn among(world: &World, cluster: ClusterId, all: Vec<Fault>) -> Self {
-        let mut search = Search { world, clusters: with_partners(world, cluster), effort: 0 };
+        let mut search =
+            Search { world, cluster, is_patient: true, clusters: with_partners(world, cluster), effort: 0 };
         let mut verdict = search.attempt(world, &all);
         // If a partner in a merge is beyond repair, the cluster itself may still be freed.
         if verdict != Some(true) && search.clusters.len() > 1 {
@@ -72,6 +72,9 @@ impl Remedy {
 
 struct Search<'a> {
     world: &'a World,
+    cluster: ClusterId,
+    /// Whether trials wait for slow snapshots. They stop doing so as soon as a quick repair is known.
+    is_patient: bool,
     /// The clusters that must work again.
     clusters: SmallSet<ClusterId>,
     /// The work of all trials so far.
@@ -109,7 +112,7 @@ impl Search<'_> {
         if self.world.cut_links().next().is_none() {
             return false;
         }
-        let after = Trial::new(self.world, repaired).world;
+        let after = after_repair(self.world, repaired);
         let mut members = NodeSet::new();
         for view in self.clusters.iter().filter_map(|&cluster| after.cluster(cluster)) {
             members = members.union(&view.configuration.members);
@@ -120,7 +123,7 @@ impl Search<'_> {
 
     /// Whether these repairs also help at later moments, and with other random numbers.
     fn helps_later(&mut self, faults: &[Fault]) -> bool {
-        let mut waiting = Trial::new(self.world, &[]);
+        let mut waiting = Trial::new(self.world, self.cluster, &[]);
         for nth in 0..CONFIRMATIONS {
             if self.effort >= EFFORT_MAX {
                 break;
@@ -134,9 +137,16 @@ impl Search<'_> {
     }
 
     fn attempt(&mut self, start: &World, repaired: &[Fault]) -> Option<bool> {
-        let mut trial = Trial::new(start, repaired);
-        let verdict = recover(&mut trial, start, &self.clusters);
+        let mut trial = Trial::new(start, self.cluster, repaired);
+        let verdict = recover(&mut trial, start, &self.clusters, self.is_patient);
         self.effort += trial.world.effort() - start.effort();
+        // With a broken rule, a repair can do harm. Then the advice must restore the rule.
+        if trial.world.checks().violations().count() > start.checks().violations().count() {
+            return Some(false);
+        }
+        if verdict == Some(true) && !trial.is_late() {
+            self.is_patient = false;
+        }
         verdict
     }
 }
@@ -146,11 +156,12 @@ fn is_risky(world: &World, cluster: ClusterId, repaired: &[Fault]) -> bool {
     if !world.everyone().iter().any(|node| world.has_lost_data(node)) {
         return false;
     }
-    let after = Trial::new(world, repaired).world;
-    let complete: NodeSet = after.complete_nodes(cluster).map(Node::id).collect();
-    after.active_nodes().any(|node| {
-        node.cluster() == Some(cluster) && !complete.contains(node.id()) && after.is_electable(node, cluster)
-    })
+    let after = after_repair(world, repaired);
+    let complete: NodeSet = world.complete_nodes(cluster).map(Node::id).collect();
+    // A member that has not entered the cluster yet gets the entries before its start by a pull.
+    let has_own_entries = world.checks().committed_entry(cluster, world.committed_up_to(cluster)).is_some();
+    has_own_entries
+        && after.active_nodes().any(|node| !complete.contains(node.id()) && after.is_electable(node, cluster))
 }
 
 /// These faults, without those whose repair would put committed entries at risk. Nodes that have lost data are the first to stay away.
@@ -168,23 +179,14 @@ fn safe_to_repair(world: &World, cluster: ClusterId, mut faults: Vec<Fault>) -> 
     faults
 }
 
-/// A cluster, and those with which a node plans to merge it. A merge that lacks one of them ends only if another happens to vote no.
-pub(crate) fn with_partners(world: &World, cluster: ClusterId) -> SmallSet<ClusterId> {
-    let mut clusters = SmallSet::from_iter([cluster]);
-    for server in world.servers() {
-        if let Stage::MergePrepared(plan) = &server.node_or_disk().configuration().stage
-            && plan.participant(cluster).is_some()
-            && !world.is_aborted(plan.txid)
-        {
-            clusters.extend(plan.participants.iter().map(|part| part.cluster));
-        }
-    }
-    clusters
-}
-
 /// Whether these clusters finish their reconfigurations and answer a write in a trial. If they split or merge, all their
 /// new clusters must do so. `None` if the trial was too much work.
-fn recover(trial: &mut Trial, start: &World, clusters: &SmallSet<ClusterId>) -> Option<bool> {
+fn recover(
+    trial: &mut Trial,
+    start: &World,
+    clusters: &SmallSet<ClusterId>,
+    is_patient: bool,
+) -> Option<bool> {
     if trial.world.is_held() || clusters.iter().any(|&cluster| trial.lacks_quorum(cluster)) {
         return Some(false);
     }
@@ -206,7 +208,7 @@ fn recover(trial: &mut Trial, start: &World, clusters: &SmallSet<ClusterId>) -> 
             }
             break;
         }
-        if heirs.iter().any(|&heir| trial.is_hopeless(heir)) {
+        if heirs.iter().any(|&heir| trial.is_hopeless(heir)) || (!is_patient && trial.is_waiting_for_data()) {
             return Some(false);
         }
     }

@@ -3,9 +3,11 @@
 use recraft_protocol::config::Stage;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::message::Body;
-use recraft_protocol::types::{ClientId, ClusterId};
+use recraft_protocol::node::{Node, Role};
+use recraft_protocol::table::SmallSet;
+use recraft_protocol::types::{ClientId, ClusterId, NodeSet};
 use recraft_sim::command::Command;
-use recraft_sim::flight::{Cargo, Fate, Flight};
+use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId};
 use recraft_sim::steps::Phase;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
@@ -25,44 +27,70 @@ const WRITER: ClientId = ClientId(u32::MAX);
 
 pub(super) struct Trial {
     pub(super) world: World,
-    /// The longest election timeout of the nodes, or their time for a retry if that is longer.
+    start_us: u64,
+    /// The nodes on which the cluster depends. What is slow elsewhere does not prolong the trial.
+    nodes: NodeSet,
+    /// The median of their longest election timeouts, or of their times for a retry if those are longer.
     timeout_us: u64,
-    /// When the messages from the start of the trial have arrived.
+    /// When the messages and the disk writes from the start of the trial have ended.
     arrived_us: u64,
     /// The wait counts from this time. It moves on while snapshots travel, which can take much longer than an election.
     busy_until_us: u64,
+    /// When the last snapshot arrives that takes longer than a timeout.
+    slow_until_us: u64,
+    /// How many messages had been sent at the last look.
+    messages_seen: u64,
     effort_max: u64,
 }
 
 impl Trial {
-    /// Starts a trial in which these faults are repaired.
-    pub(super) fn new(start: &World, repaired: &[Fault]) -> Self {
-        let mut world = start.clone().without_checks().without_record();
-        for fault in repaired {
-            for command in fault.repair(&world) {
-                // It fails only if the fault has gone by itself.
-                let _ = world.command(command);
-            }
-        }
+    /// Starts a trial for a cluster, in which these faults are repaired.
+    pub(super) fn new(start: &World, cluster: ClusterId, repaired: &[Fault]) -> Self {
+        let world = after_repair(start, repaired);
+        let nodes = involved(&world, cluster);
         let timeout_of = |node| {
             let timing = world.settings_of(node).timing;
             world.by_clock(node, timing.election.max_us.max(timing.retry_us))
         };
-        let timeout_us = world.everyone().iter().map(timeout_of).fold(LOOKS_PER_TIMEOUT, u64::max);
-        let arrived_us = world
-            .flights()
-            .filter(|flight| arrives(flight))
-            .map(|flight| flight.due_us)
-            .fold(world.now_us(), u64::max);
+        let mut timeouts: Vec<u64> = nodes.iter().map(timeout_of).collect();
+        timeouts.sort_unstable();
+        let timeout_us = timeouts.get(timeouts.len() / 2).copied().unwrap_or(0).max(LOOKS_PER_TIMEOUT);
+        let start_us = world.now_us();
+        let arrivals =
+            world.flights().filter(|flight| arrives_at(flight, &nodes)).map(|flight| flight.due_us);
+        let disks = nodes
+            .iter()
+            .filter(|&node| world.is_writing(node))
+            .filter_map(|node| start.environment().disk_of(node));
+        let arrived_us = arrivals.chain(disks.map(|write| start_us + write.max_us)).fold(start_us, u64::max);
+        let messages_seen = world.flights().next().map_or(world.messages_sent(), |oldest| oldest.id.0 - 1);
         let effort_max = world.effort() + EFFORT_MAX;
-        Self { world, timeout_us, arrived_us, busy_until_us: arrived_us, effort_max }
+        Self {
+            world,
+            start_us,
+            nodes,
+            timeout_us,
+            arrived_us,
+            busy_until_us: arrived_us,
+            slow_until_us: 0,
+            messages_seen,
+            effort_max,
+        }
     }
 
     /// Runs on for a moment. Returns `false` if the trial has ended.
     pub(super) fn advance(&mut self) -> bool {
-        for flight in self.world.flights().filter(|flight| brings_snapshot(&self.world, flight)) {
-            self.busy_until_us = self.busy_until_us.max(flight.due_us);
+        for flight in (self.messages_seen + 1..=self.world.messages_sent())
+            .filter_map(|id| self.world.flight(FlightId(id)))
+        {
+            if arrives_at(flight, &self.nodes) && brings_snapshot(&self.world, flight) {
+                self.busy_until_us = self.busy_until_us.max(flight.due_us);
+                if flight.way_us() > self.timeout_us {
+                    self.slow_until_us = self.slow_until_us.max(flight.due_us);
+                }
+            }
         }
+        self.messages_seen = self.world.messages_sent();
         if self.has_waited_enough() {
             return false;
         }
@@ -100,12 +128,14 @@ impl Trial {
         self.world.now_us() >= self.busy_until_us + TIMEOUTS_WAITED * self.timeout_us
     }
 
-    /// Whether the usual wait since `start_us` is over, and a slow snapshot is still on its way. That is a delay, not a standstill.
-    pub(super) fn is_waiting_for_data(&self, start_us: u64) -> bool {
-        let is_slow =
-            |flight: &Flight| flight.way_us() > self.timeout_us && brings_snapshot(&self.world, flight);
-        self.world.now_us() >= start_us + TIMEOUTS_WAITED * self.timeout_us
-            && self.world.flights().any(is_slow)
+    /// Whether the usual wait is over.
+    pub(super) const fn is_late(&self) -> bool {
+        self.world.now_us() >= self.start_us + TIMEOUTS_WAITED * self.timeout_us
+    }
+
+    /// Whether the trial goes on only because of a slow snapshot.
+    pub(super) const fn is_waiting_for_data(&self) -> bool {
+        self.is_late() && self.world.now_us() < self.slow_until_us
     }
 
     /// Whether the nodes have had time to react to what happened at this time.
@@ -127,8 +157,51 @@ impl Trial {
     }
 }
 
-fn arrives(flight: &Flight) -> bool {
-    flight.fate == Fate::Arrives && !flight.is_held()
+/// A copy of the world without these faults. It keeps its checks only if a rule is broken, because they take time.
+pub(super) fn after_repair(start: &World, repaired: &[Fault]) -> World {
+    let mut world = start.clone().without_record();
+    if world.follows_the_papers() || repaired.contains(&Fault::Rules) {
+        world = world.without_checks();
+    }
+    for fault in repaired {
+        for command in fault.repair(&world) {
+            // It fails only if the fault has gone by itself.
+            let _ = world.command(command);
+        }
+    }
+    world
+}
+
+/// A cluster, and those with which a node plans to merge it. A merge that lacks one of them ends only if another happens to vote no.
+pub(crate) fn with_partners(world: &World, cluster: ClusterId) -> SmallSet<ClusterId> {
+    let mut clusters = SmallSet::from_iter([cluster]);
+    for server in world.servers() {
+        if let Stage::MergePrepared(plan) = &server.node_or_disk().configuration().stage
+            && plan.participant(cluster).is_some()
+            && !world.is_aborted(plan.txid)
+        {
+            clusters.extend(plan.participants.iter().map(|part| part.cluster));
+        }
+    }
+    clusters
+}
+
+/// The nodes and members of a cluster, of its partners in a merge, and of the clusters from which they came.
+fn involved(world: &World, cluster: ClusterId) -> NodeSet {
+    let mut nodes = NodeSet::new();
+    for record in with_partners(world, cluster).iter().filter_map(|&partner| world.lineage().get(partner)) {
+        nodes = nodes.union(&record.members);
+        for view in record.parents.iter().chain([&record.cluster]).filter_map(|&id| world.cluster(id)) {
+            nodes = nodes.union(&view.nodes).union(&view.configuration.members);
+        }
+    }
+    nodes
+}
+
+fn arrives_at(flight: &Flight, nodes: &NodeSet) -> bool {
+    matches!(flight.to, Endpoint::Node(node) if nodes.contains(node))
+        && flight.fate == Fate::Arrives
+        && !flight.is_held()
 }
 
 /// A snapshot for a node that cannot answer is sent again and again, so it is not worth waiting for.
@@ -137,16 +210,25 @@ fn brings_snapshot(world: &World, flight: &Flight) -> bool {
     matches!(
         message.body,
         Body::InstallSnapshot { .. } | Body::PulledSnapshot { .. } | Body::PartSnapshot { .. }
-    ) && arrives(flight)
-        && world.contacts(message.from).any(|node| node.id() == message.to)
+    ) && world.contacts(message.from).any(|node| node.id() == message.to)
 }
 
-/// Whether the leader has committed an entry of its own since the start, or has none left to commit.
+/// Whether the leader has committed an entry of its own since the start, or has none to commit and gets answers.
 pub(super) fn commits(start: &World, world: &World, cluster: ClusterId) -> bool {
     let Some(leader) = latest_leader(world, cluster) else { return false };
     let last = leader.log().last();
     if last.index == leader.commit() || last.at < leader.at() {
-        return true;
+        return is_answered(leader);
     }
     leader.has_committed_in_term() && leader.commit() > start.committed_up_to(cluster)
+}
+
+/// Whether a quorum has answered the leader within the last election timeout.
+fn is_answered(leader: &Node) -> bool {
+    let Role::Leader(leading) = leader.role() else { return false };
+    let timing = leader.settings().timing;
+    let answering = leading.progress.iter().filter(|(_, progress)| {
+        u64::from(progress.silent_beats) * timing.heartbeat_us <= timing.election.max_us
+    });
+    leader.commit_quorum().is_met_by(&answering.map(|(&node, _)| node).chain([leader.id()]).collect())
 }

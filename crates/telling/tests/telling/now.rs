@@ -184,6 +184,13 @@ fn several_clusters_share_one_text_until_one_loses_its_majority() {
         run.command(Command::Crash { node });
     }
     assert_eq!(headline(&run), "c3: No majority: new writes cannot be committed");
+    run.run_ms(1_000);
+    for node in [1, 2] {
+        run.command(Command::Crash { node: NodeId(node) });
+    }
+    assert!(Now::of(&run.world).why.ends_with("Restart n1. c3 needs your help."));
+    let selected = Now::diagnosed(&run.world, &Diagnosis::of(&run.world), Some(ClusterId(3)));
+    assert!(selected.why.ends_with("Restart n4."), "{selected:?}");
 }
 
 #[test]

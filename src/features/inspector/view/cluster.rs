@@ -7,7 +7,9 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_sim::command::Command;
 use recraft_telling::words::keys::keys_alone;
+use recraft_telling::words::lists;
 use recraft_telling::words::reconfiguration;
+use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
@@ -73,7 +75,7 @@ fn list(items: impl Iterator<Item = Html>) -> Html {
 }
 
 fn facts(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
-    let Configuration { members, quorum, ranges, .. } = &card.config;
+    let Configuration { members, ranges, .. } = &card.config;
     el("dl")
         .class("facts")
         .child(fact(t!("Members"), list(members.iter().map(|node| node_link(on, node, names)))))
@@ -82,7 +84,7 @@ fn facts(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
             card.leader
                 .map_or_else(|| span("dim").child(t!("none")).into(), |node| node_link(on, node, names)),
         ))
-        .child(fact(t!("Quorum"), t!("{quorum} of {members}", quorum, members = members.len())))
+        .child(fact(t!("Quorum"), quorums(card, names)))
         // Before the first split or merge, there is only one epoch, and the cluster owns all keys.
         .child((card.epoch > 0).then(|| fact(t!("Epoch"), card.epoch)))
         .child((card.epoch > 0 || card.candidates.len() > 1).then(|| fact(t!("Keys"), keys_alone(ranges))))
@@ -90,6 +92,22 @@ fn facts(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
             fact(t!("Created from"), list(card.parents.iter().map(|&parent| cluster_link(on, parent))))
         }))
         .into()
+}
+
+/// During a split, elections and commits have different quorums.
+fn quorums(card: &ClusterCard, names: &NodeNames) -> String {
+    let to_elect = lists::quorum(&card.config.election_quorum(), names);
+    if !matches!(card.config.stage, Stage::SplitEntering(_) | Stage::SplitLeaving(_)) {
+        return to_elect;
+    }
+    let mut lines = vec![t!("to elect: {quorum}", quorum = to_elect)];
+    if let Some(leader) = card.leader {
+        lines.push(t!(
+            "to commit: {quorum}",
+            quorum = lists::quorum(&card.config.commit_quorum(leader), names)
+        ));
+    }
+    lines.join(signs().semicolon)
 }
 
 fn descendants(card: &ClusterCard, on: &Callback<Msg>) -> Html {

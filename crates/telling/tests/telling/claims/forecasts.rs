@@ -31,6 +31,14 @@ fn becomes(world: &mut World, within_us: u64, condition: impl Fn(&World) -> bool
     false
 }
 
+fn repair(world: &mut World, faults: &[Fault]) {
+    for fault in faults {
+        for command in fault.repair(world) {
+            let _ = world.command(command);
+        }
+    }
+}
+
 const fn is_reason(claim: &Claim) -> bool {
     matches!(
         claim,
@@ -146,16 +154,27 @@ impl Witness<'_> {
     pub(super) fn is_freed_by(&self, faults: &[Fault]) -> bool {
         let mut world = self.copy().reseeded(self.seed);
         world.run_until(world.now_us() + self.seed % SECOND_US);
-        for fault in faults {
-            for command in fault.repair(&world) {
-                let _ = world.command(command);
-            }
-        }
+        repair(&mut world, faults);
         let has_finished = |world: &World| {
             world.lineage().has_ended(self.cluster)
                 || self.leaders(world).any(|leader| leader.configuration().stage == Stage::Stable)
         };
         self.applies_write(&mut world, 60 * SECOND_US) && becomes(&mut world, 60 * SECOND_US, has_finished)
+    }
+
+    /// Whether no node without a committed entry becomes leader of the cluster after these repairs.
+    pub(super) fn is_safe_after(&self, faults: &[Fault]) -> bool {
+        let mut world = self.copy().reseeded(self.seed);
+        repair(&mut world, faults);
+        let index = world.checks().ever_committed(self.cluster);
+        let Some(entry) = world.checks().committed_entry(self.cluster, index) else { return true };
+        let lacks_entry = |node: &Node| {
+            !self.leads(node.id())
+                && node.at() >= entry.at
+                && !node.log().holds(entry)
+                && node.log().base().index < index
+        };
+        !becomes(&mut world, 2 * SECOND_US, |world| self.leaders(world).any(lacks_entry))
     }
 
     pub(super) fn is_beyond_repair(&self) -> bool {

@@ -19,7 +19,7 @@ use recraft_sim::rng::Rng;
 use recraft_sim::steps::{Phase, StepKind};
 use recraft_sim::world::World;
 use recraft_telling::account::Account;
-use recraft_telling::claims::Claim;
+use recraft_telling::claims::{Claim, Note};
 use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::now::headline;
 use recraft_words::NUMBERS;
@@ -108,7 +108,7 @@ impl Audit {
             .filter(|record| record.ended_us.is_none() || world.cluster(record.cluster).is_some());
         let mut accounts: Vec<Account> =
             shown.map(|record| Account::diagnosed(world, record.cluster, diagnosis)).collect();
-        let headline = headline(world, diagnosis).expect("a cluster");
+        let headline = headline(world, diagnosis, None).expect("a cluster");
         if !accounts.contains(&headline) {
             accounts.push(headline);
         }
@@ -117,6 +117,11 @@ impl Audit {
             self.note("recorded phase".into(), is_recorded(world, account), world, account);
             self.note(kind("Topic", &account.topic), witness.confirms_topic(&account.topic), world, account);
             for claim in &account.claims {
+                if let Claim::Advice(faults) = claim
+                    && !account.claims.contains(&Claim::Note(Note::Risk))
+                {
+                    self.note("safe advice".into(), witness.is_safe_after(faults), world, account);
+                }
                 let kind =
                     if let Claim::Note(note) = claim { kind("Note", note) } else { kind("Claim", claim) };
                 self.note(kind, witness.confirms(claim, &account.topic), world, account);

@@ -88,7 +88,7 @@ impl Witness<'_> {
             Claim::SlowSnapshot { nodes } => nodes.iter().all(|node| {
                 world.flights().any(|flight| {
                     let Cargo::Message(message) = &flight.cargo else { return false };
-                    message.to == node && matches!(message.body, Body::InstallSnapshot { .. }) && flight.due_us - flight.sent_us > timeout_us
+                    message.to == node && matches!(message.body, Body::InstallSnapshot { .. } | Body::PartSnapshot { .. }) && flight.due_us - flight.sent_us > timeout_us
                 })
             }),
             Claim::SlowDisk { nodes } => nodes.iter().all(|node| world.environment().disk_of(node).unwrap().max_us > timeout_us),
@@ -158,7 +158,10 @@ impl Witness<'_> {
             }
             Note::OnDisks => {
                 let committed = world.checks().ever_committed(self.cluster);
-                self.members().iter().any(|node| self.node(node).log().last().index >= committed)
+                self.members().iter().any(|node| {
+                    self.node(node).log().last().index >= committed
+                        && self.node(node).durable().exchange.is_none()
+                })
             }
             Note::OnNoDisk => matches!(topic, Topic::Lost { .. }),
             Note::OnlyManagerStarts => {
