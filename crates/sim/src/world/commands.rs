@@ -160,7 +160,12 @@ impl World {
         if let Some(server) = self.servers.get_mut(node) {
             server.come_up();
         }
+        let last = self.existing(node)?.node.log().last();
         self.start(node, true);
+        // With a broken rule, a node can forget its log.
+        if self.existing(node)?.node.log().last() < last {
+            self.counted.note_lost_disk(node);
+        }
         Ok(())
     }
 

@@ -83,6 +83,12 @@ impl World {
         self.disks.writes.contains_key(&node)
     }
 
+    /// When the write ends for which a node waits.
+    #[must_use]
+    pub fn write_ends_us(&self, node: NodeId) -> Option<u64> {
+        self.disks.writes.get(&node).map(|write| write.done.due_us)
+    }
+
     /// Whether the inputs of this node may have to wait for its disk.
     #[inline]
     pub(super) fn has_slow_disk(&self, node: NodeId) -> bool {

@@ -19,7 +19,7 @@ pub(super) struct Counted {
     truncated: SmallSet<NodeId>,
     /// The nodes whose disks have lost their last entries.
     shortened: SmallSet<NodeId>,
-    /// The nodes that have lost their whole disks.
+    /// The nodes that have lost their whole disks or logs.
     wiped: SmallSet<NodeId>,
     /// How many snapshots have arrived at each node, each with its last chunk.
     snapshots: Table<NodeId, u64>,

@@ -4,6 +4,7 @@ use recraft_protocol::message::Body;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::flight::{Cargo, Fate};
+use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
 use crate::claims::{Claim, Note, Topic};
@@ -23,6 +24,9 @@ impl Cluster<'_> {
         } else {
             account.claims.extend(self.disk_loss());
         }
+        if self.phase != Phase::Stuck {
+            account.claims.extend(self.delays());
+        }
         match remedy {
             Remedy::Repair(faults) => account.advise(self.world, faults),
             Remedy::RiskyRepair(faults) => {
@@ -30,7 +34,7 @@ impl Cluster<'_> {
                 account.claims.push(Claim::Note(Note::Risk));
             }
             Remedy::Nothing => account.claims.push(Claim::BeyondRepair),
-            Remedy::Unknown => account.claims.extend(self.delays()),
+            Remedy::Unknown => {}
         }
     }
 
@@ -56,6 +60,10 @@ impl Cluster<'_> {
         }
         let is_slow = |node: &Node| {
             self.world.environment().disk_of(node.id()).is_some_and(|write| write.max_us > timeout_us)
+                || self
+                    .world
+                    .write_ends_us(node.id())
+                    .is_some_and(|end_us| end_us > self.world.now_us() + timeout_us)
         };
         let snapshot = about(receivers, |nodes| Claim::SlowSnapshot { nodes });
         let disk = about(self.among(&self.members, is_slow), |nodes| Claim::SlowDisk { nodes });

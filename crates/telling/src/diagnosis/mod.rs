@@ -19,6 +19,7 @@ use recraft_sim::world::World;
 
 pub use fault::Fault;
 pub use remedy::Remedy;
+use remedy::has_quick_repair;
 pub(crate) use trial::with_partners;
 use trial::{Trial, commits};
 
@@ -88,6 +89,7 @@ fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
         return None;
     }
     let mut trial = Trial::new(world, cluster, if world.is_held() { &[Fault::Held] } else { &[] });
+    let mut has_tried_repairs = false;
     while trial.advance() {
         if has_progressed(world, &trial.world, cluster) {
             return None;
@@ -95,14 +97,20 @@ fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
         if trial.is_hopeless(cluster) {
             return Some(u64::MAX);
         }
-        // A snapshot can end a step or an exchange of data. It cannot give a leader its quorum.
-        if trial.is_waiting_for_data() {
-            let lacks_quorum =
-                matches!(Phase::of(&trial.world, cluster), Phase::Stuck | Phase::Stalled { .. });
-            return if lacks_quorum { Some(trial.world.now_us()) } else { None };
+        // Something slow is still on its way. It is not worth waiting for if a repair helps at once.
+        if trial.is_late() && !has_tried_repairs {
+            has_tried_repairs = true;
+            if !trial.lacks_quorum(cluster) && has_quick_repair(world, cluster) {
+                return Some(trial.world.now_us());
+            }
         }
     }
-    if trial.has_waited_enough() || trial.lacks_quorum(cluster) { Some(trial.world.now_us()) } else { None }
+    let is_stalled = trial.is_late() && matches!(Phase::of(&trial.world, cluster), Phase::Stalled { .. });
+    if trial.has_waited_enough() || trial.lacks_quorum(cluster) || is_stalled {
+        Some(trial.world.now_us())
+    } else {
+        None
+    }
 }
 
 /// Whether a cluster has got what it waited for at the start.

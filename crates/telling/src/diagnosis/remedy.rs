@@ -18,7 +18,7 @@ const EFFORT_MAX: u64 = 150_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remedy {
     Repair(Vec<Fault>),
-    /// Disks have lost data. After these repairs, a node that lacks committed entries can become leader.
+    /// After these repairs, a node that lacks committed entries can become leader.
     RiskyRepair(Vec<Fault>),
     /// It stays stuck even without any fault.
     Nothing,
@@ -57,7 +57,8 @@ impl Remedy {
         }
         match verdict {
             Some(true) if !all.is_empty() => {}
-            Some(false) => return Self::Nothing,
+            // Without lost data, a healthy cluster always recovers. The trial has only not seen it.
+            Some(false) if has_lost_data(world) => return Self::Nothing,
             _ => return Self::Unknown,
         }
         let fewest = search.needed(all.clone(), Search::helps_now);
@@ -70,10 +71,21 @@ impl Remedy {
     }
 }
 
+/// Whether a cluster recovers within the usual wait if all faults are repaired.
+pub(super) fn has_quick_repair(world: &World, cluster: ClusterId) -> bool {
+    let mut search =
+        Search { world, cluster, is_patient: false, clusters: with_partners(world, cluster), effort: 0 };
+    search.attempt(world, &Fault::all(world)) == Some(true)
+}
+
+fn has_lost_data(world: &World) -> bool {
+    world.everyone().iter().any(|node| world.has_lost_data(node))
+}
+
 struct Search<'a> {
     world: &'a World,
     cluster: ClusterId,
-    /// Whether trials wait for slow snapshots. They stop doing so as soon as a quick repair is known.
+    /// Whether trials wait for slow messages, disks and timers. They stop doing so as soon as a quick repair is known.
     is_patient: bool,
     /// The clusters that must work again.
     clusters: SmallSet<ClusterId>,
@@ -151,9 +163,10 @@ impl Search<'_> {
     }
 }
 
-/// Whether a node that lacks committed entries is electable after these repairs, because disks have lost data.
+/// Whether a node that lacks committed entries is electable after these repairs.
 fn is_risky(world: &World, cluster: ClusterId, repaired: &[Fault]) -> bool {
-    if !world.everyone().iter().any(|node| world.has_lost_data(node)) {
+    // A rule that stays broken is watched by the checks of the trials.
+    if !has_lost_data(world) && !repaired.contains(&Fault::Rules) {
         return false;
     }
     let after = after_repair(world, repaired);
@@ -208,7 +221,7 @@ fn recover(
             }
             break;
         }
-        if heirs.iter().any(|&heir| trial.is_hopeless(heir)) || (!is_patient && trial.is_waiting_for_data()) {
+        if heirs.iter().any(|&heir| trial.is_hopeless(heir)) || (!is_patient && trial.is_late()) {
             return Some(false);
         }
     }

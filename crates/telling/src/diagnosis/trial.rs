@@ -1,6 +1,7 @@
 //! A copy of the world that runs ahead, and the limits of its patience.
 
 use recraft_protocol::config::Stage;
+use recraft_protocol::io::Timer;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::message::Body;
 use recraft_protocol::node::{Node, Role};
@@ -36,8 +37,6 @@ pub(super) struct Trial {
     arrived_us: u64,
     /// The wait counts from this time. It moves on while snapshots travel, which can take much longer than an election.
     busy_until_us: u64,
-    /// When the last snapshot arrives that takes longer than a timeout.
-    slow_until_us: u64,
     /// How many messages had been sent at the last look.
     messages_seen: u64,
     effort_max: u64,
@@ -58,24 +57,14 @@ impl Trial {
         let start_us = world.now_us();
         let arrivals =
             world.flights().filter(|flight| arrives_at(flight, &nodes)).map(|flight| flight.due_us);
-        let disks = nodes
-            .iter()
-            .filter(|&node| world.is_writing(node))
-            .filter_map(|node| start.environment().disk_of(node));
-        let arrived_us = arrivals.chain(disks.map(|write| start_us + write.max_us)).fold(start_us, u64::max);
+        let writes = nodes.iter().filter_map(|node| world.write_ends_us(node));
+        let arrived_us = arrivals.chain(writes).fold(start_us, u64::max);
+        // A timer that is running keeps its time, even if the settings have changed since.
+        let timers = nodes.iter().filter_map(|node| world.server(node)?.timer(Timer::Election));
+        let busy_until_us = timers.map(|timer| timer.due_us).fold(arrived_us, u64::max);
         let messages_seen = world.flights().next().map_or(world.messages_sent(), |oldest| oldest.id.0 - 1);
         let effort_max = world.effort() + EFFORT_MAX;
-        Self {
-            world,
-            start_us,
-            nodes,
-            timeout_us,
-            arrived_us,
-            busy_until_us: arrived_us,
-            slow_until_us: 0,
-            messages_seen,
-            effort_max,
-        }
+        Self { world, start_us, nodes, timeout_us, arrived_us, busy_until_us, messages_seen, effort_max }
     }
 
     /// Runs on for a moment. Returns `false` if the trial has ended.
@@ -85,16 +74,15 @@ impl Trial {
         {
             if arrives_at(flight, &self.nodes) && brings_snapshot(&self.world, flight) {
                 self.busy_until_us = self.busy_until_us.max(flight.due_us);
-                if flight.way_us() > self.timeout_us {
-                    self.slow_until_us = self.slow_until_us.max(flight.due_us);
-                }
             }
         }
         self.messages_seen = self.world.messages_sent();
         if self.has_waited_enough() {
             return false;
         }
-        let until_us = self.world.now_us() + self.timeout_us / LOOKS_PER_TIMEOUT;
+        let look_us = self.world.now_us() + self.timeout_us / LOOKS_PER_TIMEOUT;
+        // In a long silence, there is nothing to look at.
+        let until_us = look_us.max(self.world.next_event_us().unwrap_or(u64::MAX).min(self.busy_until_us));
         while self.world.next_event_us().is_some_and(|due_us| due_us <= until_us) {
             if self.world.effort() >= self.effort_max {
                 return false;
@@ -131,11 +119,6 @@ impl Trial {
     /// Whether the usual wait is over.
     pub(super) const fn is_late(&self) -> bool {
         self.world.now_us() >= self.start_us + TIMEOUTS_WAITED * self.timeout_us
-    }
-
-    /// Whether the trial goes on only because of a slow snapshot.
-    pub(super) const fn is_waiting_for_data(&self) -> bool {
-        self.is_late() && self.world.now_us() < self.slow_until_us
     }
 
     /// Whether the nodes have had time to react to what happened at this time.

@@ -22,115 +22,211 @@ impl Witness<'_> {
         let world = self.world;
         let timeout_us = world.settings().timing.election.max_us;
         match claim.clone() {
-            Claim::Evidence { violation, is_past } => is_past == (violation.at_us < world.now_us()) && *topic == Topic::Violation(violation),
+            Claim::Evidence { violation, is_past } => {
+                is_past == (violation.at_us < world.now_us()) && *topic == Topic::Violation(violation)
+            }
             Claim::Up { need, up } => {
-                self.is_in_force(&need) && up == self.among(&need.quorum.voters(), |node| self.is_up(node.id())) && !need.quorum.is_met_by(&up)
+                self.is_in_force(&need)
+                    && up == self.among(&need.quorum.voters(), |node| self.is_up(node.id()))
+                    && !need.quorum.is_met_by(&up)
             }
             Claim::Reach { node, need, reached, .. } => {
-                self.is_in_force(&need) && self.is_active(node) && reached == self.reached_by(node).intersection(&need.quorum.voters()) && !need.quorum.is_met_by(&reached)
+                self.is_in_force(&need)
+                    && self.is_active(node)
+                    && reached == self.reached_by(node).intersection(&need.quorum.voters())
+                    && !need.quorum.is_met_by(&reached)
             }
-            Claim::Partitioned { voters } => voters.iter().any(|node| !world.can_reach(node, voters.first().unwrap())),
+            Claim::Partitioned { voters } => {
+                voters.iter().any(|node| !world.can_reach(node, voters.first().unwrap()))
+            }
             Claim::Behind { nodes } => self.all(&nodes, |node| {
-                let is_ahead = |other: &Node| node.cluster() != other.cluster() || other.log().last() > node.log().last();
+                let is_ahead = |other: &Node| {
+                    node.cluster() != other.cluster() || other.log().last() > node.log().last()
+                };
                 self.nodes().any(|other| is_ahead(other) && self.reached_by(node.id()).contains(other.id()))
             }),
             Claim::LaterTerm { leader, nodes } => self.all(&nodes, |node| node.at() > self.node(leader).at()),
             Claim::Heard { leader, nodes } => {
-                self.is_active(leader) && self.all(&nodes, |node| self.is_active(node.id()) && self.sends(leader, node.id()) && node.at() == self.node(leader).at())
+                self.is_active(leader)
+                    && self.all(&nodes, |node| {
+                        self.is_active(node.id())
+                            && self.sends(leader, node.id())
+                            && node.at() == self.node(leader).at()
+                    })
             }
-            Claim::ToElect { need, entry: None } => self.is_in_force(&need) && self.next_leader_needs(&need.quorum),
+            Claim::ToElect { need, entry: None } => {
+                self.is_in_force(&need) && self.next_leader_needs(&need.quorum)
+            }
             Claim::ToElect { need, entry: Some(entry) } => {
-                let mut holders = self.nodes().filter(|node| node.log().iter().rev().find_map(|own| own.config()) == Some(&entry));
+                let mut holders = self
+                    .nodes()
+                    .filter(|node| node.log().iter().rev().find_map(|own| own.config()) == Some(&entry));
                 self.is_in_force(&need) && holders.all(|node| node.election_quorum() == need.quorum)
             }
             Claim::Votes { candidate, need, votes, more, is_pre_vote } => {
                 let node = self.node(candidate);
-                let (Role::PreCandidate { votes: own } | Role::Candidate { votes: own, .. }) = node.role() else { return false };
+                let (Role::PreCandidate { votes: own } | Role::Candidate { votes: own, .. }) = node.role()
+                else {
+                    return false;
+                };
                 let Some(more) = more else { return world.changed_rules().is_some() };
                 let body = if is_pre_vote { Body::PreVoteGranted } else { Body::VoteGranted };
                 let wins = |senders: &NodeSet| {
-                    self.reaction(candidate, senders, |_| body.clone()).iter().any(|report| matches!(report, O::BecameLeader { .. } | O::StoodForElection { .. }))
+                    self.reaction(candidate, senders, |_| body.clone())
+                        .iter()
+                        .any(|report| matches!(report, O::BecameLeader { .. } | O::StoodForElection { .. }))
                 };
-                votes == own.intersection(&need.quorum.voters()) && takes_exactly(more, &need.quorum, &votes, wins)
+                votes == own.intersection(&need.quorum.voters())
+                    && takes_exactly(more, &need.quorum, &votes, wins)
             }
-            Claim::Refused { candidate, voters } => {
-                self.all(&voters, |voter| self.has_reported(voter.id(), |report| matches!(report, O::VoteRefused { to, .. } if *to == candidate)))
-            }
+            Claim::Refused { candidate, voters } => self.all(&voters, |voter| {
+                self.has_reported(
+                    voter.id(),
+                    |report| matches!(report, O::VoteRefused { to, .. } if *to == candidate),
+                )
+            }),
             Claim::TimedOut { candidate } => !self.was_told_to_stand(candidate),
-            Claim::HandedOver { candidate } => world.everyone().iter().any(|node| self.has_reported(node, |report| *report == O::HandedOver { to: candidate })),
+            Claim::HandedOver { candidate } => world
+                .everyone()
+                .iter()
+                .any(|node| self.has_reported(node, |report| *report == O::HandedOver { to: candidate })),
             Claim::StillLeads { leader } => self.leads(leader),
-            Claim::SteppedDown { leader, reason } => self.has_reported(leader, |report| *report == O::SteppedDown { led: true, reason }),
+            Claim::SteppedDown { leader, reason } => {
+                self.has_reported(leader, |report| *report == O::SteppedDown { led: true, reason })
+            }
             Claim::Elected { leader, votes, quorum } => {
                 let at = self.node(leader).at();
                 quorum.is_met_by(&votes)
-                    && self.has_reported(leader, |report| matches!(report, O::StoodForElection { at: own, quorum: needed } if *own == at && *needed == quorum))
-                    && votes.iter().all(|voter| voter == leader || self.has_reported(voter, |report| *report == O::VoteGranted { to: leader, at }))
+                    && self.has_reported(leader, |report| match report {
+                        O::StoodForElection { at: own, quorum: needed } => *own == at && *needed == quorum,
+                        _ => false,
+                    })
+                    && votes.iter().all(|voter| {
+                        voter == leader
+                            || self.has_reported(voter, |report| *report == O::VoteGranted { to: leader, at })
+                    })
             }
-            Claim::CarriedAcross { leader } => self.has_reported(leader, |report| {
-                matches!(report, O::BecameLeader { at, how: Leadership::CarriedAcross { .. } } if *at == self.node(leader).at())
+            Claim::CarriedAcross { leader } => self.has_reported(leader, |report| match report {
+                O::BecameLeader { at, how: Leadership::CarriedAcross { .. } } => {
+                    *at == self.node(leader).at()
+                }
+                _ => false,
             }),
-            Claim::OtherLeader { node, at, is_powerless } => self.leads(node) && self.node(node).at() == at && !(is_powerless && self.commits_new_entry(node)),
-            Claim::Copies { entry, holders, members } => holders == self.holders(entry) && members == self.members().len(),
+            Claim::OtherLeader { node, at, is_powerless } => {
+                self.leads(node)
+                    && self.node(node).at() == at
+                    && !(is_powerless && self.commits_new_entry(node))
+            }
+            Claim::Copies { entry, holders, members } => {
+                holders == self.holders(entry) && members == self.members().len()
+            }
             Claim::Confirmations { leader, entry, need, confirmed, more } => {
                 let commits = |senders: &NodeSet| self.commits_with(leader, entry.id.index, senders);
-                self.is_in_force(&need) && confirmed.without(&self.holders(entry.id)).iter().all(|node| self.has_lost_data(node)) && takes_exactly(more, &need.quorum, &confirmed, commits)
+                self.is_in_force(&need)
+                    && confirmed.without(&self.holders(entry.id)).iter().all(|node| self.has_lost_data(node))
+                    && takes_exactly(more, &need.quorum, &confirmed, commits)
             }
             Claim::OldTerm { leader, entry, at } => {
-                at == self.node(leader).at() && !self.is_committed(entry.id) && !self.commits_with(leader, entry.id.index, &self.members())
+                at == self.node(leader).at()
+                    && !self.is_committed(entry.id)
+                    && !self.commits_with(leader, entry.id.index, &self.members())
             }
-            Claim::NoOwnEntry { leader } => self.node(leader).log().iter().all(|entry| entry.id.at < self.node(leader).at()),
-            Claim::ExtraEntries { leader, nodes } => self.all(&nodes, |node| node.log().last().index > self.node(leader).log().last().index),
-            Claim::Uncommitted { leader, entry } => self.node(leader).log().holds(entry.id) && !self.is_committed(entry.id),
-            Claim::Unanswered { operation } => world.requests().iter().any(|(_, request)| request.operation == operation && request.answer.is_none()),
+            Claim::NoOwnEntry { leader } => {
+                self.node(leader).log().iter().all(|entry| entry.id.at < self.node(leader).at())
+            }
+            Claim::ExtraEntries { leader, nodes } => {
+                self.all(&nodes, |node| node.log().last().index > self.node(leader).log().last().index)
+            }
+            Claim::Uncommitted { leader, entry } => {
+                self.node(leader).log().holds(entry.id) && !self.is_committed(entry.id)
+            }
+            Claim::Unanswered { operation } => world
+                .requests()
+                .iter()
+                .any(|(_, request)| request.operation == operation && request.answer.is_none()),
             Claim::Answered { answer, spread } => self.was_answered(&answer, spread),
             Claim::DiskLoss { nodes } => self.all(&nodes, |node| self.has_lost_data(node.id())),
             Claim::NotMember { node } => !self.leader().unwrap().configuration().members.contains(node),
             Claim::SlowSnapshot { nodes } => nodes.iter().all(|node| {
                 world.flights().any(|flight| {
                     let Cargo::Message(message) = &flight.cargo else { return false };
-                    message.to == node && matches!(message.body, Body::InstallSnapshot { .. } | Body::PartSnapshot { .. }) && flight.due_us - flight.sent_us > timeout_us
+                    message.to == node
+                        && matches!(message.body, Body::InstallSnapshot { .. } | Body::PartSnapshot { .. })
+                        && flight.due_us - flight.sent_us > timeout_us
                 })
             }),
-            Claim::SlowDisk { nodes } => nodes.iter().all(|node| world.environment().disk_of(node).unwrap().max_us > timeout_us),
-            Claim::CutLinks(links) => !links.is_empty() && links.iter().all(|&(from, to)| !world.can_reach(from, to)),
+            Claim::SlowDisk { nodes } => nodes.iter().all(|node| {
+                world.environment().disk_of(node).is_some_and(|write| write.max_us > timeout_us)
+                    || world.write_ends_us(node) > Some(world.now_us() + timeout_us)
+            }),
+            Claim::CutLinks(links) => {
+                !links.is_empty() && links.iter().all(|&(from, to)| !world.can_reach(from, to))
+            }
             Claim::Members { need, learners } => {
                 let configuration = self.leader().unwrap().configuration();
                 need.quorum == configuration.election_quorum() && learners == configuration.learners
             }
             Claim::MergeVotes { leader, open } => {
-                let Stage::MergePrepared(plan) = &self.node(leader).configuration().stage else { return false };
+                let Stage::MergePrepared(plan) = &self.node(leader).configuration().stage else {
+                    return false;
+                };
                 let has_voted = |cluster| {
-                    let mut in_office = self.reports(leader).take_while(|report| !matches!(report, O::BecameLeader { .. }));
-                    cluster == self.cluster || in_office.any(|report| *report == O::MergeVoteReceived { txid: plan.txid, cluster, yes: true })
+                    let mut in_office =
+                        self.reports(leader).take_while(|report| !matches!(report, O::BecameLeader { .. }));
+                    cluster == self.cluster
+                        || in_office.any(|report| {
+                            *report == O::MergeVoteReceived { txid: plan.txid, cluster, yes: true }
+                        })
                 };
                 plan.participants.iter().all(|part| has_voted(part.cluster) != open.contains(&part.cluster))
             }
             Claim::Coordinator { leader } => {
-                let Stage::MergePrepared(plan) = &self.leader().unwrap().configuration().stage else { return false };
+                let Stage::MergePrepared(plan) = &self.leader().unwrap().configuration().stage else {
+                    return false;
+                };
                 self.about(plan.coordinator).leads(leader)
             }
-            Claim::AbortReason(reason) => {
-                matches!(self.last_change(), Some(ConfigEntry::MergeAbort { reason: own, .. }) if *own == reason)
-            }
+            Claim::AbortReason(reason) => match self.last_change() {
+                Some(ConfigEntry::MergeAbort { reason: own, .. }) => *own == reason,
+                _ => false,
+            },
             Claim::HaveData { nodes, members } => {
-                let complete: NodeSet = self.nodes().filter(|node| node.durable().exchange.is_none()).map(Node::id).collect();
+                let complete: NodeSet =
+                    self.nodes().filter(|node| node.durable().exchange.is_none()).map(Node::id).collect();
                 members == self.members().len() && nodes == complete.intersection(&self.members())
             }
-            Claim::NeedsData { leader, need } => self.node(leader).commit_quorum() == need.quorum && !world.can_commit(leader),
-            Claim::NotEntered { nodes, cluster } => {
-                nodes.is_subset(&self.members()) && self.all(&nodes, |node| node.at().epoch < world.lineage().get(cluster).unwrap().epoch)
+            Claim::NeedsData { leader, need } => {
+                self.node(leader).commit_quorum() == need.quorum && !world.can_commit(leader)
             }
-            Claim::NotLeft { nodes } => self.all(&nodes, |node| self.is_in_ended_cluster(node) && self.has_seat(node.id())),
-            Claim::Removed { nodes } => self.all(&nodes, |node| self.is_in_ended_cluster(node) && !self.has_seat(node.id())),
-            Claim::Leaders(leaders) => leaders.iter().all(|&(leader, cluster)| self.about(cluster).leads(leader)),
-            Claim::WithoutLeader(clusters) => clusters.iter().all(|&cluster| self.about(cluster).leader().is_none()),
-            Claim::StuckClusters(clusters) => clusters.iter().all(|&cluster| self.about(cluster).stays_stuck()),
+            Claim::NotEntered { nodes, cluster } => {
+                nodes.is_subset(&self.members())
+                    && self.all(&nodes, |node| node.at().epoch < world.lineage().get(cluster).unwrap().epoch)
+            }
+            Claim::NotLeft { nodes } => {
+                self.all(&nodes, |node| self.is_in_ended_cluster(node) && self.has_seat(node.id()))
+            }
+            Claim::Removed { nodes } => {
+                self.all(&nodes, |node| self.is_in_ended_cluster(node) && !self.has_seat(node.id()))
+            }
+            Claim::Leaders(leaders) => {
+                leaders.iter().all(|&(leader, cluster)| self.about(cluster).leads(leader))
+            }
+            Claim::WithoutLeader(clusters) => {
+                clusters.iter().all(|&cluster| self.about(cluster).leader().is_none())
+            }
+            Claim::StuckClusters(clusters) => {
+                clusters.iter().all(|&cluster| self.about(cluster).stays_stuck())
+            }
             Claim::Down(nodes) => self.all(&nodes, |node| !self.is_up(node.id())),
             Claim::Paused(nodes) => self.all(&nodes, |node| world.is_paused(node.id())),
-            Claim::OutOfReach { leader, nodes } => self.all(&nodes, |node| !self.sends(leader, node.id()) || !self.sends(node.id(), leader)),
+            Claim::OutOfReach { leader, nodes } => {
+                self.all(&nodes, |node| !self.sends(leader, node.id()) || !self.sends(node.id(), leader))
+            }
             Claim::Enough { leader } => self.has_quorum(leader),
             Claim::Cause(fault) => self.has_fault(fault),
-            Claim::Advice(faults) => faults.iter().all(|&fault| self.has_fault(fault)) && self.is_freed_by(&faults),
+            Claim::Advice(faults) => {
+                faults.iter().all(|&fault| self.has_fault(fault)) && self.is_freed_by(&faults)
+            }
             Claim::BeyondRepair => self.is_beyond_repair(),
             Claim::Note(note) => self.applies(note, topic),
         }
@@ -171,16 +267,20 @@ impl Witness<'_> {
                 let live = || world.lineage().live();
                 live().all(|one| live().all(|other| one == other || !one.ranges.overlaps(&other.ranges)))
             }
-            Note::NotAlone => {
-                matches!(&self.leader().unwrap().configuration().stage, Stage::MergePrepared(plan) if plan.coordinator != self.cluster)
-            }
+            Note::NotAlone => match &self.leader().unwrap().configuration().stage {
+                Stage::MergePrepared(plan) => plan.coordinator != self.cluster,
+                _ => false,
+            },
             Note::Conflict => matches!(topic, Topic::Overwrite { .. }) && world.changed_rules().is_none(),
             Note::MissedEntries => matches!(topic, Topic::CatchUp { .. }),
             Note::MissedEpoch => matches!(topic, Topic::Pull { .. } | Topic::Pulled { .. }),
             Note::TransferHoldsRequests => matches!(topic, Topic::Transfer { .. }),
             Note::Repetition => {
                 let Topic::Replicates { entry, .. } = topic else { return false };
-                let is_earlier = |report: &O| matches!(report, O::Proposed { entry: other } if other.id != entry.id && other.payload == entry.payload);
+                let is_earlier = |report: &O| match report {
+                    O::Proposed { entry: other } => other.id != entry.id && other.payload == entry.payload,
+                    _ => false,
+                };
                 world.everyone().iter().any(|node| self.has_reported(node, is_earlier))
             }
             Note::Risk => world.everyone().iter().any(|node| self.has_lost_data(node)),

@@ -99,8 +99,11 @@ impl Witness<'_> {
     }
 
     pub(super) fn has_lost_data(&self, id: NodeId) -> bool {
-        self.world.events().rev().any(|event| {
-            matches!(event.what, What::Commanded { command: Command::LoseDisk { node } | Command::LoseEntries { node, .. } } if node == id)
+        self.world.events().rev().any(|event| match event.what {
+            What::Commanded { command: Command::LoseDisk { node } | Command::LoseEntries { node, .. } } => {
+                node == id
+            }
+            _ => false,
         })
     }
 
