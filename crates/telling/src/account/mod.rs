@@ -51,7 +51,7 @@ impl Account {
             cluster.add_remedy(&mut account, remedy);
         } else if world.is_held() {
             account.claims.push(Claim::Note(Note::Held));
-        } else if !matches!(account.topic, Topic::Leads { .. }) && account.phase != Phase::Ended {
+        } else if account.phase != Phase::Ended {
             account.claims.extend(cluster.delays());
         }
         account

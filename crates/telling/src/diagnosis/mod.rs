@@ -5,6 +5,7 @@
 
 mod fault;
 mod remedy;
+mod risk;
 mod trial;
 
 use std::cell::OnceCell;

@@ -2,11 +2,12 @@
 
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
-use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, NodeSet};
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
 use super::Fault;
+use super::risk::{has_lost_data, is_risky, safe_to_repair};
 use super::trial::{Trial, after_repair, commits, with_partners};
 
 /// In how many further trials advice must work. People follow it a while later, so it must not depend on luck.
@@ -76,10 +77,6 @@ pub(super) fn has_quick_repair(world: &World, cluster: ClusterId) -> bool {
     let mut search =
         Search { world, cluster, is_patient: false, clusters: with_partners(world, cluster), effort: 0 };
     search.attempt(world, &Fault::all(world)) == Some(true)
-}
-
-fn has_lost_data(world: &World) -> bool {
-    world.everyone().iter().any(|node| world.has_lost_data(node))
 }
 
 struct Search<'a> {
@@ -161,35 +158,6 @@ impl Search<'_> {
         }
         verdict
     }
-}
-
-/// Whether a node that lacks committed entries is electable after these repairs.
-fn is_risky(world: &World, cluster: ClusterId, repaired: &[Fault]) -> bool {
-    // A rule that stays broken is watched by the checks of the trials.
-    if !has_lost_data(world) && !repaired.contains(&Fault::Rules) {
-        return false;
-    }
-    let after = after_repair(world, repaired);
-    let complete: NodeSet = world.complete_nodes(cluster).map(Node::id).collect();
-    // A member that has not entered the cluster yet gets the entries before its start by a pull.
-    let has_own_entries = world.checks().committed_entry(cluster, world.committed_up_to(cluster)).is_some();
-    has_own_entries
-        && after.active_nodes().any(|node| !complete.contains(node.id()) && after.is_electable(node, cluster))
-}
-
-/// These faults, without those whose repair would put committed entries at risk. Nodes that have lost data are the first to stay away.
-fn safe_to_repair(world: &World, cluster: ClusterId, mut faults: Vec<Fault>) -> Vec<Fault> {
-    let complete: NodeSet = world.complete_nodes(cluster).map(Node::id).collect();
-    let members = world.cluster(cluster).map(|view| view.configuration.members).unwrap_or_default();
-    let mut lacking: Vec<NodeId> = members.without(&complete).iter().collect();
-    lacking.sort_by_key(|&node| !world.has_lost_data(node));
-    for node in lacking {
-        if !is_risky(world, cluster, &faults) {
-            break;
-        }
-        faults.retain(|&fault| fault != Fault::Down(node) && fault != Fault::Paused(node));
-    }
-    faults
 }
 
 /// Whether these clusters finish their reconfigurations and answer a write in a trial. If they split or merge, all their

@@ -120,7 +120,15 @@ impl Audit {
                 if let Claim::Advice(faults) = claim
                     && !account.claims.contains(&Claim::Note(Note::Risk))
                 {
-                    self.note("safe advice".into(), witness.is_safe_after(faults), world, account);
+                    let mut others = world.lineage().live().map(|record| witness.about(record.cluster));
+                    let spares_others =
+                        others.all(|other| other.is_safe_after(faults) || !other.is_safe_after(&[]));
+                    self.note(
+                        "safe advice".into(),
+                        witness.is_safe_after(faults) && spares_others,
+                        world,
+                        account,
+                    );
                 }
                 let kind =
                     if let Claim::Note(note) = claim { kind("Note", note) } else { kind("Claim", claim) };
