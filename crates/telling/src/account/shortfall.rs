@@ -40,6 +40,13 @@ impl Cluster<'_> {
         if matches!(claims.first(), Some(Claim::Reach { .. })) {
             claims.extend(about(self.among(&voters, |node| !self.is_up(node.id())), Claim::Down));
         }
+        // The other nodes may lack the leader's configuration, and so need another quorum.
+        if let Some(leader) = active_leader {
+            let (other_need, other_claims) = self.shortfall_of_candidates();
+            if other_need.quorum != leader.election_quorum() && other_need.quorum != need.quorum {
+                claims.extend(other_claims);
+            }
+        }
         let mut hubs = NodeSet::new();
         for node in self.world.active_nodes().map(Node::id).filter(|node| voters.contains(*node)) {
             if need.quorum.is_met_by(&self.contacts(node)) {
@@ -115,6 +122,7 @@ impl Cluster<'_> {
         let mut candidates: Vec<&Node> = self.world.complete_nodes(self.id).collect();
         candidates.retain(|node| {
             active.contains(node.id())
+                && Some(node.id()) != self.leader.map(Node::id)
                 && node.configuration().members.contains(node.id())
                 && !self.is_behind_a_contact(node)
         });

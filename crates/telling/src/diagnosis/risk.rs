@@ -12,7 +12,7 @@ pub(super) fn has_lost_data(world: &World) -> bool {
 }
 
 /// Whether a node that lacks committed entries is electable after these repairs for `cluster`. Another cluster counts if the
-/// repairs are what puts it at risk.
+/// repairs are what puts it at risk, as they do by releasing a held world.
 pub(super) fn is_risky(world: &World, cluster: ClusterId, repaired: &[Fault]) -> bool {
     // A rule that stays broken is watched by the checks of the trials.
     if !has_lost_data(world) && !repaired.contains(&Fault::Rules) {
@@ -35,7 +35,7 @@ fn is_at_risk(before: &World, after: &World, cluster: ClusterId) -> bool {
     after.active_nodes().any(|node| !complete.contains(node.id()) && after.is_electable(node, cluster))
 }
 
-/// As many of these faults as can be repaired without risk. Nodes with all entries return first, and those that have lost data last.
+/// Those of these faults that can be repaired in turn without risk. Nodes with all entries return first, and those that have lost data last.
 pub(super) fn safe_to_repair(world: &World, cluster: ClusterId, mut faults: Vec<Fault>) -> Vec<Fault> {
     if !is_risky(world, cluster, &faults) {
         return faults;

@@ -201,7 +201,10 @@ pub(super) fn commits(start: &World, world: &World, cluster: ClusterId) -> bool 
     let Some(leader) = latest_leader(world, cluster) else { return false };
     let last = leader.log().last();
     if last.index == leader.commit() || last.at < leader.at() {
-        return is_answered(leader);
+        // With a stalled disk, a leader can go on sending heartbeats, while requests never reach its log.
+        let soon_us = world.now_us() + leader.settings().timing.election.max_us;
+        return is_answered(leader)
+            && world.write_ends_us(leader.id()).is_none_or(|end_us| end_us <= soon_us);
     }
     leader.has_committed_in_term() && leader.commit() > start.committed_up_to(cluster)
 }
