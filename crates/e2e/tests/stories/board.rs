@@ -59,7 +59,7 @@ fn the_keyboard_is_enough_to_start_from_logs_and_nothing_typed_is_lost() {
         page.find("#ask-history")?;
         page.find("#play:focus")?;
         page.press(key::ENTER)?;
-        page.wait_for_text("n2 keeps its extra entries until n1 appends one.")?;
+        page.wait_for_text("n2 still has extra entries.")?;
         page.find("#play:focus").map(drop)
     });
 }
