@@ -26,7 +26,10 @@ impl Cluster<'_> {
             }
             return self.says(Topic::AllDown, claims);
         }
-        let active_leader = self.leader.filter(|leader| !self.world.is_paused(leader.id()));
+        let active_leader = match self.leader {
+            Some(leader) if !self.world.is_paused(leader.id()) => Some(leader),
+            _ => None,
+        };
         let (need, mut claims) = match active_leader {
             Some(leader) => (need_to_commit(leader), self.shortfall_of_leader(leader)),
             None => self.shortfall_of_candidates(),

@@ -110,7 +110,9 @@ impl Claim {
                 group = all_members(*members)
             ),
             Self::Confirmations { leader, entry, need, confirmed, more } => {
-                let (leader, entry, quorum) = (names.of(leader), name_of(entry), quorum(need, names));
+                let leader = names.of(leader);
+                let entry = name_of(entry);
+                let quorum = quorum(need, names);
                 if need.quorum.0.len() > 1 {
                     return t!(
                         "To commit {entry}, {leader} needs {quorum}; at least {more} more must confirm it.",
