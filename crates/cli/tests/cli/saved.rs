@@ -124,6 +124,11 @@ fn a_link_to_an_experiment_has_the_same_results() {
 }
 
 #[test]
+fn a_hand_in_of_de5d3cd2_keeps_its_points() {
+    assert_eq!(points("02-leader-election", "crates/cli/tests/saved/hand-in-de5d3cd2.txt"), ["3"]);
+}
+
+#[test]
 fn lessons_levels_tasks_and_quizzes_keep_their_points() {
     for row in rows(include_str!("../saved/points.txt")) {
         assert_eq!(points(row[0], HAND_INS), row[1..], "{}", row[0]);

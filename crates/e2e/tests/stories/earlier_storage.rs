@@ -7,6 +7,7 @@ use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 use serde::Deserialize;
 
 use crate::keeping::{LESSON, go, open_lesson, reload, wait_until};
+use crate::lecture::{text_of_lecture, walk_to_the_end};
 use crate::what_if::verdict;
 
 /// A task must be on the stage.
@@ -149,6 +150,40 @@ fn a_tab_of_e0a9fdd6_comes_back_whole() {
         page.press(key::ESCAPE)?;
         page.open_tool("#menu-what-if")?;
         assert!(verdict(page, 1)?.starts_with(of_outage));
+        Ok(())
+    });
+}
+
+/// In this tab, a student has handed in lesson 2, written a lecture and finished chapter 1. An attempt at a challenge is open.
+#[test]
+fn a_tab_of_de5d3cd2_comes_back_whole() {
+    in_each_browser(|page| {
+        page.open("preset=three&seed=1")?;
+        page.script::<()>(&format!(
+            "const tab = {};
+             Object.assign(localStorage, tab.localStorage);
+             Object.assign(sessionStorage, tab.sessionStorage);
+             history.pushState(tab.historyState, '', location.pathname + tab.address);",
+            include_str!("storage-de5d3cd2.json")
+        ))?;
+        reload(page)?;
+        page.find("#lesson[data-place='9'][data-left=false] #move-undo")?;
+        page.find("#outline-n2[data-role=down]")?;
+        page.find("#outline-n3[data-role=down]")?;
+        assert_eq!(text_of_lecture(page)?, include_str!("lecture-de5d3cd2.md"));
+        page.find("#sheet-close")?.click()?;
+        page.find("#lessons-button")?.click()?;
+        page.wait_for_text("1 of 6 chapters done")
+    });
+}
+
+#[test]
+fn a_lecture_of_de5d3cd2_plays_to_its_end() {
+    let link = include_str!("lecture-link-de5d3cd2.txt").trim();
+    let (_, fragment) = link.split_once('#').expect("a fragment");
+    in_each_browser(|page| {
+        page.open_as_is(&format!("#{fragment}"))?;
+        assert_eq!(walk_to_the_end(page)?, ["text", "stage", "stage", "stage", "stage"]);
         Ok(())
     });
 }

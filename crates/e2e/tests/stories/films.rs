@@ -135,6 +135,25 @@ fn a_reader_goes_through_a_film_without_the_program() {
     });
 }
 
+#[test]
+fn a_film_of_de5d3cd2_plays_its_move_and_leaves_its_challenge_to_the_lab() {
+    let files = [
+        ("6814474b6c618f44.svg", include_str!("film-de5d3cd2/films/6814474b6c618f44.svg")),
+        ("6814474b6c618f44.narrow.svg", include_str!("film-de5d3cd2/films/6814474b6c618f44.narrow.svg")),
+    ];
+    in_each_browser(|page| {
+        let mut host = Host::of("film-de5d3cd2", CRASH)?;
+        host.figure.html = include_str!("film-de5d3cd2/element.html").replace("films/", "");
+        host.figure.files = files.map(|(name, content)| (name.to_owned(), content.to_owned())).into();
+        host.open(page)?;
+        wait_for_caption(page, "n1 leads. Crash it!")?;
+        assert!(page.all("iframe")?.is_empty());
+        press(page, ".target")?;
+        wait_for_lab(page)?;
+        frame(page, 0)?.wait_for_text("How few crashes stop them?")
+    });
+}
+
 /// The share of an element's pixels that differ by more than 32 of 255 in two pictures of the window.
 pub(super) fn share_of_difference(page: &Page, css: &str, pictures: [&[u8]; 2]) -> Outcome<f64> {
     page.script(&format!(

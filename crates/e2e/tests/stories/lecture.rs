@@ -33,7 +33,7 @@ fn present(page: &Page, text: &str) -> Outcome {
     page.find("#lecture-present:not([aria-disabled])")?.click()
 }
 
-fn text_of_lecture(page: &Page) -> Outcome<String> {
+pub(crate) fn text_of_lecture(page: &Page) -> Outcome<String> {
     page.open_tool("#menu-lecture")?;
     page.find("#lecture-as-text")?.click()?;
     let text = page.find("#lecture-text")?.value()?;
