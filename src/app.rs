@@ -42,13 +42,13 @@ use crate::browser::{self, FocusKeeper, Listener};
 use crate::features::editor::Editor;
 use crate::features::explorer::Explorer;
 use crate::features::first_screen::FirstScreen;
-use crate::features::hall::hands::Hands;
 use crate::features::lecture::{self as lectures, Lectures};
 use crate::features::legend::Legend;
 use crate::features::lessons::Course;
 use crate::features::log_reader::LogReader;
 use crate::features::marks::Marks;
 use crate::features::practice::Practice;
+use crate::features::presenter::hands::Hands;
 use crate::features::rules::RuleBook;
 use crate::features::sharing::Sharing;
 use crate::features::space_time::Canvas;
@@ -245,7 +245,7 @@ impl App {
             Msg::Print(prints) => self.print(prints),
             Msg::Start { preset, seed } => page.start(preset, seed),
             Msg::SaveDiagram => self.diagram.save(page),
-            Msg::HallView(view) => page.places.hall_view = view,
+            Msg::PresenterPanel(view) => page.places.presenter_panel = view,
             Msg::Show(tab) => page.places.show(tab),
             Msg::Panels(panels) => page.places.show_panels(panels),
             Msg::More(more) => self.show_more(more),
@@ -268,7 +268,7 @@ impl App {
             Msg::Lessons(msg) => self.update_lessons(msg),
             Msg::AddMoment => self.add_to_lecture(),
             Msg::Lecture(msg) => self.lectures.update(msg, page),
-            Msg::Showing(msg) => self.update_showing(msg),
+            Msg::Presentation(msg) => self.update_presentation(msg),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),
             Msg::Present(presenting) => self.present(presenting),
             Msg::Sandbox => self.enter_sandbox(),

@@ -15,10 +15,10 @@ use crate::work::Sent;
 pub use crate::activity::StartAt;
 pub use features::{
     DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, LectureMsg, LessonsMsg, Linked, LogMsg,
-    MarksMsg, OutageMsg, Pane, RulesMsg, RunOfCase, SharingMsg, Sheet, ShowingMsg, StageMsg, StartLogsMsg,
-    TeachersMsg, TimelineMsg, Waits, WhatIfMsg,
+    MarksMsg, OutageMsg, Pane, PresentationMsg, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg,
+    StartLogsMsg, TeachersMsg, TimelineMsg, Waits, WhatIfMsg,
 };
-pub use places::{Chapter, Dialog, HallView, Tab};
+pub use places::{Chapter, Dialog, PresenterPanel, Tab};
 
 #[derive(Clone, Debug)]
 pub enum Msg {
@@ -69,7 +69,7 @@ pub enum Msg {
     /// Add what the user sees to their lecture.
     AddMoment,
     Lecture(LectureMsg),
-    Showing(ShowingMsg),
+    Presentation(PresentationMsg),
     Log(LogMsg),
     Marks(MarksMsg),
     /// News of the search for the harm of an answer.
@@ -83,7 +83,7 @@ pub enum Msg {
     Legend,
     /// Turn the rings into the board, or back.
     OtherLayout,
-    HallView(Option<HallView>),
+    PresenterPanel(Option<PresenterPanel>),
     StartLogs(StartLogsMsg),
     /// The room has raised so many hands for the answer at this place.
     Hands(usize, u32),

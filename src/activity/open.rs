@@ -8,7 +8,7 @@ use crate::session::log::name_of_pasted;
 use crate::session::{Action, LogSession, Session};
 
 use super::opening::Begun;
-use super::way_back::Returning;
+use super::way_back::PendingReturn;
 use super::{Activity, Arrival, Event, Kept, Opening, Setting};
 
 /// The activity on the stage, and those that were there before. The run of the present one is the page's [`Session`].
@@ -19,7 +19,7 @@ pub struct Activities {
     pub(super) kept: Vec<Kept>,
     /// The highest number of a visit.
     pub(super) visits: u32,
-    pub(super) returning: Option<Returning>,
+    pub(super) returning: Option<PendingReturn>,
     pub(super) events: Vec<Event>,
     /// Where the address of the page leads, until its activity has opened.
     awaited: Arrival,

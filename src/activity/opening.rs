@@ -10,7 +10,7 @@ use recraft_script::library::Entry;
 use recraft_script::moves::first_toy;
 use recraft_script::task::Judge;
 use recraft_script::{parse, practice};
-use recraft_share::hand_in::Played;
+use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 use recraft_words::punctuation::paragraph;
@@ -62,7 +62,7 @@ pub enum Opening {
         of: String,
         /// The task, if it belongs to the course.
         entry: Option<Rc<Entry>>,
-        attempt: Option<Box<Played>>,
+        attempt: Option<Box<SubmittedRun>>,
     },
     Log(Box<LogSession>),
 }
@@ -202,13 +202,15 @@ fn begin_course(entry: &Entry, place: usize, session: &mut Session) -> Result<()
     Ok(())
 }
 
-fn begin_work(entry: Option<&Entry>, attempt: Option<Played>, session: &mut Session) {
+fn begin_work(entry: Option<&Entry>, attempt: Option<SubmittedRun>, session: &mut Session) {
     if let Some(judge) = entry.and_then(|entry| Judge::new(entry.scenario()).ok()) {
         session.play_task(TaskPlayer::new(judge));
     }
     match attempt {
-        Some(Played { run, at }) if session.has_task() => session.show_attempt(Solution { run, end: at }),
-        Some(Played { run, at }) => session.load(run, at.at_us),
+        Some(SubmittedRun { run, at }) if session.has_task() => {
+            session.show_attempt(Solution { run, end: at })
+        }
+        Some(SubmittedRun { run, at }) => session.load(run, at.at_us),
         None => {}
     }
 }

@@ -3,9 +3,9 @@
 
 use std::hash::Hasher;
 
-use recraft_sim::code::{Code, Reader, Unreadable, write_number};
+use recraft_sim::code::{Codec, Reader, Unreadable, write_number};
 use recraft_sim::hash::StableHasher;
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 
 use crate::keep::{bytes_of, text_of};
 use crate::session::{LogSession, Saved, Session};
@@ -78,10 +78,10 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
 
 fn read_visit_without_log(from: &mut Reader<'_>) -> Result<Visit, Unreadable> {
     Ok(Visit {
-        number: Code::read(from)?,
-        activity: Code::read(from)?,
-        address: Code::read(from)?,
-        from: Code::read(from)?,
+        number: Codec::read(from)?,
+        activity: Codec::read(from)?,
+        address: Codec::read(from)?,
+        from: Codec::read(from)?,
         lost_log: None,
     })
 }
@@ -92,7 +92,7 @@ fn checksum(bytes: &[u8]) -> [u8; 8] {
     hasher.finish().to_le_bytes()
 }
 
-impl Code for Box<LogSession> {
+impl Codec for Box<LogSession> {
     fn write(&self, _: &mut Vec<u8>) {}
 
     fn read(_: &mut Reader<'_>) -> Result<Self, Unreadable> {
@@ -100,21 +100,21 @@ impl Code for Box<LogSession> {
     }
 }
 
-impl Code for Box<Written> {
+impl Codec for Box<Written> {
     fn write(&self, out: &mut Vec<u8>) {
         self.played.write(out);
         self.asker.write(out);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        Code::read(from).map(|(played, asker)| Self::new(Written { played, asker }))
+        Codec::read(from).map(|(played, asker)| Self::new(Written { played, asker }))
     }
 }
 
-code_of_record!(Visit { number, activity, address, from, lost_log });
-code_of_record!(Question { link, template, seed, fingerprint, right, in_quiz });
-code_of_choice!(Asker { 0 => Reader, 1 => Author, 2 => Host });
-code_of_choice!(Activity {
+codec_of_record!(Visit { number, activity, address, from, lost_log });
+codec_of_record!(Question { link, template, seed, fingerprint, right, in_quiz });
+codec_of_choice!(Asker { 0 => Reader, 1 => Author, 2 => Host });
+codec_of_choice!(Activity {
     0 => Free,
     1 => Example,
     2 => Course(name),

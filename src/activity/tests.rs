@@ -8,7 +8,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_script::library::{Entry, course, library};
 use recraft_script::practice::question;
-use recraft_share::hand_in::Played;
+use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::code;
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
@@ -78,7 +78,7 @@ const WAYS: [fn(&Lab) -> Opening; 12] = [
     Lab::question,
     |lab| {
         let Opening::Course { entry, .. } = lab.of_course(TASK) else { unreachable!() };
-        let attempt = Played { run: entry.run().clone(), at: Moment { at_us: 2_000_000, given: 0 } };
+        let attempt = SubmittedRun { run: entry.run().clone(), at: Moment { at_us: 2_000_000, given: 0 } };
         Opening::Work {
             student: "Zoë".into(),
             of: TASK.into(),

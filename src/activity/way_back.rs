@@ -34,7 +34,7 @@ pub struct Shelves<'a> {
 }
 
 /// A kept run that is being played up to its moment. The present activity stays until it has arrived.
-pub(super) struct Returning {
+pub(super) struct PendingReturn {
     number: u32,
     /// The activity at its beginning. `None` if it has no text of its own, or if that no longer exists.
     begun: Option<Begun>,
@@ -132,7 +132,7 @@ impl Activities {
             let replay = kept.run.replay(begun.as_ref().map(|begun| &begun.session));
             // From one run of their own to the next, the user comes past all of them.
             let rotates = kept.is_own_run() && matches!(self.now.activity, Activity::Free);
-            Returning { number, begun, replay, rotates }
+            PendingReturn { number, begun, replay, rotates }
         });
     }
 
@@ -151,7 +151,7 @@ impl Activities {
         if !replay.go_on(STEPS_AT_ONCE) {
             return Some(Returned::Partly(replay.percent()));
         }
-        let Returning { number, begun, replay, rotates } = self.returning.take()?;
+        let PendingReturn { number, begun, replay, rotates } = self.returning.take()?;
         let place = self.kept.iter().position(|kept| kept.visit.number == number)?;
         let Kept { mut visit, run, .. } = self.kept.remove(place);
         // The run does not need its captions. They can have changed with a new version of the lab.

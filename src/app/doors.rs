@@ -75,7 +75,7 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
         | Msg::Panels(_)
         | Msg::Present(_)
         | Msg::AddMoment
-        | Msg::Showing(_)
+        | Msg::Presentation(_)
         | Msg::Legend
         | Msg::OtherLayout
         | Msg::Rules(RulesMsg::Open(_))

@@ -45,7 +45,7 @@ impl App {
             self.timeline.place_thumb(&self.page);
         }
         let recording = self.sharing.is_busy();
-        self.sharing.film(&mut self.page, real_ms);
+        self.sharing.record_frame(&mut self.page, real_ms);
         let recorded = recording && !self.sharing.is_busy();
         let moving = self.page.playback().is_moving();
         let unmeasured =

@@ -13,8 +13,6 @@ use yew::prelude::*;
 use crate::features::events::{self, Events};
 use crate::features::explorer::view as explorer;
 use crate::features::first_screen::view::first_screen;
-use crate::features::hall::bar as hall;
-use crate::features::hall::terms::terms;
 use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::view as inspector;
 use crate::features::inspector::view::node::node_of_story;
@@ -26,6 +24,8 @@ use crate::features::moves::targets::targets;
 use crate::features::now::now;
 use crate::features::offers::view::offers;
 use crate::features::outline::view as outline;
+use crate::features::presenter::bar as presenter;
+use crate::features::presenter::terms::terms;
 use crate::features::rules::view as rules;
 use crate::features::settings::view as settings;
 use crate::features::stage::questions::{is_fresh_slide, questions};
@@ -36,7 +36,7 @@ use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
 use crate::features::what_if::view::watched;
-use crate::msg::{HallView, Msg, Tab};
+use crate::msg::{Msg, PresenterPanel, Tab};
 use crate::page::device::Width;
 use crate::page::lesson_closed;
 use crate::session::{Action, MoveStep, Selection, TaskCard, YouCard};
@@ -83,16 +83,16 @@ impl App {
         let heading = if self.has_heading_in_header() { self.heading() } else { None };
         // In a lecture, the question about a slide stands alone.
         let only_asks = self.is_lecturing() && self.stage.is_unanswered_slide(&self.page);
-        let has_hall_bar = presenting && self.panels.task.is_none() && !only_asks;
+        let has_presenter_bar = presenting && self.panels.task.is_none() && !only_asks;
         let work = self
             .work("div")
             .child(self.question_of_moment())
             .child((!self.is_telling()).then(|| self.now()))
             .child(div("stage-area").child(self.stage()).child(floats.then(side)))
             .child(questions(&self.stage, &self.page))
-            .child(self.hall_view())
+            .child(self.presenter_panel())
             .child((!self.page.has_task_beside()).then(|| self.card()))
-            .child(has_hall_bar.then(|| hall::bar(&self.page)))
+            .child(has_presenter_bar.then(|| presenter::bar(&self.page)))
             .child(self.offers())
             .child(self.transport())
             .child((self.shows_views(width) && !presenting).then(|| self.dock(width)));
@@ -233,14 +233,14 @@ impl App {
     }
 
     /// What the presenter has opened below the stage.
-    fn hall_view(&self) -> Option<Html> {
+    fn presenter_panel(&self) -> Option<Html> {
         if !self.page.places.presenting || self.panels.task.is_some() {
             return None;
         }
-        match self.page.places.hall_view? {
+        match self.page.places.presenter_panel? {
             _ if let Some(note) = self.veiled() => Some(note),
-            HallView::Diagram => Some(div("hall-diagram").child(self.open_view()).into()),
-            HallView::Terms => terms(&self.page).map(Into::into),
+            PresenterPanel::Diagram => Some(div("hall-diagram").child(self.open_view()).into()),
+            PresenterPanel::Terms => terms(&self.page).map(Into::into),
         }
     }
 

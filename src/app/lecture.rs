@@ -6,12 +6,12 @@ use recraft_words::t;
 use crate::activity::{Arrival, Opening};
 use crate::browser;
 use crate::features::lecture::adding::InFront;
+use crate::features::lecture::presentation::{Entrance, Presentation, Shows, Trail};
 use crate::features::lecture::sheet::{BACK, BAR, NEXT, SHEET};
-use crate::features::lecture::showing::{Entrance, Showing, Shows, Trail};
 use crate::features::lecture::target::{Opens, Target};
 use crate::features::lessons::drawing::seed_of_game;
 use crate::features::start_logs::ShownLogs;
-use crate::msg::{Dialog, LessonsMsg, ShowingMsg, StartLogsMsg};
+use crate::msg::{Dialog, LessonsMsg, PresentationMsg, StartLogsMsg};
 use crate::page::library::{Loading, unknown};
 use crate::session::link::Start;
 use crate::session::{Action, YouCard};
@@ -26,9 +26,9 @@ impl App {
 
     /// Whether answers, solved tasks and progress are noted. A lecture shows answers, and must not spoil a student's homework.
     pub const fn counts(&self) -> bool {
-        match &self.lectures.showing {
+        match &self.lectures.presentation {
             // What was open before the lecture can be behind a text, and is the student's own work.
-            Some(showing) => self.page.activities.now().number <= showing.trail.before,
+            Some(presentation) => self.page.activities.now().number <= presentation.trail.before,
             None => true,
         }
     }
@@ -48,12 +48,12 @@ impl App {
         self.lectures.add(in_front, &mut self.page);
     }
 
-    pub fn update_showing(&mut self, msg: ShowingMsg) {
+    pub fn update_presentation(&mut self, msg: PresentationMsg) {
         match msg {
-            ShowingMsg::Linked(text) => self.present_linked(text),
-            ShowingMsg::At(place) => self.open_moment(place, Entrance::Beginning),
-            ShowingMsg::Next => self.go_on_in_lecture(),
-            ShowingMsg::Back => self.go_back_in_lecture(),
+            PresentationMsg::Linked(text) => self.present_linked(text),
+            PresentationMsg::At(place) => self.open_moment(place, Entrance::Beginning),
+            PresentationMsg::Next => self.go_on_in_lecture(),
+            PresentationMsg::Back => self.go_back_in_lecture(),
         }
     }
 
@@ -94,11 +94,14 @@ impl App {
             self.page.start(Default::default(), None);
             self.hear_events();
         }
-        let trail =
-            self.lectures.showing.take().map_or_else(|| Trail::new(&self.page), |showing| showing.trail);
-        self.lectures.showing = Some(Showing { place, shows: Shows::Opening(entrance), trail });
+        let trail = self
+            .lectures
+            .presentation
+            .take()
+            .map_or_else(|| Trail::new(&self.page), |presentation| presentation.trail);
+        self.lectures.presentation = Some(Presentation { place, shows: Shows::Opening(entrance), trail });
         self.page.places.presenting = true;
-        self.page.places.hall_view = None;
+        self.page.places.presenter_panel = None;
         self.course.ending = None;
         // Later moments must not need the network.
         self.page.fetch_library();
@@ -177,7 +180,7 @@ impl App {
 
     /// `None` unless a moment is on its way.
     fn entrance(&self) -> Option<Entrance> {
-        if let Shows::Opening(entrance) = self.lectures.showing.as_ref()?.shows {
+        if let Shows::Opening(entrance) = self.lectures.presentation.as_ref()?.shows {
             Some(entrance)
         } else {
             None
@@ -213,33 +216,33 @@ impl App {
         let entrance = self.entrance();
         let is_presented = self.is_lecturing();
         let visit = self.page.activities.now().number;
-        let Some(showing) = &self.lectures.showing else { return };
-        if entrance.is_none() && visit == showing.trail.visit {
+        let Some(presentation) = &self.lectures.presentation else { return };
+        if entrance.is_none() && visit == presentation.trail.visit {
             // It has come back after a reload.
             return self.resume_lecture();
         }
         let begins_with_text = self.lectures.moments().first().is_some_and(|first| first.address().is_none());
-        let Some(showing) = &mut self.lectures.showing else { return };
-        if entrance.is_none() && is_presented && visit == showing.trail.before && begins_with_text {
+        let Some(presentation) = &mut self.lectures.presentation else { return };
+        if entrance.is_none() && is_presented && visit == presentation.trail.before && begins_with_text {
             // The browser's Back button has led to where the first text was shown.
-            showing.trail.visit = visit;
-            showing.place = 0;
+            presentation.trail.visit = visit;
+            presentation.place = 0;
             return self.show_in_lecture(Shows::Text);
         }
-        let has_left = !is_presented || visit <= showing.trail.before || !self.page.has_run();
+        let has_left = !is_presented || visit <= presentation.trail.before || !self.page.has_run();
         if entrance.is_none() && has_left {
             self.page.places.presenting &= !is_presented;
             return self.lectures.end(&mut self.page);
         }
-        showing.trail.visit = visit;
-        showing.trail.began_us = self.page.session.world().now_us();
+        presentation.trail.visit = visit;
+        presentation.trail.began_us = self.page.session.world().now_us();
         match entrance {
             Some(Entrance::Beginning | Entrance::End) => {
-                showing.trail.note_moment(showing.place);
+                presentation.trail.note_moment(presentation.place);
                 self.apply_options();
             }
             // The browser's Back button can lead to the visit of any moment.
-            None => showing.place = showing.trail.place_of(visit).unwrap_or(showing.place),
+            None => presentation.place = presentation.trail.place_of(visit).unwrap_or(presentation.place),
             Some(Entrance::History) => {}
         }
         self.show_in_lecture(Shows::Stage);
@@ -271,8 +274,8 @@ impl App {
 
     /// The presenter view has ended. The lecture waits for it, until the user opens something else.
     pub fn interrupt_lecture(&mut self) {
-        let Some(showing) = &self.lectures.showing else { return };
-        if showing.shows != Shows::Stage {
+        let Some(presentation) = &self.lectures.presentation else { return };
+        if presentation.shows != Shows::Stage {
             self.clear_stage();
             self.lectures.show(Shows::Interrupted, &mut self.page);
         }
@@ -281,7 +284,7 @@ impl App {
 
     /// Outside the presenter view, a lesson of the lecture looks like any other. A student must know that it does not count.
     pub fn say_that_lecture_waits(&mut self) {
-        if self.lectures.showing.is_some() && !self.page.places.presenting {
+        if self.lectures.presentation.is_some() && !self.page.places.presenting {
             let text = t!(
                 "The lecture waits, and its questions give no points. To go on, press P, or choose “Lecture…” under “Tools”."
             );
@@ -299,19 +302,19 @@ impl App {
 
     /// Opens the moment again if what it showed is gone, as soon as the room would see that.
     pub fn reopen_interrupted_moment(&mut self) {
-        let Some(showing) = &self.lectures.showing else { return };
+        let Some(presentation) = &self.lectures.presentation else { return };
         // The lecturer can edit logs that cannot exist, and then cancel.
-        let has_lost_logs = showing.shows == Shows::ImpossibleLogs && self.start_logs.draft().is_none();
+        let has_lost_logs = presentation.shows == Shows::ImpossibleLogs && self.start_logs.draft().is_none();
         let is_seen =
             self.page.places.presenting && self.page.places.dialog.is_none() && !self.page.awaits_run;
-        if is_seen && (showing.shows == Shows::Interrupted || has_lost_logs) {
-            self.open_moment(showing.place, Entrance::Beginning);
+        if is_seen && (presentation.shows == Shows::Interrupted || has_lost_logs) {
+            self.open_moment(presentation.place, Entrance::Beginning);
             self.hear_events();
         }
     }
 
     fn steps_of_moment(&self) -> Steps {
-        let is_on_detour = self.lectures.showing.as_ref().is_some_and(Showing::is_on_detour);
+        let is_on_detour = self.lectures.presentation.as_ref().is_some_and(Presentation::is_on_detour);
         match self.lectures.target() {
             Some(Ok(Target { start, .. })) if !is_on_detour => Steps {
                 first: start.step.unwrap_or(Steps::ALL.first),
@@ -340,13 +343,13 @@ impl App {
         if self.step_at_impossible_logs(true) {
             return;
         }
-        let Some(showing) = &self.lectures.showing else { return };
-        let place = showing.place;
-        let is_on_detour = showing.is_on_detour();
-        match showing.shows {
+        let Some(presentation) = &self.lectures.presentation else { return };
+        let place = presentation.place;
+        let is_on_detour = presentation.is_on_detour();
+        match presentation.shows {
             // One more press would skip a moment that the room has not seen.
             Shows::Opening(_) | Shows::Interrupted => return,
-            Shows::Stage => match self.step_on(self.steps_of_moment(), showing.trail.began_us) {
+            Shows::Stage => match self.step_on(self.steps_of_moment(), presentation.trail.began_us) {
                 Stepped::Inside => return,
                 Stepped::ToHistory => return self.show_in_lecture(Shows::Opening(Entrance::History)),
                 Stepped::Out => {}
@@ -367,11 +370,11 @@ impl App {
         if self.step_at_impossible_logs(false) {
             return;
         }
-        let Some(showing) = &self.lectures.showing else { return };
-        let place = showing.place;
-        let began_us = showing.trail.began_us;
-        let is_on_detour = showing.is_on_detour();
-        if showing.shows == Shows::Stage {
+        let Some(presentation) = &self.lectures.presentation else { return };
+        let place = presentation.place;
+        let began_us = presentation.trail.began_us;
+        let is_on_detour = presentation.is_on_detour();
+        if presentation.shows == Shows::Stage {
             if self.step_back(self.steps_of_moment()) {
                 return;
             }

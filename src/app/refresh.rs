@@ -5,7 +5,7 @@
 
 use crate::features::stage::Preview;
 use crate::features::you;
-use crate::msg::{HallView, Tab};
+use crate::msg::{PresenterPanel, Tab};
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
 
@@ -85,7 +85,7 @@ impl App {
     pub fn open_tab(&self) -> Tab {
         let width = self.page.device.width();
         let places = &self.page.places;
-        if places.presenting && places.hall_view == Some(HallView::Diagram) {
+        if places.presenting && places.presenter_panel == Some(PresenterPanel::Diagram) {
             return Tab::SpaceTime;
         }
         if !self.shows_views(width) || (places.collapsed && width != Width::Narrow) {

@@ -26,7 +26,7 @@ const CONTROLS: &str = "button, input, a, summary, [role=separator]";
 const WITH_ARROWS: &str = "input[type=radio], input[type=range], [role=tab], [role=separator], [data-roving]";
 
 /// The fields of the presenter view. A remote control must go on working while one of them has the focus.
-const FIELDS_IN_HALL: &str =
+const PRESENTER_FIELDS: &str =
     ".presenting input, .lecturing :is(select, textarea), .lecturing ~ .curtain :is(input, select)";
 /// The buttons along which a remote control moves the focus.
 const ALONG_REMOTE: &str = "[data-remote]";
@@ -90,7 +90,7 @@ fn handle(event: &KeyboardEvent, by_pointer: bool, on_press: &impl Fn(&KeyPress)
         focus.as_ref().is_some_and(|element| element.closest(selector).is_ok_and(|found| found.is_some()))
     };
     let is_remote = matches!(key.as_str(), "PageDown" | "PageUp");
-    let passes = matches!(key.as_str(), "Escape" | "Search") || (is_remote && within(FIELDS_IN_HALL));
+    let passes = matches!(key.as_str(), "Escape" | "Search") || (is_remote && within(PRESENTER_FIELDS));
     if within(FIELDS) && !passes {
         return;
     }

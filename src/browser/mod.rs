@@ -61,7 +61,7 @@ pub use listen::Listener;
 pub use media::{Media, on_print};
 pub use memory::held;
 pub use message::{FIELDS, Field, Fields, TEXT_MAX, TRACE_MAX, VERSION, Value, is_ours};
-pub use picture::{Camera, Recorded, save_png};
+pub use picture::{Recorded, VideoRecorder, save_png};
 pub use pointer::{pin, pressed, pressed_beside, wheel};
 pub use random::fresh_seed;
 pub use result::tell_result;

@@ -68,14 +68,14 @@ pub enum Recorded {
 }
 
 /// A video that records the canvas in real time.
-pub struct Camera {
+pub struct VideoRecorder {
     sheet: Sheet,
     recorder: MediaRecorder,
     kept: Rc<Cell<bool>>,
     _listeners: [Listener; 2],
 }
 
-impl Camera {
+impl VideoRecorder {
     /// Starts a recording of this size. [`Self::stop`] saves the file under this name with the right ending,
     /// and tells `then` what has become of it. `None` if the browser cannot record.
     pub fn start(size: (f32, f32), name: &str, then: impl Fn(Recorded) + 'static) -> Option<Self> {

@@ -5,7 +5,7 @@
 
 use std::borrow::Cow;
 
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 
 use super::{OfTab, Storage, get, note_unstored_work, set, those_that_fit};
 
@@ -37,7 +37,7 @@ struct Shown {
     is_own: bool,
 }
 
-code_of_record!(Shown { text, is_own });
+codec_of_record!(Shown { text, is_own });
 
 impl Shown {
     fn is_work(&self) -> bool {

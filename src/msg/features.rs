@@ -88,7 +88,7 @@ pub enum LectureMsg {
 
 /// A step of the lecturer.
 #[derive(Clone, Debug)]
-pub enum ShowingMsg {
+pub enum PresentationMsg {
     /// Present the lecture that a link has brought.
     Linked(String),
     /// Present the moment at this place.

@@ -95,7 +95,7 @@ impl Chapter {
 
 /// What the presenter view can have below the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum HallView {
+pub enum PresenterPanel {
     Diagram,
     Terms,
 }

@@ -4,7 +4,7 @@ use yew::AttrValue;
 
 use crate::browser;
 use crate::keep;
-use crate::msg::{Dialog, HallView, Tab};
+use crate::msg::{Dialog, PresenterPanel, Tab};
 use crate::ui::dialog::CLOSE;
 
 /// The height of the panel below the stage, before the user changes it.
@@ -29,7 +29,7 @@ pub struct Places {
     pub dock_px: Option<f64>,
     /// Whether the presentation view is open.
     pub presenting: bool,
-    pub hall_view: Option<HallView>,
+    pub presenter_panel: Option<PresenterPanel>,
     pub dialog: Option<Dialog>,
     /// Whether the reader wants the board. `None` leaves this to the lesson or scenario.
     pub logs: Option<bool>,

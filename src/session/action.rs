@@ -100,7 +100,7 @@ pub enum TaskStep {
     Hint,
     /// Start a new attempt.
     Again,
-    /// Show the latest solution of the user as a film.
+    /// Show the latest solution of the user as a replay.
     Watch,
     /// End the task, but keep its run.
     Close,

@@ -29,7 +29,7 @@ impl Session {
             self.complaint = Some(why);
             return;
         }
-        self.end_film();
+        self.end_replay();
         self.give_up_attempt();
         // A scenario that holds everything delivers its messages one by one. After a release, its later
         // commands no longer fit, so the run continues without them.

@@ -4,7 +4,7 @@
 //! broken when time continues. So once nothing moves any more, everything is released. This release is a
 //! normal command of the run, so undo, links and files include it.
 
-use recraft_history::{Kinds, Played};
+use recraft_history::{Kinds, StopReason};
 use recraft_sim::command::Command;
 
 use super::{Session, YouCard};
@@ -54,13 +54,13 @@ impl Session {
 
     /// Lets time pass up to `us`, as [`History::play`](recraft_history::History::play) does. After a
     /// scenario has ended on hold, also releases everything.
-    pub(super) fn pass(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> Played {
+    pub(super) fn pass(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> StopReason {
         loop {
             self.release_after_the_end();
             let now_us = self.world().now_us();
             let next_us = self.next_change_us().map_or(us, |next_us| next_us.max(now_us).min(us));
             let played = self.play_until_turn(next_us, happenings_max, stop);
-            if played != Played::Through || next_us == us {
+            if played != StopReason::TimeReached || next_us == us {
                 return played;
             }
         }

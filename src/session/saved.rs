@@ -9,8 +9,8 @@ use std::rc::Rc;
 use recraft_history::lesson::Script;
 use recraft_history::{BranchId, History, Restoring, SavedHistory};
 use recraft_protocol::types::NodeId;
-use recraft_sim::code::{Code, Reader, Unreadable, write_run};
-use recraft_sim::code_of_record;
+use recraft_sim::code::{Codec, Reader, Unreadable, write_run};
+use recraft_sim::codec_of_record;
 use recraft_sim::hash::StableHasher;
 use recraft_telling::pace::pace;
 
@@ -18,7 +18,7 @@ use super::lesson::Reading;
 use super::moves::Attempt;
 use super::preset::{Preset, named, title};
 use super::record::Record;
-use super::task::Trying;
+use super::task::TaskProgress;
 use super::you::SavedChoice;
 use super::{Playback, Session, Speed, TaskStep, Travel, selection_numbers, selection_of};
 
@@ -37,7 +37,7 @@ pub struct Saved {
     compared: Option<BranchId>,
     lesson: Option<Reading>,
     side_road: Option<Reading>,
-    task: Option<Trying>,
+    task: Option<TaskProgress>,
     /// See [`Session::script_hash`].
     script_hash: u64,
     /// The node that the user has chosen to be.
@@ -48,7 +48,7 @@ pub struct Saved {
     attempt: Attempt,
 }
 
-code_of_record!(Saved {
+codec_of_record!(Saved {
     history,
     preset,
     title,
@@ -72,20 +72,20 @@ impl Saved {
     /// Reads what the first version of the storage has: everything but the role and its answer.
     pub fn read_without_role(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(Self {
-            history: Code::read(from)?,
-            preset: Code::read(from)?,
-            title: Code::read(from)?,
-            text: Code::read(from)?,
-            commands: Code::read(from)?,
-            awaits_client: Code::read(from)?,
-            speed: Code::read(from)?,
-            has_auto_speed: Code::read(from)?,
-            selection: Code::read(from)?,
-            compared: Code::read(from)?,
-            lesson: Code::read(from)?,
-            side_road: Code::read(from)?,
-            task: Code::read(from)?,
-            script_hash: Code::read(from)?,
+            history: Codec::read(from)?,
+            preset: Codec::read(from)?,
+            title: Codec::read(from)?,
+            text: Codec::read(from)?,
+            commands: Codec::read(from)?,
+            awaits_client: Codec::read(from)?,
+            speed: Codec::read(from)?,
+            has_auto_speed: Codec::read(from)?,
+            selection: Codec::read(from)?,
+            compared: Codec::read(from)?,
+            lesson: Codec::read(from)?,
+            side_road: Codec::read(from)?,
+            task: Codec::read(from)?,
+            script_hash: Codec::read(from)?,
             you: None,
             choice: None,
             attempt: Attempt::default(),
@@ -95,21 +95,21 @@ impl Saved {
     /// Reads what the second and the fourth version have: everything but the answer.
     pub fn read_without_choice(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut saved = Self::read_without_role(from)?;
-        saved.you = Code::read(from)?;
+        saved.you = Codec::read(from)?;
         Ok(saved)
     }
 
     /// Reads what the fifth version has: everything but the attempt.
     pub fn read_without_attempt(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut saved = Self::read_without_choice(from)?;
-        saved.choice = Code::read(from)?;
+        saved.choice = Codec::read(from)?;
         Ok(saved)
     }
 
     /// Reads what the third version of the storage has: the names of the nodes come last, and not in the run.
     pub fn read_with_names_apart(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut saved = Self::read_without_choice(from)?;
-        saved.history.set_names(Code::read(from)?);
+        saved.history.set_names(Codec::read(from)?);
         Ok(saved)
     }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::{Kinds, Moment, Played, Stop};
+use recraft_history::{Kinds, Moment, Stop, StopReason};
 use recraft_telling::pace::pace;
 use recraft_telling::words::{Importance, sentence};
 use recraft_words::{NodeNames, t};
@@ -41,7 +41,7 @@ impl Session {
             self.playback.pause();
             self.history.seek(beat);
             self.catch_up_with_cursor();
-            self.continue_film();
+            self.continue_replay();
             return true;
         }
         // A glide has no limit and no stop, because it must arrive at its end.
@@ -49,9 +49,9 @@ impl Session {
         let happenings = if is_playing { HAPPENINGS_A_FRAME } else { u64::MAX };
         let stop = if is_playing && self.playback.auto.is_some() { Kinds::ELECTIONS } else { Kinds::NONE };
         match self.pass(then_us, happenings, stop) {
-            Played::ToAMark => self.playback.rest(),
-            Played::Full => self.stop_full(),
-            Played::Through | Played::Interrupted => {}
+            StopReason::MarkReached => self.playback.rest(),
+            StopReason::Full => self.stop_full(),
+            StopReason::TimeReached | StopReason::Interrupted => {}
         }
         self.catch_up_with_cursor();
         self.let_first_client_come();

@@ -29,11 +29,11 @@
 use std::rc::Rc;
 
 use recraft_history::lesson::{Beat, Says};
-use recraft_history::{BranchId, Kinds, Moment, Played};
+use recraft_history::{BranchId, Kinds, Moment, StopReason};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::view::{self, Sees};
 use recraft_script::harm::{Finding, Harm};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_telling::harm::Told;
@@ -76,8 +76,8 @@ pub(super) struct SavedChoice {
     has_steps: bool,
 }
 
-code_of_record!(SavedChoice { answer, asked, answered, has_steps });
-code_of_record!(BranchMoment { branch, moment });
+codec_of_record!(SavedChoice { answer, asked, answered, has_steps });
+codec_of_record!(BranchMoment { branch, moment });
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct BranchMoment {
@@ -474,7 +474,7 @@ impl Session {
     }
 
     /// Lets time pass as [`History::play`](recraft_history::History::play) does, but pauses before the user's next turn.
-    pub(super) fn play_until_turn(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> Played {
+    pub(super) fn play_until_turn(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> StopReason {
         let Some(node) = self.you.chosen else {
             // A level stops at its beats.
             return self.history.play(us, happenings_max, stop);
@@ -499,10 +499,10 @@ impl Session {
                 }
             }
             match self.history.play(due_us, u64::MAX, stop) {
-                Played::Through => {}
+                StopReason::TimeReached => {}
                 played => return played,
             }
         }
-        Played::Interrupted
+        StopReason::Interrupted
     }
 }

@@ -95,11 +95,11 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         return Err(format!("the start ({start}) must be before the end ({end})"));
     }
     let title = options.title.clone().or(scenario.title).unwrap_or_default();
-    let film_strip =
+    let draw_strip =
         |moments: &[u64]| strip(&report, moments, options.columns as usize, &title, style(options));
     let drawn = match options.film {
-        Some(moments) => film_strip(&evenly(span.0, span.1, moments)),
-        None if options.captions => film_strip(&captioned(&report, span.0, span.1)),
+        Some(moments) => draw_strip(&evenly(span.0, span.1, moments)),
+        None if options.captions => draw_strip(&captioned(&report, span.0, span.1)),
         None if options.animate => animation(&report, span, &title, style(options)),
         None if options.space_time => space_time(&report, options, at),
         None => picture(&report, at, &title, style(options)),

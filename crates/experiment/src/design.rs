@@ -5,7 +5,7 @@ use recraft_protocol::edition::Edition;
 use recraft_script::model::{ClusterFact, Condition, Instruction, Quantity, Scenario};
 use recraft_script::player::Player;
 use recraft_script::source::{Source, SpanKind};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_trace::System;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
@@ -192,7 +192,7 @@ impl Experiment {
     }
 }
 
-code_of_record!(Design {
+codec_of_record!(Design {
     title,
     about,
     varied,
@@ -208,5 +208,5 @@ code_of_record!(Design {
     no_verdict,
     has_clients
 });
-code_of_record!(Until { written, title });
-code_of_record!(Case { labels, written_labels, places, published, has_impossible_timers });
+codec_of_record!(Until { written, title });
+codec_of_record!(Case { labels, written_labels, places, published, has_impossible_timers });

@@ -4,7 +4,7 @@ mod data;
 mod svg;
 mod table;
 
-use recraft_sim::code_of_choice;
+use recraft_sim::codec_of_choice;
 
 use crate::{Chart, Design, Quantity, Results};
 
@@ -18,7 +18,7 @@ pub enum Format {
     Svg,
 }
 
-code_of_choice!(Format { 0 => Table, 1 => Csv, 2 => Json, 3 => Svg });
+codec_of_choice!(Format { 0 => Table, 1 => Csv, 2 => Json, 3 => Svg });
 
 /// The table and the picture show one quantity. CSV and JSON have all quantities of all runs.
 #[must_use]

@@ -21,7 +21,7 @@ use recraft_script::model::Instruction;
 use recraft_script::source::{self, Block, CASES_MAX, Line, Origin, RUNS_MAX, Source, SpanKind, Statement};
 use recraft_script::unquoted;
 use recraft_script::write::{quoted, time};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_telling::words::environment::span;
 use recraft_words::{NodeNames, t, tn};
 
@@ -274,9 +274,9 @@ fn measure_line(source: &Source) -> Option<(usize, &Line)> {
     source.common_lines().find(|(_, line)| matches!(line.instructions(), [.., Instruction::Measure { .. }]))
 }
 
-code_of_record!(Form { text, design, story, variations, more, faults, seeds, windows });
-code_of_record!(Sentence { words, fields, is_quoted, origin, without });
-code_of_record!(Field { from, to });
-code_of_record!(Variation { title, cases, without, longer });
-code_of_record!(VariedCase { label, story, without });
-code_of_record!(Offer { label, text });
+codec_of_record!(Form { text, design, story, variations, more, faults, seeds, windows });
+codec_of_record!(Sentence { words, fields, is_quoted, origin, without });
+codec_of_record!(Field { from, to });
+codec_of_record!(Variation { title, cases, without, longer });
+codec_of_record!(VariedCase { label, story, without });
+codec_of_record!(Offer { label, text });

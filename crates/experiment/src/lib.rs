@@ -48,7 +48,7 @@
 //!    run to the [player](recraft_script::player) of the language, whose [meter](recraft_history::measure) takes the figures.
 //!    The command line (`crates/cli/src/what_if.rs`) has no form, and threads instead of workers: [`Experiment::play_all`].
 //! 5. **Dots.** Only the dot of a run is kept. To show a run, [`Experiment::replay`] plays it again.
-//! 6. **Results.** The dots arrive in any order, and [`Results`] puts them in their places. On the page, `Played` in
+//! 6. **Results.** The dots arrive in any order, and [`Results`] puts them in their places. On the page, `OpenExperiment` in
 //!    `what_if/model.rs` keeps them.
 //! 7. **Chart.** A [`Chart`] sums up the results for one quantity: the [`Quantiles`] of each row, and a verdict in sentences
 //!    (`verdict.rs`, `comparison.rs`, and `real.rs` for real outages).

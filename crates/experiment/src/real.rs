@@ -7,7 +7,7 @@ pub(crate) mod verdict;
 use recraft_protocol::settings::Delay;
 use recraft_script::model::{Instruction, Observed, Order, Quantity, Scenario};
 use recraft_script::source::{Line, Origin, Statement};
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 use recraft_telling::words::environment::span;
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
@@ -161,5 +161,5 @@ pub(crate) fn words(outage: Observed) -> String {
     }
 }
 
-code_of_record!(Real { own, all, is_assumed, has_other_cause, basis, caption });
-code_of_choice!(Basis { 0 => Election, 1 => ElectionWithoutPreVote, 2 => Transfer, 3 => SeveralFaults, 4 => Other });
+codec_of_record!(Real { own, all, is_assumed, has_other_cause, basis, caption });
+codec_of_choice!(Basis { 0 => Election, 1 => ElectionWithoutPreVote, 2 => Transfer, 3 => SeveralFaults, 4 => Other });

@@ -1,7 +1,7 @@
 //! The results of the runs.
 
 use recraft_script::model::Quantity;
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 use recraft_words::t;
 
 use crate::Design;
@@ -137,6 +137,6 @@ impl Extend<Dot> for Results {
     }
 }
 
-code_of_record!(Dot { case, nth, values, silent_wait_us, impossible, had_no_leader, is_violated, events });
-code_of_record!(Impossible { line, text, why });
-code_of_choice!(Value { 0 => Is(amount), 1 => Never, 2 => Missing });
+codec_of_record!(Dot { case, nth, values, silent_wait_us, impossible, had_no_leader, is_violated, events });
+codec_of_record!(Impossible { line, text, why });
+codec_of_choice!(Value { 0 => Is(amount), 1 => Never, 2 => Missing });

@@ -4,7 +4,7 @@ use recraft_history::Moment;
 use recraft_history::measure::Lasted;
 use recraft_script::model::Instruction;
 use recraft_script::player::{Player, Report, Until};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_sim::run::Run;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -24,7 +24,7 @@ pub struct Replay {
     pub problem: String,
 }
 
-code_of_record!(Replay { run, at, problem });
+codec_of_record!(Replay { run, at, problem });
 
 impl Experiment {
     /// Plays the run of a case with the seed that has this place. Returns `None` if `stop` has ended it.
@@ -74,7 +74,7 @@ fn fault_after(run: &Run, from: Moment) -> Option<Moment> {
 }
 
 /// A run that has ended.
-struct Played {
+struct FinishedRun {
     report: Report,
     /// The first line that was impossible. The run ends there.
     impossible: Option<Failure>,
@@ -92,7 +92,7 @@ struct Failure {
 
 /// Plays a run up to its first impossible line. On the way, it notes whether a cluster had no leader even before the first
 /// fault. Then the settings explain a bad result, and not the fault.
-fn play(mut player: Player<'_>) -> Played {
+fn play(mut player: Player<'_>) -> FinishedRun {
     let mut is_before_fault = true;
     let mut had_no_leader = false;
     while let Some(step) = player.next_step() {
@@ -112,7 +112,7 @@ fn play(mut player: Player<'_>) -> Played {
             let report = player.give_up();
             let refusal = || Failure { line: step.line, at, why: t!("the leader refused this").to_owned() };
             let impossible = Some(first_failure(&report).unwrap_or_else(refusal));
-            return Played { report, impossible, was_refused: is_refused, had_no_leader };
+            return FinishedRun { report, impossible, was_refused: is_refused, had_no_leader };
         }
         // A slow disk or link from the beginning belongs to the setup.
         let commands = &player.commands()[given..];
@@ -122,7 +122,7 @@ fn play(mut player: Player<'_>) -> Played {
         }
     }
     let report = player.finish();
-    Played { impossible: first_failure(&report), report, was_refused: false, had_no_leader }
+    FinishedRun { impossible: first_failure(&report), report, was_refused: false, had_no_leader }
 }
 
 fn first_failure(report: &Report) -> Option<Failure> {
@@ -151,7 +151,7 @@ fn could_have_leader(world: &World) -> bool {
     has_had_leader(world) || world.now_us() >= 2 * timeouts.max().unwrap_or(0)
 }
 
-impl Played {
+impl FinishedRun {
     /// `text` is the plain scenario of the run.
     fn into_dot(self, case: usize, nth: u32, text: &str) -> Dot {
         let mut dot = Dot {

@@ -45,21 +45,21 @@ const MARGIN: f32 = 18.0;
 #[must_use]
 pub fn animation(report: &Report, (from_us, to_us): (u64, u64), title: &str, style: Style) -> String {
     let captions = captions(report, from_us, to_us);
-    let mut shooting = Shooting::new(report, from_us, style, &captions);
+    let mut recorder = AnimationRecorder::new(report, from_us, style, &captions);
     for caption in &captions {
-        shooting.go_to(caption.at);
-        shooting.read(caption);
+        recorder.go_to(caption.at);
+        recorder.read(caption);
     }
-    if to_us > shooting.world.now_us() {
-        shooting.go_to(Moment::after(to_us));
+    if to_us > recorder.world.now_us() {
+        recorder.go_to(Moment::after(to_us));
     } else {
-        shooting.play(Moment::after(to_us));
+        recorder.play(Moment::after(to_us));
     }
-    shooting.end();
-    shooting.animation.svg(shooting.at_ms, title, style.theme)
+    recorder.end();
+    recorder.animation.svg(recorder.at_ms, title, style.theme)
 }
 
-struct Shooting<'a> {
+struct AnimationRecorder<'a> {
     report: &'a Report,
     world: World,
     done: usize,
@@ -82,7 +82,7 @@ struct Mouse {
     ripple: Option<f32>,
 }
 
-impl<'a> Shooting<'a> {
+impl<'a> AnimationRecorder<'a> {
     fn new(report: &'a Report, from_us: u64, style: Style, captions: &[Caption]) -> Self {
         let mut world = World::new(report.run.setup.clone());
         let done = report.run.play_to(&mut world, 0, moment_at(report, from_us));
@@ -244,10 +244,10 @@ mod tests {
         let text = "recraft scenario 1\nnodes 3\nsay \"All up.\"\ncrash n1\nsay \"One down.\"\ncrash n2";
         let report = play(&parse(text).unwrap());
         let captions = captions(&report, 0, 0);
-        let mut shooting = Shooting::new(&report, 0, Style::default(), &captions);
+        let mut recorder = AnimationRecorder::new(&report, 0, Style::default(), &captions);
         for (given, caption) in captions.iter().enumerate() {
-            shooting.go_to(caption.at);
-            assert_eq!(shooting.world.servers().filter(|server| !server.is_up()).count(), given);
+            recorder.go_to(caption.at);
+            assert_eq!(recorder.world.servers().filter(|server| !server.is_up()).count(), given);
         }
         assert_eq!(captions.len(), 2);
     }
@@ -257,17 +257,17 @@ mod tests {
         let text = "recraft scenario 1\nnodes 3\nyour move \"Crash it.\"\ncrash n2\nafter 5ms\nsay \"Down.\"";
         let report = play(&parse(text).unwrap());
         let captions = captions(&report, 0, report.world.now_us());
-        let mut shooting = Shooting::new(&report, 0, Style::default(), &captions);
-        shooting.go_to(captions[0].at);
-        shooting.read(&captions[0]);
-        let target = shooting.scene(0).area_of(Spot::Node(NodeId(2))).unwrap();
-        assert!(target.holds(shooting.mouse.unwrap().tip));
-        assert!(!shooting.cue.glows(Shown::Node(NodeId(2))), "the press has counted");
-        assert!(shooting.world.servers().all(Server::is_up));
+        let mut recorder = AnimationRecorder::new(&report, 0, Style::default(), &captions);
+        recorder.go_to(captions[0].at);
+        recorder.read(&captions[0]);
+        let target = recorder.scene(0).area_of(Spot::Node(NodeId(2))).unwrap();
+        assert!(target.holds(recorder.mouse.unwrap().tip));
+        assert!(!recorder.cue.glows(Shown::Node(NodeId(2))), "the press has counted");
+        assert!(recorder.world.servers().all(Server::is_up));
 
-        shooting.go_to(captions[1].at);
-        shooting.read(&captions[1]);
-        assert!(shooting.mouse.is_none());
+        recorder.go_to(captions[1].at);
+        recorder.read(&captions[1]);
+        assert!(recorder.mouse.is_none());
     }
 
     #[test]

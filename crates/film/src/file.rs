@@ -21,7 +21,7 @@ use recraft_words::{direction, language, language_tag, t};
 use serde::Serialize;
 
 use crate::NoFilm;
-use crate::camera::Camera;
+use crate::renderer::FilmRenderer;
 use crate::stop::{Colour, Stop, colour};
 use crate::story::{Host, Story};
 
@@ -97,19 +97,19 @@ impl Film {
 
     /// `None` if it would be too large.
     fn with(kind: Reels, story: &Story, stage: (f32, f32)) -> Option<Self> {
-        let mut camera = Camera::new(story, stage);
+        let mut renderer = FilmRenderer::new(story, stage);
         let colours = Colours::new(None);
         let mut film =
             Self { stage, start: Scene::default(), colours, reels: String::new(), stops: Vec::new() };
         for place in story.places() {
             // Few readers go back before the start, so all others need not load the ways there.
             let has_way = kind == Reels::Ways && place > story.start;
-            let reel = if has_way { camera.go_on_to(place) } else { camera.jump_to(place) };
+            let reel = if has_way { renderer.go_on_to(place) } else { renderer.jump_to(place) };
             film.reels += &format!("<g>{}</g>", reel.animation.body_once(&mut film.colours));
             if film.reels.len() > BYTES_MAX {
                 return None;
             }
-            film.stops.push(Stop::at(story, place, &camera, &reel));
+            film.stops.push(Stop::at(story, place, &renderer, &reel));
             if place == story.start {
                 film.start = reel.last;
             }

@@ -11,7 +11,7 @@ use recraft_script::moves::first_toy;
 use recraft_sim::world::World;
 use recraft_telling::pace::{is_quiet, pace};
 
-use crate::camera::FRAME_MS;
+use crate::renderer::FRAME_MS;
 
 /// The animation for a stage of this size.
 #[must_use]

@@ -8,7 +8,7 @@
 //! | `request` | reads the attributes of the element, and says when a figure can have no film |
 //! | `story` | plays the scenario, and says which of its beats a film can show |
 //! | `shape` | divides the figure into the stage and the card, for wide and for narrow pages |
-//! | `camera` | draws a *reel* for each caption: the way to it, and its picture |
+//! | `renderer` | draws a *reel* for each caption: the way to it, and its picture |
 //! | `stop` | what stands beside the picture at a caption: its words, its button, its targets and its outline |
 //! | `file` | the format of a film, which `assets/element/film-file.js` reads |
 //! | `element` | the HTML of the figure, with a still picture and the captions for readers without scripts |
@@ -18,11 +18,11 @@
 //! The pictures come from the same code as those of the page, in [`recraft_scene`].
 
 mod address;
-mod camera;
 mod element;
 mod file;
 pub mod first_screen;
 pub mod page;
+mod renderer;
 mod request;
 mod shape;
 mod stop;

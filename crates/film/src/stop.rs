@@ -16,7 +16,7 @@ use recraft_words::punctuation::with_whole_logs;
 use recraft_words::t;
 use serde::Serialize;
 
-use crate::camera::{Camera, Reel};
+use crate::renderer::{FilmRenderer, Reel};
 use crate::story::{Need, Story};
 
 #[derive(Clone, Debug, Serialize)]
@@ -109,13 +109,13 @@ struct Area {
 }
 
 impl Stop {
-    /// The camera has just drawn the reel that leads to this place.
-    pub(crate) fn at(story: &Story, place: usize, camera: &Camera<'_>, reel: &Reel) -> Self {
-        let world = camera.world();
+    /// The renderer has just drawn the reel that leads to this place.
+    pub(crate) fn at(story: &Story, place: usize, renderer: &FilmRenderer<'_>, reel: &Reel) -> Self {
+        let world = renderer.world();
         let facts = Facts::of(world);
         let stage = OnStage { is_moving: false, shows_quorum: reel.last.cue.shows_quorum() };
         let mut outline = Outline::of_run(world, &facts, &facts.asked_keys(), stage).lines(world.names());
-        let view = camera.view_at(place);
+        let view = renderer.view_at(place);
         if view.board.is_some() && story.need(place) != Some(Need::Here) {
             outline.extend(in_words(world, &view));
         }

@@ -5,8 +5,8 @@ use recraft_scene::compose::still_at;
 use recraft_script::{parse, play};
 use serde_json::{Value, json};
 
-use crate::camera::Camera;
 use crate::file::Film;
+use crate::renderer::FilmRenderer;
 use crate::shape::Width;
 use crate::story::Story;
 use crate::{Figure, Request, answer, draw, english_library};
@@ -75,11 +75,11 @@ fn the_quiet_time_is_left_out_but_an_election_in_the_middle_is_shown() {
 fn each_reel_ends_with_the_nodes_where_the_lab_has_them_after_a_jump() {
     for name in ["watch-a-split", "merge", "figure-8", "chapter-1"] {
         let story = Story::of(&request(&[("scenario", name)]), &english_library()).unwrap();
-        let mut camera = Camera::new(&story, Width::Narrow.stage(&story));
-        camera.jump_to(0);
+        let mut renderer = FilmRenderer::new(&story, Width::Narrow.stage(&story));
+        renderer.jump_to(0);
         for place in story.places().skip(1) {
-            let last = camera.go_on_to(place).last;
-            let still = still_at(camera.world(), &camera.view_at(place), &last.cue);
+            let last = renderer.go_on_to(place).last;
+            let still = still_at(renderer.world(), &renderer.view_at(place), &last.cue);
             for node in still.nodes() {
                 let off = last.node(node.id).unwrap().at.distance(node.at);
                 assert!(off < 1.0, "{name}, place {place}: {} is off by {off}", node.id);

@@ -69,7 +69,7 @@ use std::any::Any;
 use std::sync::Arc;
 
 use recraft_checks::shared_vec::SharedVec;
-use recraft_rules::{Asked, Witness};
+use recraft_rules::{RuleCall, Witness};
 use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::event::Event;
 use recraft_sim::run::Run;
@@ -113,11 +113,11 @@ pub enum NotDone {
 
 /// Why playing stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Played {
+pub enum StopReason {
     /// It reached the requested time.
-    Through,
+    TimeReached,
     /// It reached the first event of a kind that stops it.
-    ToAMark,
+    MarkReached,
     /// It played the maximum number of steps.
     Interrupted,
     /// It did not play, because the history is full ([`KEPT_MAX`]).
@@ -256,22 +256,22 @@ impl History {
 
     /// Plays to the time `us`, but stops at the first moment with an event of the kinds `stop`, where the watcher says so, and after
     /// about `happenings_max` steps. If the history is full, it does not play beyond the head.
-    pub fn play(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> Played {
+    pub fn play(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> StopReason {
         if self.is_at_head() && us > self.moment().at_us && self.kept() >= self.kept_max {
-            return Played::Full;
+            return StopReason::Full;
         }
         let branch = &mut self.branches[self.current];
         let end = self.cursor.happenings().saturating_add(happenings_max);
-        let mut played = Played::Through;
+        let mut played = StopReason::TimeReached;
         while self.cursor.step(&branch.commands, Moment::after(us)).is_some() {
             let stopped = self.cursor.stops || self.cursor.fresh().any(|event| stop.has(event));
             branch.note(&self.cursor);
             if stopped || self.cursor.happenings() >= end {
-                played = if stopped { Played::ToAMark } else { Played::Interrupted };
+                played = if stopped { StopReason::MarkReached } else { StopReason::Interrupted };
                 break;
             }
         }
-        let until = if played == Played::Through { Moment::after(us) } else { self.cursor.moment() };
+        let until = if played == StopReason::TimeReached { Moment::after(us) } else { self.cursor.moment() };
         while self.cursor.step(&branch.commands, until).is_some() {
             branch.note(&self.cursor);
         }
@@ -319,7 +319,7 @@ impl History {
     /// How the rules decided in the step with this event: which were asked, with which values. Empty if the present
     /// branch does not have this event.
     #[must_use]
-    pub fn decisions(&self, seq: u64) -> Vec<Asked> {
+    pub fn decisions(&self, seq: u64) -> Vec<RuleCall> {
         let branch = self.branch();
         if seq > branch.noted_seq {
             return Vec::new();

@@ -342,7 +342,7 @@ pub fn is_step(what: &What) -> bool {
     }
 }
 
-recraft_sim::code_of_choice!(MarkKind {
+recraft_sim::codec_of_choice!(MarkKind {
     0 => Candidacy, 1 => Election, 2 => SplitVote, 3 => Commit, 4 => Members, 5 => Split,
     6 => Merge, 7 => Epoch, 8 => Fault, 9 => Mend, 10 => Command, 11 => Violation
 });

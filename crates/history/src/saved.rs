@@ -3,14 +3,14 @@
 //! A saved history has no states, only what decides them: the setup, and the commands of each branch. So saving is
 //! cheap, and restoring plays every branch again. `recraft_share::stored` writes it as text.
 
-use recraft_sim::code::{Code, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands};
-use recraft_sim::code_of_record;
+use recraft_sim::code::{Codec, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands};
+use recraft_sim::codec_of_record;
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_words::NodeNames;
 
-use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, Kinds, Moment, Played, SPACING, Watch};
+use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, Kinds, Moment, SPACING, StopReason, Watch};
 
 /// Ids and counts above this come from damage. Adding to them could overflow.
 const NUMBER_MAX: u32 = 1 << 30;
@@ -138,11 +138,13 @@ impl Restoring {
             let place = self.history.current;
             let left = end.saturating_sub(self.history.kept());
             match self.history.play(self.saved.branches[place].head_us, left, Kinds::NONE) {
-                Played::Interrupted => return false,
-                Played::ToAMark if left == 0 => return false,
-                Played::ToAMark => {}
-                Played::Through | Played::Full if place + 1 == self.saved.branches.len() => return true,
-                Played::Through | Played::Full => self.start_branch(place + 1),
+                StopReason::Interrupted => return false,
+                StopReason::MarkReached if left == 0 => return false,
+                StopReason::MarkReached => {}
+                StopReason::TimeReached | StopReason::Full if place + 1 == self.saved.branches.len() => {
+                    return true;
+                }
+                StopReason::TimeReached | StopReason::Full => self.start_branch(place + 1),
             }
         }
     }
@@ -203,10 +205,10 @@ impl SavedBranch {
     }
 }
 
-code_of_record!(SavedBranch { id, name, fork, undone, left_out, commands, head_us });
-code_of_record!(Fork { parent, at, with, without });
+codec_of_record!(SavedBranch { id, name, fork, undone, left_out, commands, head_us });
+codec_of_record!(Fork { parent, at, with, without });
 
-impl Code for BranchId {
+impl Codec for BranchId {
     fn write(&self, out: &mut Vec<u8>) {
         self.0.write(out);
     }
@@ -216,7 +218,7 @@ impl Code for BranchId {
     }
 }
 
-impl Code for Commands {
+impl Codec for Commands {
     fn write(&self, out: &mut Vec<u8>) {
         write_commands(&self.0, 0, out);
     }
@@ -226,7 +228,7 @@ impl Code for Commands {
     }
 }
 
-impl Code for SavedHistory {
+impl Codec for SavedHistory {
     fn write(&self, out: &mut Vec<u8>) {
         self.setup.write(out);
         self.branches.write(out);
@@ -237,7 +239,7 @@ impl Code for SavedHistory {
         let setup = Setup::read(from)?;
         setup.check().map_err(Unreadable::Setup)?;
         let branches = Vec::<SavedBranch>::read(from)?;
-        let (current, at): (u32, Moment) = Code::read(from)?;
+        let (current, at): (u32, Moment) = Codec::read(from)?;
         let is_valid = |(place, branch): (usize, &SavedBranch)| {
             let is_older = |fork: &Fork| fork.parent < branch.id && fork.at.at_us <= branch.head_us;
             branch.id.0.max(branch.undone) <= NUMBER_MAX

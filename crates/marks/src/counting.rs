@@ -3,7 +3,7 @@
 //! Everything that counts raises the maximum of every student. So the teacher decides it, and never a student or a majority.
 
 use recraft_protocol::table::{SmallSet, Table};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{t, tn};
 
@@ -21,7 +21,7 @@ pub struct HandedIn {
     pub students: usize,
 }
 
-code_of_record!(HandedIn { name, students });
+codec_of_record!(HandedIn { name, students });
 
 impl HandedIn {
     /// A title for it, with the number of students.

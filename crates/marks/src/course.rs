@@ -8,7 +8,7 @@ use recraft_script::lesson::script;
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::task::Judge;
 use recraft_script::{parse, play_in_its_edition};
-use recraft_share::hand_in::{Answer, Played};
+use recraft_share::hand_in::{Answer, SubmittedRun};
 use recraft_words::t;
 
 use crate::tally::{right_answer, wrong_answer};
@@ -43,7 +43,7 @@ struct Lesson {
 /// The questions of a run, and the right choice of each.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AnswerKey {
-    pub(crate) asked: Vec<Asked>,
+    pub(crate) asked: Vec<LessonQuestion>,
     /// For each question with choices: the number of the right choice, counted from 0. `None` for other questions.
     pub(crate) right: Vec<Option<u32>>,
 }
@@ -64,7 +64,7 @@ pub(crate) struct Chosen {
 
 /// A question of a lesson.
 #[derive(Clone, Debug)]
-pub(crate) struct Asked {
+pub(crate) struct LessonQuestion {
     pub(crate) text: String,
     pub(crate) choices: Vec<String>,
 }
@@ -122,7 +122,7 @@ impl Assignment {
                 key.asked.iter_mut().zip(&mut key.right).filter(|(_, right)| right.is_some())
             {
                 let choices = [right_answer(), wrong_answer()].map(str::to_owned).into();
-                *asked = Asked { text: t!("A decision").into(), choices };
+                *asked = LessonQuestion { text: t!("A decision").into(), choices };
                 *right = Some(0);
             }
         }
@@ -221,12 +221,12 @@ impl AnswerKey {
     fn of(scenario: &Scenario, edition: Edition) -> Self {
         let report = play_in_its_edition(&scenario.clone().as_of(edition));
         let mut right = Vec::new();
-        let mut asked = Vec::<Asked>::new();
+        let mut asked = Vec::<LessonQuestion>::new();
         for beat in script(report).beats {
             match beat.says {
                 Says::Question { text, choices, .. } => {
                     right.push(None);
-                    asked.push(Asked { text, choices });
+                    asked.push(LessonQuestion { text, choices });
                 }
                 Says::Answer { text, .. } => {
                     let choice = asked
@@ -244,7 +244,7 @@ impl AnswerKey {
 }
 
 /// The assignment that a work belongs to: by its name, or by the beginning of its run.
-pub(crate) fn assignment_of(course: &Course, of: &str, played: Option<&Played>) -> Option<usize> {
+pub(crate) fn assignment_of(course: &Course, of: &str, played: Option<&SubmittedRun>) -> Option<usize> {
     let is_named = |one: &Assignment| one.name == of || one.title == of;
     let begins_so = |one: &Assignment| {
         one.judge.as_ref().zip(played).is_some_and(|(judge, played)| judge.is_attempt(&played.run))

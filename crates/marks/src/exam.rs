@@ -13,7 +13,7 @@ use recraft_scene::view::{BoardView, View};
 use recraft_script::player::Telling;
 use recraft_script::practice::quiz::spread;
 use recraft_script::practice::{Question, new_question};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_sim::rng::split_mix;
 use recraft_telling::words::legend::{self, Mark};
 use recraft_telling::words::lists::without_repeats;
@@ -36,7 +36,7 @@ pub struct Exam {
     pub replaced: Vec<Position>,
 }
 
-code_of_record!(Exam { title, templates, questions, variants, seed, replaced });
+codec_of_record!(Exam { title, templates, questions, variants, seed, replaced });
 
 /// Where a question stands in an exam, such as `B3`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub struct Position {
     pub number: u32,
 }
 
-code_of_record!(Position { variant, number });
+codec_of_record!(Position { variant, number });
 
 /// How the command line or the page makes addresses. They have different libraries for this.
 #[derive(Clone, Copy)]

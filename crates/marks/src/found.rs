@@ -7,8 +7,8 @@ use recraft_history::Moment;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_script::parse;
 use recraft_script::player::Player;
-use recraft_share::hand_in::{self, HandIn, Played, Work};
-use recraft_sim::code_of_choice;
+use recraft_share::hand_in::{self, HandIn, SubmittedRun, Work};
+use recraft_sim::codec_of_choice;
 use recraft_words::t;
 
 use crate::Reading;
@@ -70,7 +70,7 @@ pub enum Piece {
     },
 }
 
-code_of_choice!(Piece {
+codec_of_choice!(Piece {
     0 => Text { place, sender, text },
     1 => Problem { place, why },
     2 => Begin,
@@ -194,18 +194,18 @@ fn saved_run(text: &str) -> Result<HandIn, NoHandIn> {
 }
 
 #[cfg(feature = "files")]
-fn run_file(text: &str) -> Result<(Option<String>, Played), String> {
+fn run_file(text: &str) -> Result<(Option<String>, SubmittedRun), String> {
     let file =
         recraft_share::file::read(text).map_err(|bad| format!("This file has no hand-in: {}.", bad.what))?;
-    Ok((file.title, Played { run: file.run, at: file.at }))
+    Ok((file.title, SubmittedRun { run: file.run, at: file.at }))
 }
 
 #[cfg(not(feature = "files"))]
-fn run_file(_: &str) -> Result<(Option<String>, Played), String> {
+fn run_file(_: &str) -> Result<(Option<String>, SubmittedRun), String> {
     Err(t!("There is no hand-in code in this file. If it is a run file, `recraft grade` reads it.").into())
 }
 
-fn played(scenario: &recraft_script::model::Scenario) -> Result<Played, String> {
+fn played(scenario: &recraft_script::model::Scenario) -> Result<SubmittedRun, String> {
     thread_local!(static LOOKS: Cell<u32> = const { Cell::new(0) });
     // A number of events, so that each machine has the same result.
     let is_late = || LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX;
@@ -217,5 +217,5 @@ fn played(scenario: &recraft_script::model::Scenario) -> Result<Played, String> 
     }
     let report = player.finish();
     let at = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
-    Ok(Played { run: report.run, at })
+    Ok(SubmittedRun { run: report.run, at })
 }

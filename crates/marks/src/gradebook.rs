@@ -43,7 +43,7 @@ pub struct Gradebook {
     pub remark: String,
 }
 
-recraft_sim::code_of_record!(Gradebook { text, column, columns, steps, can_be_unsplit, remark });
+recraft_sim::codec_of_record!(Gradebook { text, column, columns, steps, can_be_unsplit, remark });
 
 /// What the teacher has said about the gradebook.
 #[derive(Clone, Copy, Debug)]

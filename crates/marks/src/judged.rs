@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use recraft_script::practice::again;
 use recraft_script::task::{GRACE_US, Judge, Verdict};
-use recraft_share::hand_in::{Played, Practised};
+use recraft_share::hand_in::{Practised, SubmittedRun};
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 
@@ -28,7 +28,7 @@ pub(crate) struct Job {
 
 /// What a student has done.
 pub(crate) enum Done {
-    Run(Box<Played>),
+    Run(Box<SubmittedRun>),
     Quiz(Vec<Practised>),
 }
 
@@ -101,7 +101,7 @@ fn judge_quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
 }
 
 /// Judges one run. It ends when the task is solved, or when nothing can solve it any more.
-fn judge_run(judge: &Judge, Played { run, at }: &Played, host: Host) -> Judged {
+fn judge_run(judge: &Judge, SubmittedRun { run, at }: &SubmittedRun, host: Host) -> Judged {
     let of_edition = judge.of_other_edition(run.setup.edition);
     let judge = of_edition.as_ref().unwrap_or(judge);
     let end_us = (at.at_us + GRACE_US).min(LASTS_US_MAX);

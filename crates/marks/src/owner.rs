@@ -1,7 +1,7 @@
 //! Whose hand-in it is. Number, name, sender and folder must agree. Otherwise the case is unclear, and the teacher decides.
 
 use recraft_protocol::table::{SmallSet, Table};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
@@ -25,7 +25,7 @@ pub struct Unclear {
     pub chosen: Option<u32>,
 }
 
-code_of_record!(Unclear { what, choices, chosen });
+codec_of_record!(Unclear { what, choices, chosen });
 
 pub(crate) enum Owner {
     /// A line of the class list.

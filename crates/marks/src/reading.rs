@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_words::punctuation::signs;
 
 use crate::Found;
@@ -23,7 +23,7 @@ pub struct Reading {
     pub text: String,
 }
 
-code_of_record!(Reading { guessed_encoding, text });
+codec_of_record!(Reading { guessed_encoding, text });
 
 impl Reading {
     /// A text whose encoding did not have to be guessed.

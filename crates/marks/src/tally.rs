@@ -1,7 +1,7 @@
 //! For each question, how many students chose which answer.
 
 use recraft_script::parse;
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_words::t;
 use recraft_words::wide::is_in_word;
 
@@ -25,8 +25,8 @@ pub struct Share {
     pub students: u32,
 }
 
-code_of_record!(Tally { of, question, answers });
-code_of_record!(Share { answer, is_right, students });
+codec_of_record!(Tally { of, question, answers });
+codec_of_record!(Share { answer, is_right, students });
 
 /// In a quiz, each student has another run. So the right answers count together, and so do the wrong ones that name a node.
 pub(crate) fn of_quiz(choice: &str, is_right: bool) -> String {

@@ -59,7 +59,7 @@ pub use heap::Value;
 pub use likeness::{Example, Likeness, likeness, without_body};
 pub use raft::{ChangedRules, text_of};
 pub use run::{Call, Seen, Trace};
-pub use witness::{Asked, Line, Witness};
+pub use witness::{Line, RuleCall, Witness};
 
 use syntax::Function;
 

@@ -11,7 +11,7 @@ use crate::run::Trace;
 
 /// A question to a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Asked {
+pub struct RuleCall {
     pub rule: Rule,
     /// The text that decided, or that says why the protocol decided so.
     pub text: Arc<str>,
@@ -33,7 +33,7 @@ pub struct Line {
     pub decides: bool,
 }
 
-impl Asked {
+impl RuleCall {
     /// The lines of the text.
     #[must_use]
     pub fn lines(&self) -> Vec<Line> {
@@ -77,7 +77,7 @@ pub(crate) fn readable_term(at: EpochTerm) -> String {
 pub struct Witness {
     changed: Option<Arc<ChangedRules>>,
     papers: Vec<ChangedRules>,
-    asked: Mutex<Vec<Asked>>,
+    asked: Mutex<Vec<RuleCall>>,
 }
 
 impl Witness {
@@ -90,7 +90,7 @@ impl Witness {
 
     /// All questions so far, in their order.
     #[must_use]
-    pub fn take(&self) -> Vec<Asked> {
+    pub fn take(&self) -> Vec<RuleCall> {
         std::mem::take(&mut self.asked.lock().unwrap_or_else(PoisonError::into_inner))
     }
 }
@@ -104,7 +104,7 @@ impl Rules for Witness {
         let Some(((answer, trace), text)) = asking else { return Ok(own) };
         // The text of the papers says why. The protocol decides.
         let answer = if is_changed { answer } else { Ok(own) };
-        let asked = Asked { rule, text, papers: own, answer: answer.clone(), trace };
+        let asked = RuleCall { rule, text, papers: own, answer: answer.clone(), trace };
         self.asked.lock().unwrap_or_else(PoisonError::into_inner).push(asked);
         answer
     }

@@ -8,7 +8,7 @@ mod ballots;
 mod board;
 mod find;
 mod harm;
-mod hush;
+mod hide_answers;
 mod layers;
 mod light;
 mod room;

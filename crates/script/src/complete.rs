@@ -2,7 +2,7 @@
 //! always fit.
 
 use recraft_protocol::table::SmallSet;
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 
 use crate::error::Problem;
 use crate::expected::{Expected, Kind};
@@ -23,7 +23,7 @@ pub struct Completion {
     pub words: Vec<String>,
 }
 
-code_of_record!(Completion { typed, words });
+codec_of_record!(Completion { typed, words });
 
 /// What can come next after the beginning of a scenario: words of the language, and names that it already
 /// contains.

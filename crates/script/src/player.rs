@@ -31,7 +31,7 @@ use crate::model::{
     Caption, Condition, Instruction, Move, Names, Question, Scenario, Shown, Step, Which, Who,
 };
 use crate::words::line_error;
-use choosing::{Asked, RightAnswer};
+use choosing::{PendingQuestion, RightAnswer};
 pub use measuring::{Measured, Until};
 use moves::OpenMove;
 pub(crate) use moves::Start;
@@ -96,7 +96,7 @@ pub struct Player<'a> {
     chance: RefCell<Rng>,
     told: Vec<Told>,
     /// The last question, if the run will show its answer.
-    asked: Option<Asked>,
+    asked: Option<PendingQuestion>,
     /// The commands that others will give while time passes, the next one last.
     expected: Vec<TimedCommand>,
     /// The messages that are dropped when they are sent, and until when.

@@ -153,7 +153,7 @@ pub fn with_seed(template: &str, seed: u64) -> Option<Question> {
     let text = seeded(template, seed)?;
     let scenario = parse(&text).ok()?;
     let report = play(&scenario);
-    let Asked { asks, choices, kinds, right } = asked(&scenario, &report)?;
+    let QuestionParts { asks, choices, kinds, right } = asked(&scenario, &report)?;
     Some(Question { text, asks, choices, kinds, right, scenario, report })
 }
 
@@ -186,13 +186,13 @@ impl Sketch {
     /// The kind of the right choice with this seed, and the kinds of all choices.
     fn answer(&mut self, seed: u64) -> Option<(usize, Vec<usize>)> {
         self.scenario.setup = parse(&seeded(&self.setup, seed)?).ok()?.setup;
-        let Asked { kinds, right, .. } = asked(&self.scenario, &play(&self.scenario))?;
+        let QuestionParts { kinds, right, .. } = asked(&self.scenario, &play(&self.scenario))?;
         Some((kinds[right], kinds))
     }
 }
 
 /// The parts of a [`Question`] that the run decides.
-struct Asked {
+struct QuestionParts {
     asks: String,
     choices: Vec<String>,
     kinds: Vec<usize>,
@@ -200,7 +200,7 @@ struct Asked {
 }
 
 /// `None` if the run does not go as the template expects, or if the choices are not clear.
-fn asked(scenario: &Scenario, report: &Report) -> Option<Asked> {
+fn asked(scenario: &Scenario, report: &Report) -> Option<QuestionParts> {
     let told = || report.told.iter().map(|told| &told.what);
     let asked =
         told().find_map(|what| if let Telling::Asked(question) = what { Some(question) } else { None })?;
@@ -219,5 +219,10 @@ fn asked(scenario: &Scenario, report: &Report) -> Option<Asked> {
     })?;
     let right = choices.iter().position(|choice| *choice == answer)?;
     let is_clear = choices.iter().enumerate().all(|(place, choice)| !choices[..place].contains(choice));
-    (report.passed() && is_clear && choices.len() > 1).then_some(Asked { asks, choices, kinds, right })
+    (report.passed() && is_clear && choices.len() > 1).then_some(QuestionParts {
+        asks,
+        choices,
+        kinds,
+        right,
+    })
 }

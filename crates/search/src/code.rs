@@ -1,7 +1,7 @@
 //! The codes of searches and their reports: see [`recraft_sim::code`]. The numbers of the variants are part
 //! of the code.
 
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 
 use crate::explore::Shard;
 use crate::explore::goals::Wish;
@@ -9,14 +9,14 @@ use crate::explore::hunt::{Faults, Find, Found, Goal, Hunt};
 use crate::explore::rule_check::RuleCheck;
 use crate::search_job::{Report, SearchJob};
 
-code_of_record!(Faults { crashes, partitions, messages, changes });
-code_of_record!(Shard { index, of });
-code_of_record!(Hunt { goal, seed, runs, shard, faults, mistakes, rules, extensions, replays_max });
-code_of_record!(RuleCheck { rules, seed, shard });
-code_of_record!(Find { nth, run, at_us, what });
-code_of_choice!(Goal { 0 => AnythingWrong, 1 => Violation(property), 2 => Wish(wish) });
-code_of_choice!(Found { 0 => Violated(property), 1 => Lost(what), 2 => Stuck(what), 3 => Shown(wish) });
-code_of_choice!(Wish {
+codec_of_record!(Faults { crashes, partitions, messages, changes });
+codec_of_record!(Shard { index, of });
+codec_of_record!(Hunt { goal, seed, runs, shard, faults, mistakes, rules, extensions, replays_max });
+codec_of_record!(RuleCheck { rules, seed, shard });
+codec_of_record!(Find { nth, run, at_us, what });
+codec_of_choice!(Goal { 0 => AnythingWrong, 1 => Violation(property), 2 => Wish(wish) });
+codec_of_choice!(Found { 0 => Violated(property), 1 => Lost(what), 2 => Stuck(what), 3 => Shown(wish) });
+codec_of_choice!(Wish {
     0 => SplitVote,
     1 => TwoLeaders,
     2 => EntryOverwritten,
@@ -26,12 +26,12 @@ code_of_choice!(Wish {
     6 => MergeAborted,
     7 => MergeWithoutItsLeader,
 });
-code_of_choice!(SearchJob {
+codec_of_choice!(SearchJob {
     0 => Hunt(hunt),
     1 => Search { world, mistakes, states_max, property },
     2 => RuleCheck(check),
 });
-code_of_choice!(Report {
+codec_of_choice!(Report {
     0 => Looked(runs),
     1 => Shrinking { replays, commands },
     2 => Searched { states, waiting, depth },

@@ -34,7 +34,7 @@ use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
 use recraft_sim::code::{self, LASTS_US_MAX, Reader, Unreadable, write_number};
 use recraft_sim::run::Run;
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 use recraft_words::t;
 
 use crate::stored::checksum;
@@ -67,7 +67,7 @@ pub struct Work {
     /// The answers to the questions of the lesson, in order. They can be fewer than the questions.
     pub answers: Vec<Answer>,
     /// The run of a task.
-    pub played: Option<Played>,
+    pub played: Option<SubmittedRun>,
     /// The answers to questions that are made from a template, in order.
     pub practised: Vec<Practised>,
 }
@@ -107,22 +107,22 @@ impl Answer {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Played {
+pub struct SubmittedRun {
     pub run: Run,
     /// The furthest moment that the student reached.
     pub at: Moment,
 }
 
-code_of_record!(HandIn { name, id, works });
-code_of_record!(Work { of, answers, played, practised });
-code_of_record!(Practised { template, seed, edition, fingerprint, answer });
-code_of_choice!(Answer {
+codec_of_record!(HandIn { name, id, works });
+codec_of_record!(Work { of, answers, played, practised });
+codec_of_record!(Practised { template, seed, edition, fingerprint, answer });
+codec_of_choice!(Answer {
     0 => Nothing,
     1 => Choice { choice, edition },
     2 => Words(words),
     3 => Decided { seed, choice, edition },
 });
-code_of_record!(Played { run, at });
+codec_of_record!(SubmittedRun { run, at });
 
 /// Why a hand-in cannot be written or read. The message says what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -258,7 +258,7 @@ fn one(text: &str) -> Result<HandIn, Bad> {
     // A changed program can write longer names.
     hand_in.name = cut(&hand_in.name, NAME_MAX);
     hand_in.id = cut(&hand_in.id, NAME_MAX);
-    let is_possible = |played: &Played| {
+    let is_possible = |played: &SubmittedRun| {
         let last_us = played.run.last_command_us().max(played.at.at_us);
         played.run.setup.check().is_ok() && last_us <= LASTS_US_MAX
     };

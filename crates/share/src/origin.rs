@@ -4,7 +4,7 @@
 use std::hash::Hasher;
 
 use recraft_protocol::edition::Edition;
-use recraft_sim::code::{Code, Reader, Unreadable, write_number, write_run};
+use recraft_sim::code::{Codec, Reader, Unreadable, write_number, write_run};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;

@@ -2,7 +2,7 @@
 
 use recraft_history::{BranchId, History, Moment, Restoring, SavedHistory};
 use recraft_sim::code::{
-    self, Code, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands, write_number,
+    self, Codec, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands, write_number,
 };
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
@@ -131,7 +131,7 @@ impl Shared {
         // Codes of earlier releases have a mark, too, but it cannot be compared.
         let written = read_mark(from)?;
         let mark = form.is_some().then_some(written);
-        let view = Code::read(from)?;
+        let view = Codec::read(from)?;
         from.end()?;
         Ok(Self { mark, view, ..shared })
     }

@@ -2,7 +2,7 @@
 //! and when, and what could have influenced what.
 //!
 //! Messages are numbered in the order in which they were sent. So it is fast to find one message, or all
-//! messages of a time range. A point in time is a [`Moment`]. If two things have the same microsecond, the
+//! messages of a time range. A point in time is a [`Timestamp`]. If two things have the same microsecond, the
 //! number of events shows which was first.
 
 use recraft_checks::shared_vec::SharedVec;
@@ -15,7 +15,7 @@ pub const MESSAGES_KEPT: usize = 20_000;
 
 /// A point in a run: the time, and the number of events up to then.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub struct Moment {
+pub struct Timestamp {
     /// The simulated time, in microseconds.
     pub us: u64,
     /// The number of the last event before this moment.
@@ -26,9 +26,9 @@ pub struct Moment {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum End {
     /// The message arrived. Its effects come after this moment.
-    Arrived(Moment),
+    Arrived(Timestamp),
     Lost {
-        at: Moment,
+        at: Timestamp,
         /// How much of its way the message had behind it, in thousandths.
         way_permille: u16,
         why: Loss,
@@ -42,7 +42,7 @@ pub struct Sent {
     pub from: Endpoint,
     pub to: Endpoint,
     /// When the message was sent. Its causes came before this moment.
-    pub at: Moment,
+    pub at: Timestamp,
     pub cargo: Cargo,
     /// How its way ended, or `None` while it is on its way.
     pub end: Option<End>,
@@ -51,7 +51,7 @@ pub struct Sent {
 impl Sent {
     /// When the message arrived, or `None` if it has not arrived.
     #[must_use]
-    pub const fn arrived(&self) -> Option<Moment> {
+    pub const fn arrived(&self) -> Option<Timestamp> {
         match self.end {
             Some(End::Arrived(at)) => Some(at),
             _ => None,
@@ -110,7 +110,7 @@ impl Traffic {
             id: flight.id,
             from: flight.from,
             to: flight.to,
-            at: Moment { us: flight.sent_us, seq },
+            at: Timestamp { us: flight.sent_us, seq },
             cargo: flight.cargo.clone(),
             end: None,
         });

@@ -123,7 +123,7 @@ impl Turn {
         if !is_news(message, me) {
             return Vec::new();
         }
-        let asked = AskedRules::when_handled(Input::Message(message.clone()), me);
+        let asked = RuleDecisions::when_handled(Input::Message(message.clone()), me);
         let questions = match message.body {
             Body::RequestVote { last, .. } => Vec::from_iter(asked.about_vote(last, me)),
             Body::Append { previous, .. } => asked.about_entries(previous, message, me),
@@ -145,7 +145,7 @@ impl Turn {
 
     /// The question that a timer asks when it runs out.
     pub(crate) fn at_timer(timer: Timer, me: &Node) -> Option<Self> {
-        let Question { entry, right } = AskedRules::when_handled(Input::Timer(timer), me).about_merge()?;
+        let Question { entry, right } = RuleDecisions::when_handled(Input::Timer(timer), me).about_merge()?;
         Some(Self { cause: Cause::Timer(timer), me: me.clone(), entry, right })
     }
 
@@ -260,9 +260,9 @@ struct Question {
 }
 
 /// What the rules of the papers were asked while a copy of the node handled a message or a timer.
-struct AskedRules(Vec<Asked>);
+struct RuleDecisions(Vec<RuleDecision>);
 
-impl AskedRules {
+impl RuleDecisions {
     fn when_handled(input: Input, me: &Node) -> Self {
         let mut copy = me.clone();
         // The right answer is that of the papers, even in a run with deliberate mistakes.
@@ -273,7 +273,7 @@ impl AskedRules {
         Self(std::mem::take(&mut asked))
     }
 
-    fn first(&self, rule: Rule) -> Option<&Asked> {
+    fn first(&self, rule: Rule) -> Option<&RuleDecision> {
         self.0.iter().find(|asked| asked.rule == rule)
     }
 
@@ -294,7 +294,7 @@ impl AskedRules {
         {
             questions.push(Question { entry: previous, right: Answer::Accept(accepts.is_yes()) });
         }
-        if let Some(Asked { own: Decision::Number(index), .. }) = self.first(Rule::Keep)
+        if let Some(RuleDecision { own: Decision::Number(index), .. }) = self.first(Rule::Keep)
             && me.log().last().index > previous.index
         {
             questions.push(Question { entry: previous, right: Answer::Keep(*index) });
@@ -330,7 +330,7 @@ impl AskedRules {
             return None;
         }
         // A joint configuration asks the rule once for each of its majorities.
-        Some(question(self.0.iter().filter(|asked| asked.rule == Rule::Wins).all(Asked::is_yes)))
+        Some(question(self.0.iter().filter(|asked| asked.rule == Rule::Wins).all(RuleDecision::is_yes)))
     }
 }
 
@@ -363,7 +363,7 @@ fn is_news(message: &Message, me: &Node) -> bool {
 }
 
 #[derive(Debug)]
-struct Asked {
+struct RuleDecision {
     rule: Rule,
     /// The answer of the papers.
     own: Decision,
@@ -371,7 +371,7 @@ struct Asked {
     entry: LogId,
 }
 
-impl Asked {
+impl RuleDecision {
     fn is_yes(&self) -> bool {
         self.own == Decision::Is(true)
     }
@@ -379,7 +379,7 @@ impl Asked {
 
 /// Notes what the rules of the papers are asked, and changes nothing.
 #[derive(Debug, Default)]
-struct Notes(Mutex<Vec<Asked>>);
+struct Notes(Mutex<Vec<RuleDecision>>);
 
 impl Rules for Notes {
     // A node takes other ways if it is asked for other rules.
@@ -404,7 +404,7 @@ impl Rules for Notes {
             [Fact::Me(me), ..] => me.last,
             _ => LogId::NONE,
         };
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).push(Asked { rule, own, entry });
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).push(RuleDecision { rule, own, entry });
         Ok(own)
     }
 }

@@ -10,7 +10,7 @@ use recraft_script::harm;
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
-use recraft_sim::{code_of_choice, code_of_record, turn};
+use recraft_sim::{codec_of_choice, codec_of_record, turn};
 
 use crate::log::{LogFile, ReadLog};
 use crate::marking::{Marked, Marking};
@@ -130,7 +130,7 @@ impl Answer {
     }
 }
 
-code_of_choice!(Request {
+codec_of_choice!(Request {
     0 => SearchJob(search_job),
     20 => WhatIf(what_if),
     1 => Check { text },
@@ -143,7 +143,7 @@ code_of_choice!(Request {
     30 => Exam(exam),
     31 => Harm { run, node, right },
 });
-code_of_choice!(Answer {
+codec_of_choice!(Answer {
     0 => Report(report),
     20 => WhatIf(finding),
     1 => Checked(flaws),
@@ -159,8 +159,8 @@ code_of_choice!(Answer {
     15 => Warned(warnings),
     16 => Harm(outcome),
 });
-code_of_record!(Flaw { line, column, width, what });
-code_of_record!(PlayedScenario {
+codec_of_record!(Flaw { line, column, width, what });
+codec_of_record!(PlayedScenario {
     text,
     title,
     about,

@@ -1,7 +1,7 @@
 //! Reads the logs of other clusters.
 
-use recraft_sim::code::{Code, Reader, Unreadable, write_number};
-use recraft_sim::code_of_record;
+use recraft_sim::code::{Codec, Reader, Unreadable, write_number};
+use recraft_sim::codec_of_record;
 use recraft_trace::read::phrases;
 use recraft_trace::{Format, Report, Source, Trace, open};
 
@@ -15,7 +15,7 @@ pub struct LogFile {
     pub text: String,
 }
 
-code_of_record!(LogFile { name, text });
+codec_of_record!(LogFile { name, text });
 
 /// A log that the worker has read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ impl ReadLog {
     }
 }
 
-impl Code for ReadLog {
+impl Codec for ReadLog {
     fn write(&self, out: &mut Vec<u8>) {
         self.with_phrases.write(out);
         write_number(self.report.len() as u64, out);

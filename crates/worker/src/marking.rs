@@ -8,7 +8,7 @@ use recraft_marks::{
 };
 use recraft_protocol::edition::Edition;
 use recraft_script::parse;
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 use recraft_words::t;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,9 +64,9 @@ pub struct Marked {
     pub reading: usize,
 }
 
-code_of_record!(Marking { subjects, pieces, class, chosen, column, thresholds, points });
-code_of_choice!(Subject { 0 => Scenario { text, edition, earlier }, 1 => Quiz { title, templates } });
-code_of_record!(Marked { rows, warnings, unclear, remarks, tallies, works, csv, excel, gradebook, reading });
+codec_of_record!(Marking { subjects, pieces, class, chosen, column, thresholds, points });
+codec_of_choice!(Subject { 0 => Scenario { text, edition, earlier }, 1 => Quiz { title, templates } });
+codec_of_record!(Marked { rows, warnings, unclear, remarks, tallies, works, csv, excel, gradebook, reading });
 
 pub(crate) fn mark(
     Marking { subjects, pieces, class, chosen, column, thresholds, points }: Marking,

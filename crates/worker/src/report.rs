@@ -18,7 +18,7 @@ use recraft_trace::{
 
 use crate::log_story::{LogStory, PeriodLine};
 
-/// Like [`recraft_sim::code::Code`], for types of another crate.
+/// Like [`recraft_sim::code::Codec`], for types of another crate.
 trait Pack: Sized {
     fn pack(&self, out: &mut Vec<u8>);
 

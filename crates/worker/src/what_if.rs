@@ -3,7 +3,7 @@
 use recraft_experiment::export::{self, Format};
 use recraft_experiment::{Design, Dot, Experiment, Form, Quantity, Replay, Results, from_run};
 use recraft_search::explore::Shard;
-use recraft_sim::code_of_choice;
+use recraft_sim::codec_of_choice;
 use recraft_sim::run::Run;
 
 use crate::ask::Answer;
@@ -35,14 +35,14 @@ pub enum Finding {
     Replay(Replay),
 }
 
-code_of_choice!(WhatIf {
+codec_of_choice!(WhatIf {
     0 => FromRun { run },
     1 => Read { text },
     2 => Play { text, shard },
     3 => Replay { text, case, nth },
     4 => Export { design, dots, quantity, format },
 });
-code_of_choice!(Finding { 0 => Form(form), 1 => Dots { dots, last }, 2 => Replay(replay) });
+codec_of_choice!(Finding { 0 => Form(form), 1 => Dots { dots, last }, 2 => Replay(replay) });
 
 pub(crate) fn serve(request: WhatIf, now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(Answer)) {
     let last = match request {

@@ -17,7 +17,7 @@ use crate::page::library::{self, Loading};
 use crate::session::{Action, LessonStep, Travel};
 use crate::work::{News, Sent, WorkFailure};
 
-use super::api::{Asked, Level, Read, Refusal, What, last_seq, reachable, read, state};
+use super::api::{HostRequest, Level, Read, Refusal, What, last_seq, reachable, read, state};
 use super::position::{Position, go_to_position};
 
 /// So many requests can wait for the course.
@@ -25,7 +25,7 @@ const HELD_MAX: usize = 200;
 
 /// A request that has been read, but not carried out.
 pub struct Held {
-    asked: Result<Asked, Refusal>,
+    asked: Result<HostRequest, Refusal>,
     waits: Waits,
 }
 
@@ -58,7 +58,7 @@ impl App {
             self.answer(&waits, Err(Refusal::too_many()));
             return false;
         }
-        if let Ok(Asked::Load { what: What::Story(name), .. }) = &asked
+        if let Ok(HostRequest::Load { what: What::Story(name), .. }) = &asked
             && library::scenario(name).is_none()
         {
             self.page.fetch_library();
@@ -171,39 +171,41 @@ impl App {
     }
 
     /// Returns `Ok(false)` if the response comes later.
-    fn carry_out_request(&mut self, asked: Asked, waits: &Waits) -> Result<bool, Refusal> {
+    fn carry_out_request(&mut self, asked: HostRequest, waits: &Waits) -> Result<bool, Refusal> {
         match asked {
-            Asked::Load { what, at_us, play } => {
+            HostRequest::Load { what, at_us, play } => {
                 return self.load(what, Waits { then: (at_us, play), ..waits.clone() });
             }
-            Asked::Command(text) if !self.page.has_run() => self.command_log(&text)?,
-            Asked::Command(text) => {
+            HostRequest::Command(text) if !self.page.has_run() => self.command_log(&text)?,
+            HostRequest::Command(text) => {
                 let history = self.page.session.history();
                 let run = history.run();
                 let at = history.moment();
                 return self.ask_worker(&Request::Line { run, at, text }, waits.clone());
             }
-            Asked::Play(speed) => {
+            HostRequest::Play(speed) => {
                 speed.map_or(Ok(()), |speed| self.attempt(Action::SetSpeed(speed)))?;
                 self.play(true)?;
             }
-            Asked::Pause => self.play(false)?,
-            Asked::Seek(us) => self.seek(us)?,
-            Asked::Act(Action::Lesson(_)) | Asked::Caption(_) if !self.page.has_run() => {
+            HostRequest::Pause => self.play(false)?,
+            HostRequest::Seek(us) => self.seek(us)?,
+            HostRequest::Act(Action::Lesson(_)) | HostRequest::Caption(_) if !self.page.has_run() => {
                 return Err(Refusal::impossible(t!("A log has no captions.")));
             }
-            Asked::Act(Action::Lesson(_)) | Asked::Caption(_) if !self.page.session.has_lesson() => {
+            HostRequest::Act(Action::Lesson(_)) | HostRequest::Caption(_)
+                if !self.page.session.has_lesson() =>
+            {
                 return Err(Refusal::impossible(t!("This run has no captions.")));
             }
-            Asked::Caption(number) => self.jump_to_caption(number)?,
-            Asked::Position(wanted) if wanted > Position::of(&self.page).unwrap_or_default().last => {
+            HostRequest::Caption(number) => self.jump_to_caption(number)?,
+            HostRequest::Position(wanted) if wanted > Position::of(&self.page).unwrap_or_default().last => {
                 return Err(Refusal::new("too-far", t!("This run has fewer captions.")));
             }
-            Asked::Position(wanted) => go_to_position(&mut self.page, wanted),
-            Asked::Act(action) => self.attempt(action)?,
-            Asked::Events(level) => self.subscribe(&waits.peer, level),
-            Asked::SetTheme(theme) => self.page.device.show_theme(theme),
-            Asked::State => {}
+            HostRequest::Position(wanted) => go_to_position(&mut self.page, wanted),
+            HostRequest::Act(action) => self.attempt(action)?,
+            HostRequest::Events(level) => self.subscribe(&waits.peer, level),
+            HostRequest::SetTheme(theme) => self.page.device.show_theme(theme),
+            HostRequest::State => {}
         }
         Ok(true)
     }

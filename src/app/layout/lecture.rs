@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use crate::app::{App, header};
+use crate::features::lecture::presentation::Shows;
 use crate::features::lecture::sheet;
-use crate::features::lecture::showing::Shows;
 use crate::features::stage::questions::is_fresh_slide;
 use crate::features::stage::view::stage;
 use crate::features::start_logs::model::Draft;
@@ -45,7 +45,7 @@ impl App {
     pub(super) fn question_of_moment(&self) -> Option<Element> {
         if !self.is_lecturing()
             || !is_fresh_slide(&self.page)
-            || self.lectures.showing.as_ref()?.is_on_detour()
+            || self.lectures.presentation.as_ref()?.is_on_detour()
         {
             return None;
         }

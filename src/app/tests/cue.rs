@@ -11,7 +11,7 @@ use recraft_sim::command::Command;
 
 use crate::activity::Activity;
 use crate::features::introductions::SPLIT;
-use crate::features::stage::cue::{cue, cue_of_film};
+use crate::features::stage::cue::{cue, cue_of_recording};
 use crate::features::stage::picture::still;
 use crate::page::library::scenario;
 use crate::session::{Action, LessonStep, MoveStep, Preset, Selection, Session};
@@ -99,9 +99,9 @@ fn a_name_has_the_colour_of_its_node_on_the_stage() {
 }
 
 #[test]
-fn a_film_has_the_marks_of_its_story_and_lights_nothing() {
+fn a_recording_has_the_marks_of_its_story_and_lights_nothing() {
     let session = naming_n1(CHALLENGE);
-    let film = cue_of_film(&story(), &session, session.world().now_us());
-    assert!(!film.dims && film.named.is_empty());
-    assert!(film.shows(Kind::Messages) && !film.shows(Kind::Entries));
+    let recording = cue_of_recording(&story(), &session, session.world().now_us());
+    assert!(!recording.dims && recording.named.is_empty());
+    assert!(recording.shows(Kind::Messages) && !recording.shows(Kind::Entries));
 }

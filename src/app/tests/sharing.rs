@@ -11,7 +11,7 @@ use recraft_scene::svg::svg;
 use recraft_scene::view::View;
 use recraft_script::library::{Entry, course};
 use recraft_script::practice::{Question as Made, new_question};
-use recraft_share::hand_in::Played;
+use recraft_share::hand_in::SubmittedRun;
 use recraft_share::scenario::{BEGINS, ScenarioLink};
 use recraft_share::text;
 use recraft_sim::code;
@@ -22,7 +22,7 @@ use crate::activity::{
     Activities, Activity, Arrival, Asker, Handout, Opening, Question, QuestionLink, Setting, StartAt, Written,
 };
 use crate::features::sharing::address::{OnStage, Purpose};
-use crate::features::sharing::model::{Coming, NewLink, start_of};
+use crate::features::sharing::model::{IncomingRun, NewLink, start_of};
 use crate::features::sharing::recording::{Source, gives_away, picture};
 use crate::features::sharing::students::what_they_get;
 use crate::features::sharing::worksheet::Sheet;
@@ -160,7 +160,7 @@ impl Lab {
     }
 
     fn open_run(&mut self, code: &str, setting: Setting) {
-        let mut coming = Coming::read(&text::read(code).unwrap().1, &[]).unwrap();
+        let mut coming = IncomingRun::read(&text::read(code).unwrap().1, &[]).unwrap();
         while !coming.go_on() {}
         let mut session = self.session.blank();
         assert!(coming.open_in(&mut session));
@@ -487,7 +487,7 @@ fn a_task_is_shared_at_its_start_and_an_attempt_as_a_run() {
     lab.act(Action::Travel(Travel::Undo));
     assert!(lab.shares_exactly());
 
-    let attempt = Played { run: entry(TASK).run().clone(), at: Moment { at_us: 2_000_000, given: 0 } };
+    let attempt = SubmittedRun { run: entry(TASK).run().clone(), at: Moment { at_us: 2_000_000, given: 0 } };
     let attempt = Some(Box::new(attempt));
     let work = Opening::Work { student: "Zoë".into(), of: TASK.into(), entry: Some(entry(TASK)), attempt };
     assert!(Lab::of(work).shares_exactly());
@@ -514,14 +514,14 @@ fn a_picture_of_an_open_question_hides_what_the_stage_hides() {
         let cue = lab.session.lesson().expect("a lesson").cue();
         let mut on_stage = recraft_scene::compose::still_at(lab.session.world(), &view, &cue);
         hidden += usize::from(tells_a_status(&on_stage));
-        on_stage.hush();
+        on_stage.hide_answers();
         assert_eq!(svg(&picture(lab.stage(), &view)), svg(&on_stage));
     }
     assert!(hidden > 0);
 }
 
 #[test]
-fn a_lesson_can_be_filmed_and_keeps_its_questions() {
+fn a_lesson_can_be_recorded_and_keeps_its_questions() {
     let mut lab = Lab::of_course(LESSON, Edition::LATEST, 0);
     lab.go_to(lab.questions()[0]);
     let (picture, texts) = (lab.picture(), lab.texts());

@@ -127,16 +127,16 @@ fn the_run_stops_at_the_goal_and_can_be_watched_again() {
     session.act(Action::Task(TaskStep::Again));
     assert!(!card(&session).is_solved && card(&session).has_solution);
     session.act(Action::Task(TaskStep::Watch));
-    assert!(card(&session).shows_film && card(&session).actions.is_empty());
+    assert!(card(&session).shows_replay && card(&session).actions.is_empty());
     let mut real_ms = 0.0;
     while session.playback().is_moving() {
         session.advance(16.0);
         real_ms += 16.0;
-        assert!(real_ms < 60_000.0, "the film does not end");
+        assert!(real_ms < 60_000.0, "the replay does not end");
     }
-    assert!(real_ms > 2_000.0, "nobody can follow a film of {real_ms} ms");
+    assert!(real_ms > 2_000.0, "nobody can follow a replay of {real_ms} ms");
     assert_eq!((session.history().moment(), session.world().full_hash()), (end, hash));
-    assert!(card(&session).is_solved && !card(&session).shows_film);
+    assert!(card(&session).is_solved && !card(&session).shows_replay);
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn a_solution_can_be_restored_only_if_it_solves_the_task() {
     later.restore_solution(solved.clone());
     assert!(card(&later).has_solution && later.attempt() == Some(solved));
     later.act(Action::Task(TaskStep::Watch));
-    assert!(card(&later).shows_film);
+    assert!(card(&later).shows_replay);
 }
 
 #[test]

@@ -9,7 +9,7 @@ use crate::msg::LectureMsg;
 use crate::page::Page;
 use crate::page::browser_tab::without;
 
-use super::list::Moment;
+use super::list::LectureItem;
 use super::target::no_quiz;
 use super::{Lectures, message};
 
@@ -31,7 +31,7 @@ impl Lectures {
             Some(InFront::Logs(logs)) => {
                 self.added = None;
                 let title = t!("What do these logs tell us?");
-                self.append(Moment::of_address(title, &format!("#{}", logs.write())), page);
+                self.append(LectureItem::of_address(title, &format!("#{}", logs.write())), page);
             }
             Some(InFront::Experiment { title, link }) => {
                 self.added = None;
@@ -65,7 +65,7 @@ impl Lectures {
         self.added = step.map(|step| Added { visit, step });
         let title = page.session.title().to_string();
         if !address.needs_fragment {
-            return self.append(Moment::of_address(&title, &address.place("")), page);
+            return self.append(LectureItem::of_address(&title, &address.place("")), page);
         }
         if let Ok(link) = NewLink::of(&page.session, false, page.places.tab) {
             pack(title, address, link, page);
@@ -75,7 +75,7 @@ impl Lectures {
         }
     }
 
-    pub(super) fn append(&mut self, moment: Moment, page: &mut Page) {
+    pub(super) fn append(&mut self, moment: LectureItem, page: &mut Page) {
         let title = moment.title.clone();
         if !self.push(moment, page) {
             self.added = None;
@@ -98,7 +98,7 @@ impl Lectures {
         let number = self.moments().len();
         let Some(last) = self.lecture.moments.last_mut() else { return };
         let Some(address) = last.address() else { return };
-        *last = Moment::of_address(&last.title, &with_last_step(address, step));
+        *last = LectureItem::of_address(&last.title, &with_last_step(address, step));
         let text = self.lecture.text();
         self.typed().set(text);
         self.store_place(page);

@@ -23,13 +23,13 @@ const COMMENT_ENDS: &str = "-->";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lecture {
-    pub moments: Vec<Moment>,
+    pub moments: Vec<LectureItem>,
     /// The lines before the first moment, which the room does not see.
     preamble: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct LectureItem {
     /// The heading, or the words of the link. It can be empty.
     pub title: String,
     pub content: Content,
@@ -50,7 +50,7 @@ pub enum Block {
     Bullets(Vec<String>),
 }
 
-impl Moment {
+impl LectureItem {
     pub fn of_address(title: &str, address: &str) -> Self {
         let title = title.replace('[', "(").replace(']', ")").replace(['\n', '\r'], " ");
         let source = format!("- [{title}]({address})");
@@ -110,7 +110,7 @@ impl Lecture {
 
     /// The first heading.
     pub fn title(&self) -> &str {
-        let is_heading = |moment: &&Moment| moment.address().is_none() && !moment.title.is_empty();
+        let is_heading = |moment: &&LectureItem| moment.address().is_none() && !moment.title.is_empty();
         self.moments.iter().find(is_heading).map_or(t!("Your lecture"), |moment| &moment.title)
     }
 }
@@ -176,7 +176,7 @@ impl Reader {
             return self
                 .lecture
                 .moments
-                .push(Moment { source: source.into(), ..Moment::of_heading(heading) });
+                .push(LectureItem { source: source.into(), ..LectureItem::of_heading(heading) });
         }
         let bullet = bullet_of(line);
         let links = links_in(bullet.unwrap_or(line));
@@ -184,13 +184,17 @@ impl Reader {
             [] => self.add_text(line, bullet, source),
             [Linked { title, address }] => {
                 let content = Content::Address(address.clone());
-                self.lecture.moments.push(Moment { title: title.clone(), content, source: source.into() });
+                self.lecture.moments.push(LectureItem {
+                    title: title.clone(),
+                    content,
+                    source: source.into(),
+                });
             }
             // Each of them needs a line of its own, so that it can move alone.
             several => {
                 self.lecture
                     .moments
-                    .extend(several.iter().map(|link| Moment::of_address(&link.title, &link.address)));
+                    .extend(several.iter().map(|link| LectureItem::of_address(&link.title, &link.address)));
                 if !hidden.is_empty() {
                     self.keep(&hidden);
                 }
@@ -217,7 +221,7 @@ impl Reader {
     fn begin_text(&mut self) {
         if self.lecture.moments.last().is_none_or(|last| last.address().is_some()) {
             // Without an empty heading, it would join the text before it when the order changes.
-            self.lecture.moments.push(Moment { source: "##".into(), ..Moment::of_heading("") });
+            self.lecture.moments.push(LectureItem { source: "##".into(), ..LectureItem::of_heading("") });
         }
     }
 
@@ -329,8 +333,8 @@ mod tests {
         let mut lecture = Lecture::read(text).unwrap();
         let code = vec![Block::Line("# code".into()), Block::Line("?lesson=a".into())];
         assert_eq!((lecture.title(), &lecture.moments[0].content), ("One", &Content::Text(code)));
-        lecture.moments.insert(0, Moment::of_address("B", "?lesson=b"));
-        lecture.moments.push(Moment::of_heading("Last"));
+        lecture.moments.insert(0, LectureItem::of_address("B", "?lesson=b"));
+        lecture.moments.push(LectureItem::of_heading("Last"));
         let written = lecture.text();
         assert!(
             written.starts_with("---\ntitle: A\n---\n") && written.contains("<!-- n3\n# wins\n-->"),
@@ -364,7 +368,7 @@ mod tests {
     fn moments_stay_the_same_in_any_order() {
         let text = "Before\n# One\n- a\n- [A](?lesson=a)\nAfter\n- b\n1. https://lab.example/#r=AQ\n## Two\n";
         let mut lecture = Lecture::read(text).unwrap();
-        lecture.moments.push(Moment::of_address("Two\nlines [in](brackets)", "#logs=(a)+1"));
+        lecture.moments.push(LectureItem::of_address("Two\nlines [in](brackets)", "#logs=(a)+1"));
         assert_eq!(lecture.moments.len(), 7);
         for one in 0..7 {
             for other in 0..7 {

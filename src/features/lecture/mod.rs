@@ -8,15 +8,15 @@
 //! | `list`, `line` | read and write the text |
 //! | `target` | what the address of a moment opens |
 //! | `adding` | turns what is on the stage into a moment |
-//! | `showing` | where the lecturer is while presenting |
+//! | `presentation` | where the lecturer is while presenting |
 //! | `view` | the dialog with the list |
 //! | `sheet` | what the room sees besides the stage: moments with text, and the bar |
 
 pub mod adding;
 mod line;
 pub mod list;
+pub mod presentation;
 pub mod sheet;
-pub mod showing;
 pub mod target;
 #[cfg(test)]
 mod tests;
@@ -34,8 +34,8 @@ use crate::page::Page;
 use crate::ui::words::file_part;
 
 use adding::Added;
-use list::{Lecture, Moment};
-use showing::Showing;
+use list::{Lecture, LectureItem};
+use presentation::Presentation;
 
 /// How long the page says that it has added a moment.
 const NOTE_MS: u32 = 4_000;
@@ -49,7 +49,7 @@ pub struct Lectures {
     /// The limit that the text exceeds.
     problem: Option<String>,
     /// `None` unless the lecture is being presented, or waits for the presenter view to come back.
-    pub showing: Option<Showing>,
+    pub presentation: Option<Presentation>,
     /// Whether the dialog shows the text in place of the list.
     shows_text: bool,
     /// Whether the new heading must be selected when the field is there, so that typing replaces it.
@@ -67,7 +67,7 @@ pub struct Lectures {
 /// The moment that the user has removed last.
 struct Removed {
     place: usize,
-    moment: Moment,
+    moment: LectureItem,
 }
 
 /// What the last button has done, if that cannot be seen.
@@ -81,7 +81,7 @@ const fn message(msg: LectureMsg) -> Msg {
 }
 
 impl Lectures {
-    pub fn moments(&self) -> &[Moment] {
+    pub fn moments(&self) -> &[LectureItem] {
         &self.lecture.moments
     }
 
@@ -92,7 +92,7 @@ impl Lectures {
 
     /// Whether the lecture has the keys and the screen.
     pub const fn is_presented(&self, page: &Page) -> bool {
-        self.showing.is_some() && page.places.presenting
+        self.presentation.is_some() && page.places.presenting
     }
 
     fn typed(&mut self) -> &mut TypedText {
@@ -116,8 +116,8 @@ impl Lectures {
         self.read();
         self.removed = None;
         self.shows_text = self.problem.is_some();
-        if let Some(showing) = &self.showing {
-            page.places.focus(view::moment_id(showing.place));
+        if let Some(presentation) = &self.presentation {
+            page.places.focus(view::moment_id(presentation.place));
         }
         self.make_link(page);
     }
@@ -137,9 +137,11 @@ impl Lectures {
 
     pub fn update(&mut self, msg: LectureMsg, page: &mut Page) {
         match msg {
-            LectureMsg::Packed { title, address } => self.append(Moment::of_address(&title, &address), page),
+            LectureMsg::Packed { title, address } => {
+                self.append(LectureItem::of_address(&title, &address), page)
+            }
             LectureMsg::AddHeading => {
-                if self.push(Moment::of_heading(t!("A heading")), page) {
+                if self.push(LectureItem::of_heading(t!("A heading")), page) {
                     self.shows_text = true;
                     self.must_select_heading = true;
                     page.places.focus(view::TEXT);
@@ -198,7 +200,7 @@ impl Lectures {
         self.make_link(page);
     }
 
-    fn change_list(&mut self, page: &mut Page, change: impl FnOnce(&mut Vec<Moment>)) {
+    fn change_list(&mut self, page: &mut Page, change: impl FnOnce(&mut Vec<LectureItem>)) {
         let mut changed = self.lecture.clone();
         change(&mut changed.moments);
         self.typed().set(changed.text());
@@ -206,7 +208,7 @@ impl Lectures {
     }
 
     /// Adds a moment at the end. Returns whether there is room for it.
-    fn push(&mut self, moment: Moment, page: &mut Page) -> bool {
+    fn push(&mut self, moment: LectureItem, page: &mut Page) -> bool {
         self.read();
         let mut longer = self.lecture.clone();
         longer.moments.push(moment);

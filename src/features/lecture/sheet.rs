@@ -7,7 +7,7 @@
 
 use recraft_words::{NUMBERS, t};
 
-use crate::msg::{Dialog, Msg, ShowingMsg};
+use crate::msg::{Dialog, Msg, PresentationMsg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::icon::Icon;
@@ -15,8 +15,8 @@ use crate::ui::names::styled;
 use crate::ui::press::{icon_button, press};
 
 use super::Lectures;
-use super::list::{Block, Content, Moment};
-use super::showing::Shows;
+use super::list::{Block, Content, LectureItem};
+use super::presentation::Shows;
 
 pub const BAR: &str = "lecture-bar";
 pub const SHEET: &str = "lecture-sheet";
@@ -24,7 +24,7 @@ pub const NEXT: &str = "lecture-next";
 pub const BACK: &str = "lecture-back";
 
 /// A heading with its lines.
-pub fn text(moment: &Moment) -> Element {
+pub fn text(moment: &LectureItem) -> Element {
     let Content::Text(blocks) = &moment.content else { return sheet(moment) };
     let block = |block: &Block| match block {
         Block::Line(line) => p("").child(styled(line, NUMBERS)),
@@ -35,11 +35,11 @@ pub fn text(moment: &Moment) -> Element {
     sheet(moment).children(blocks.iter().map(block))
 }
 
-pub fn opening(moment: &Moment) -> Element {
+pub fn opening(moment: &LectureItem) -> Element {
     sheet(moment).class("opening").child(p("dim").child(t!("Opening…")))
 }
 
-pub fn refused(moment: &Moment, why: &str) -> Element {
+pub fn refused(moment: &LectureItem, why: &str) -> Element {
     sheet(moment).child(
         div("refusal")
             .role("alert")
@@ -48,7 +48,7 @@ pub fn refused(moment: &Moment, why: &str) -> Element {
     )
 }
 
-fn sheet(moment: &Moment) -> Element {
+fn sheet(moment: &LectureItem) -> Element {
     let sheet = section("lecture-sheet").id(SHEET).attr("tabindex", "0");
     if moment.title.is_empty() {
         return sheet.label(t!("Text"));
@@ -57,7 +57,7 @@ fn sheet(moment: &Moment) -> Element {
 }
 
 /// The title of a moment above its logs. It is the lecturer's question.
-pub fn question(moment: &Moment) -> Option<Element> {
+pub fn question(moment: &LectureItem) -> Option<Element> {
     if moment.title.is_empty() {
         return None;
     }
@@ -66,7 +66,7 @@ pub fn question(moment: &Moment) -> Option<Element> {
 
 pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
     let shows = lectures.shows(page)?;
-    let place = lectures.showing.as_ref()?.place;
+    let place = lectures.presentation.as_ref()?.place;
     let title = &lectures.moment()?.title;
     let count = lectures.moments().len();
     let on = &page.on;
@@ -85,12 +85,14 @@ pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
         .child(span("count").child(t!("{number} of {count}", number = place + 1, count)))
         .child(span("word").child(styled(title, NUMBERS)));
     let way = |id: &'static str, tip: &'static str, msg| {
-        button("button").id(id).title(tip).on_click(press(on, Msg::Showing(msg)))
+        button("button").id(id).title(tip).on_click(press(on, Msg::Presentation(msg)))
     };
-    let back =
-        way(BACK, t!("Go back (Page Up)"), ShowingMsg::Back).child(Icon::Backward.draw()).child(t!("Back"));
-    let next =
-        way(NEXT, t!("Continue (Page Down)"), ShowingMsg::Next).child(t!("Next")).child(Icon::Forward.draw());
+    let back = way(BACK, t!("Go back (Page Up)"), PresentationMsg::Back)
+        .child(Icon::Backward.draw())
+        .child(t!("Back"));
+    let next = way(NEXT, t!("Continue (Page Down)"), PresentationMsg::Next)
+        .child(t!("Next"))
+        .child(Icon::Forward.draw());
     let leave = icon_button(Icon::Shrink, t!("End presenter view"), t!("End presenter view"))
         .id("lecture-leave")
         .on_click(press(on, Msg::Present(false)));

@@ -8,7 +8,7 @@ use crate::browser::{self, Home, take_files, value_of};
 use crate::features::sharing::qr;
 use crate::features::sharing::view::Link;
 use crate::keep::TypedText;
-use crate::msg::{LectureMsg, Msg, ShowingMsg};
+use crate::msg::{LectureMsg, Msg, PresentationMsg};
 use crate::page::Page;
 use crate::page::library::Library;
 use crate::ui::copy_field::{self, CopyField};
@@ -18,7 +18,7 @@ use crate::ui::icon::Icon;
 use crate::ui::names::styled;
 use crate::ui::press::{add_moment, grey, icon_button, press};
 
-use super::list::{Block, Content, Lecture, Moment, TEXT_MAX};
+use super::list::{Block, Content, Lecture, LectureItem, TEXT_MAX};
 use super::target::{Opens, Target};
 use super::{Lectures, message};
 
@@ -67,9 +67,9 @@ pub fn lecture(lectures: &Lectures, page: &Page) -> Html {
 fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
     let why_not = if lectures.moments().is_empty() { Some(t!("Add a moment first.")) } else { None };
     let mut present = grey(button("button primary").id("lecture-present"), why_not).child(Icon::Play.draw());
-    present = match &lectures.showing {
+    present = match &lectures.presentation {
         Some(_) => present.on_click(press(on, Msg::Choose(Box::new(Msg::Present(true))))).child(t!("Go on")),
-        None => present.on_click(press(on, Msg::Showing(ShowingMsg::At(0)))).child(t!("Present")),
+        None => present.on_click(press(on, Msg::Presentation(PresentationMsg::At(0)))).child(t!("Present")),
     };
     let shows_text = lectures.shows_text;
     div("row")
@@ -112,18 +112,18 @@ fn list(lectures: &Lectures, page: &Page) -> Element {
     el("ol").class("moment-list").label(t!("Moments")).children(rows)
 }
 
-fn row(place: usize, moment: &Moment, lectures: &Lectures, page: &Page) -> Element {
+fn row(place: usize, moment: &LectureItem, lectures: &Lectures, page: &Page) -> Element {
     let on = &page.on;
     let about = match about(moment, &page.library) {
         Ok(about) => el("small").child(about),
         Err(problem) => el("small").class("bad").child(problem),
     };
-    let is_shown = lectures.showing.as_ref().is_some_and(|showing| showing.place == place);
+    let is_shown = lectures.presentation.as_ref().is_some_and(|presentation| presentation.place == place);
     let present = button("moment")
         .id(moment_id(place))
         .title(t!("Present from this moment"))
         .truth("aria-current", is_shown)
-        .on_click(press(on, Msg::Showing(ShowingMsg::At(place))))
+        .on_click(press(on, Msg::Presentation(PresentationMsg::At(place))))
         .child(span("count").child((place + 1).to_string()))
         .child(
             span("word")
@@ -154,7 +154,7 @@ fn row(place: usize, moment: &Moment, lectures: &Lectures, page: &Page) -> Eleme
 }
 
 /// What kind of moment it is, or why it cannot open.
-pub(super) fn about(moment: &Moment, library: &Library) -> Result<String, String> {
+pub(super) fn about(moment: &LectureItem, library: &Library) -> Result<String, String> {
     let address = match &moment.content {
         Content::Address(address) => address,
         Content::Text(blocks) => {

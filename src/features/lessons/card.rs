@@ -22,9 +22,9 @@ use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::activity::{Activity, Asker, Kept};
-use crate::features::hall::hands::Hands;
 use crate::features::introductions;
 use crate::features::moves::card as moves;
+use crate::features::presenter::hands::Hands;
 use crate::features::you::level;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::Page;

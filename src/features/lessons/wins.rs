@@ -3,7 +3,7 @@
 use recraft_protocol::edition::Edition;
 use recraft_protocol::table::Table;
 use recraft_sim::command::TimedCommand;
-use recraft_sim::{code, code_of_record};
+use recraft_sim::{code, codec_of_record};
 
 use crate::keep::{self, Merge, MergedKey};
 
@@ -15,7 +15,7 @@ pub struct Win {
     pub actions: Vec<TimedCommand>,
 }
 
-code_of_record!(Win { story, edition, actions });
+codec_of_record!(Win { story, edition, actions });
 
 /// The latest win in each story, by its name.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The words of a log. Users can say what they mean, and see which lines fit. The phrases are lines at the end of the
 //! log: so they also work in a link, and on the command line.
 
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_trace::read::phrases::{finder, meanings, write, written};
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
@@ -38,7 +38,7 @@ struct Typed {
     text: String,
 }
 
-code_of_record!(Typed { file, text });
+codec_of_record!(Typed { file, text });
 
 enum Found {
     /// Its meaning is not known.

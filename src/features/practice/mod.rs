@@ -17,7 +17,7 @@ use crate::page::Page;
 use crate::page::library::Library;
 
 use boxes::Boxes;
-use quiz::Taking;
+use quiz::QuizAttempt;
 
 #[derive(Default)]
 pub struct Practice {
@@ -27,7 +27,7 @@ pub struct Practice {
     /// What the questions of this visit looked like.
     seen: Vec<u64>,
     /// The quiz that a teacher's link asks for.
-    quiz: Option<Taking>,
+    quiz: Option<QuizAttempt>,
 }
 
 /// The names of all kinds of questions.
@@ -57,7 +57,7 @@ impl Practice {
         let Some(taking) = &mut self.quiz else { return };
         let stored = stored_answers(&taking.work.of, works);
         if stored != taking.work
-            && let Ok(later) = Taking::new(taking.quiz.clone(), stored, library.templates())
+            && let Ok(later) = QuizAttempt::new(taking.quiz.clone(), stored, library.templates())
         {
             *taking = later;
         }
@@ -102,7 +102,7 @@ impl Practice {
     fn take_quiz(&mut self, link: &str, works: &[Work], library: &Library) -> Result<bool, String> {
         let (of, Some(quiz)) = (format!("{NAME}{link}"), Quiz::read(link)) else { return Ok(false) };
         if self.quiz.as_ref().is_none_or(|taking| taking.work.of != of) {
-            self.quiz = Some(Taking::new(quiz, stored_answers(&of, works), library.templates())?);
+            self.quiz = Some(QuizAttempt::new(quiz, stored_answers(&of, works), library.templates())?);
         }
         Ok(true)
     }
@@ -135,7 +135,7 @@ impl Practice {
             in_quiz: quiz.map(|quiz| quiz.work.practised.len()),
         };
         let title = entry.title().into();
-        let is_answered = quiz.is_some_and(Taking::is_over);
+        let is_answered = quiz.is_some_and(QuizAttempt::is_over);
         self.seen.push(made.looks());
         page.open(Opening::Practice { title, made: Box::new(made), question, is_answered });
     }

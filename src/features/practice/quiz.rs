@@ -8,14 +8,14 @@ use recraft_share::hand_in::{Practised, Work};
 use crate::activity;
 use crate::browser::{self, Value};
 
-pub struct Taking {
+pub struct QuizAttempt {
     pub quiz: Quiz,
     pub work: Work,
     /// How many answers are right.
     pub right: usize,
 }
 
-impl Taking {
+impl QuizAttempt {
     /// Goes on after the answers in `work`. `kinds` are all templates.
     ///
     /// # Errors
@@ -102,7 +102,7 @@ mod tests {
     #[test]
     fn a_quiz_goes_on_where_the_student_stopped() {
         let kinds = Entry::all_practice();
-        let take = |work| Taking::new(Quiz::read("3:3-4").unwrap(), work, &kinds).unwrap();
+        let take = |work| QuizAttempt::new(Quiz::read("3:3-4").unwrap(), work, &kinds).unwrap();
         let mut taking = take(Work { of: "practice-3:3-4".into(), ..Work::default() });
         for is_right in [true, false] {
             let (entry, link, question) = taking.question(&kinds, &[], 7).unwrap();
@@ -116,7 +116,7 @@ mod tests {
         }
         let again = take(taking.work.clone());
         assert_eq!((again.right, again.work.practised.len(), again.is_over()), (1, 2, false));
-        let next = |taking: &Taking, fresh| taking.question(&kinds, &[], fresh).unwrap().2.text;
+        let next = |taking: &QuizAttempt, fresh| taking.question(&kinds, &[], fresh).unwrap().2.text;
         assert_eq!(next(&again, 8), next(&taking, 9));
         taking.work.practised[1].fingerprint ^= 1;
         assert_eq!(

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use recraft_protocol::rules::Rule;
-use recraft_rules::{Asked, ChangedRules, Flaw, likeness, text_of};
+use recraft_rules::{ChangedRules, Flaw, RuleCall, likeness, text_of};
 use recraft_search::explore::hunt::{Find, Found};
 use recraft_search::explore::rule_check::{Effort, RuleCheck};
 use recraft_search::search_job::{Report, SearchJob};
@@ -26,7 +26,7 @@ pub struct Decided {
     pub at_us: u64,
     /// The deliberate mistake that has decided in the place of the text.
     pub mistake: Option<recraft_protocol::mistakes::Mistake>,
-    pub asked: Asked,
+    pub asked: RuleCall,
 }
 
 /// What is known about the changed rule.

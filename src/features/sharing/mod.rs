@@ -25,7 +25,7 @@ use crate::browser::{self, Listener, Timeout, Way, on_drop, on_fragment, pack};
 use crate::features::log_reader::{FILE_MAX as LOG_MAX, LINK as LOG_LINK, LINKED_MAX};
 use crate::features::marks;
 use crate::features::start_logs::link::BEGINS as TYPED_LOGS_LINK;
-use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, SharingMsg, ShowingMsg, StartAt, StartLogsMsg};
+use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, PresentationMsg, SharingMsg, StartAt, StartLogsMsg};
 use crate::page::Page;
 use crate::page::library::scenario_with;
 use crate::session::Action;
@@ -33,7 +33,7 @@ use crate::session::link::parse;
 use crate::work::Job;
 
 use address::{OnStage, Purpose};
-use model::{Coming, NewLink, branches_note};
+use model::{IncomingRun, NewLink, branches_note};
 use recording::Recording;
 use span::Span;
 use view::{Form, Link};
@@ -90,7 +90,7 @@ pub struct Sharing {
     /// How many links have been made or opened.
     links: u32,
     /// A shared run that is being played up to its moment.
-    coming: Option<Coming>,
+    coming: Option<IncomingRun>,
     /// Whether the shared run plays after it has arrived.
     plays_on: bool,
     /// The worker's job of writing or reading a file.
@@ -190,8 +190,9 @@ impl Sharing {
             SharingMsg::Unpacked(number, ..) | SharingMsg::LibraryRuns(number, ..)
                 if number != self.links => {}
             SharingMsg::LibraryRuns(_, content, file) => {
-                let coming =
-                    file.ok_or(Bad::NoLibrary).and_then(|file| Coming::read(&content, &library::read(&file)));
+                let coming = file
+                    .ok_or(Bad::NoLibrary)
+                    .and_then(|file| IncomingRun::read(&content, &library::read(&file)));
                 match coming {
                     Ok(coming) => self.expect(page, coming),
                     Err(bad) => self.refuse(&bad),
@@ -233,7 +234,7 @@ impl Sharing {
                     on.emit(Msg::Sharing(SharingMsg::LibraryRuns(number, content, file)));
                 });
             }
-            Linked::Run => self.expect(page, Coming::read(&content, &[])?),
+            Linked::Run => self.expect(page, IncomingRun::read(&content, &[])?),
             Linked::Scenario { edition, start } => {
                 self.opening = t!("A scenario").into();
                 self.open_scenario(page, text(content)?, edition, start);
@@ -242,7 +243,7 @@ impl Sharing {
                 let log = vec![(t!("The log").into(), Some(text(content)?))];
                 page.on.emit(Msg::Log(LogMsg::Open(log)));
             }
-            Linked::Lecture => page.on.emit(Msg::Showing(ShowingMsg::Linked(text(content)?))),
+            Linked::Lecture => page.on.emit(Msg::Presentation(PresentationMsg::Linked(text(content)?))),
         }
         Ok(())
     }
@@ -316,7 +317,7 @@ impl Sharing {
     }
 
     /// Starts to load a shared run. The current run stays until the new one has arrived.
-    pub fn expect(&mut self, page: &mut Page, coming: Coming) {
+    pub fn expect(&mut self, page: &mut Page, coming: IncomingRun) {
         self.coming = Some(coming);
         self.arrive(page);
         page.frames.request();

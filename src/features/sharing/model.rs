@@ -50,7 +50,7 @@ impl Looks {
 }
 
 /// A shared run, on its way to the moment at which it will be shown.
-pub struct Coming {
+pub struct IncomingRun {
     restoring: Restoring,
     preset: Option<Preset>,
     /// A title for the run, if it did not start with a preset.
@@ -59,7 +59,7 @@ pub struct Coming {
     shared: Shared,
 }
 
-impl Coming {
+impl IncomingRun {
     /// Reads the unpacked code of a link.
     ///
     /// # Errors
@@ -227,7 +227,7 @@ mod tests {
         let link = sent.text(None);
         let (packing, code) = read(link.strip_prefix(RUN_LINK).expect("it is a run")).expect("it is a link");
         assert_eq!(packing, Packing::Plain);
-        let mut coming = Coming::read(&code, &[]).expect("it can be read");
+        let mut coming = IncomingRun::read(&code, &[]).expect("it can be read");
         assert_eq!(coming.looks.tab, Some(Tab::Data));
         while !coming.go_on() {}
         let mut reader = Session::new(Preset::Three, 1);
@@ -356,7 +356,7 @@ mod tests {
         let mut session = session_with_branch();
         session.act(Action::Select(None));
         let code = shared(&session, false, Tab::Data).unwrap();
-        let mut coming = Coming::read(&code, &[]).unwrap();
+        let mut coming = IncomingRun::read(&code, &[]).unwrap();
         coming.looks.selection = Some(Selection::Node(NodeId(99)));
         coming.open_in(&mut session);
         assert_eq!(session.selection(), None);
@@ -367,7 +367,7 @@ mod tests {
         let code = shared(&session_with_branch(), false, Tab::Data).unwrap();
         let mut changed = Shared::read(&code, &[]).unwrap();
         changed.run.commands[0].command = Command::Crash { node: NodeId(3) };
-        let mut coming = Coming::read(&changed.write().unwrap(), &[]).unwrap();
+        let mut coming = IncomingRun::read(&changed.write().unwrap(), &[]).unwrap();
         while !coming.go_on() {}
         assert!(!coming.open_in(&mut Session::new(Preset::Three, 1)));
     }
@@ -375,7 +375,7 @@ mod tests {
     #[test]
     fn a_link_of_an_earlier_release_does_not_claim_to_differ() {
         let (_, code) = read("AQABAQEAAoeRKgAD5McMAQMA69g2Ai7EAgA").unwrap();
-        let mut coming = Coming::read(&code, &[]).unwrap();
+        let mut coming = IncomingRun::read(&code, &[]).unwrap();
         while !coming.go_on() {}
         let mut reader = Session::new(Preset::Three, 1);
         assert!(coming.open_in(&mut reader));
@@ -387,7 +387,7 @@ mod tests {
         let mut session = Session::new(Preset::Hundred, 7);
         session.act(Action::Do(Command::Load { clients: 60, pause_us: 1 }));
         session.history_mut().play_to(6_000_000);
-        let mut coming = Coming::read(&shared(&session, false, Tab::Data).unwrap(), &[]).unwrap();
+        let mut coming = IncomingRun::read(&shared(&session, false, Tab::Data).unwrap(), &[]).unwrap();
         let mut frames = 1;
         while !coming.go_on() {
             frames += 1;

@@ -2,7 +2,7 @@
 
 use recraft_history::{History, Moment};
 use recraft_scene::compose::frame;
-use recraft_scene::film::Film;
+use recraft_scene::flipbook::Flipbook;
 use recraft_scene::motion::Motion;
 use recraft_scene::palette;
 use recraft_scene::scene::Scene;
@@ -11,8 +11,8 @@ use recraft_scene::view::{Grip, View};
 use recraft_sim::world::World;
 use recraft_words::t;
 
-use crate::browser::{self, Camera, Recorded};
-use crate::features::stage::cue::cue_of_film;
+use crate::browser::{self, Recorded, VideoRecorder};
+use crate::features::stage::cue::cue_of_recording;
 use crate::features::stage::picture::still;
 use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
@@ -23,10 +23,10 @@ use super::address::OnStage;
 use super::files::file_name;
 use super::span::Span;
 
-/// The sizes of videos and films, in pixels.
+/// The sizes of videos and flipbooks, in pixels.
 const VIDEO: (f32, f32) = (1280.0, 720.0);
-const FILM: (f32, f32) = (960.0, 540.0);
-/// The smallest size of a picture. A smaller or hidden stage uses the size of films.
+const FLIPBOOK: (f32, f32) = (960.0, 540.0);
+/// The smallest size of a picture. A smaller or hidden stage uses the size of flipbooks.
 const LEAST: f32 = 320.0;
 
 pub struct Recording {
@@ -42,14 +42,14 @@ pub struct Recording {
 
 enum Means {
     /// An animated SVG, drawn picture by picture.
-    Film(Film, Source),
+    Flipbook(Flipbook, Source),
     /// A video, drawn frame by frame.
-    Video(Camera),
+    Video(VideoRecorder),
     /// A finished video, while the browser writes it.
-    Ending(Camera),
+    Ending(VideoRecorder),
 }
 
-/// The run that a film shows.
+/// The run that a flipbook shows.
 pub enum Source {
     Stage,
     /// A question that the run on the stage passes counts as not answered. So a copy plays instead.
@@ -85,7 +85,7 @@ pub fn picture(stage: OnStage<'_>, seen: &View) -> Scene {
     let captions = !stage.session.lesson().is_some_and(|card| card.is_open());
     let mut view = View { hover: None, grip: Grip::Free, captions, ..*seen };
     if view.width < LEAST || view.height < LEAST {
-        (view.width, view.height) = FILM;
+        (view.width, view.height) = FLIPBOOK;
     }
     still(stage.activity, stage.session, &view)
 }
@@ -134,9 +134,10 @@ impl Sharing {
         let name = file_name(page);
         let means = if video {
             let on = page.on.clone();
-            match Camera::start(VIDEO, &name, move |video| on.emit(Msg::Sharing(SharingMsg::Recorded(video))))
-            {
-                Some(camera) => Means::Video(camera),
+            match VideoRecorder::start(VIDEO, &name, move |video| {
+                on.emit(Msg::Sharing(SharingMsg::Recorded(video)))
+            }) {
+                Some(recorder) => Means::Video(recorder),
                 None => {
                     return self
                         .form_mut()
@@ -144,14 +145,14 @@ impl Sharing {
                 }
             }
         } else {
-            Means::Film(Film::new(FILM, theme, &page.session.title()), Source::of(&page.session))
+            Means::Flipbook(Flipbook::new(FLIPBOOK, theme, &page.session.title()), Source::of(&page.session))
         };
         let mut motion = Motion::new();
-        let (width, height) = if video { VIDEO } else { FILM };
+        let (width, height) = if video { VIDEO } else { FLIPBOOK };
         let View { selection, terms, is_puzzle, board, .. } = *seen;
         let view =
             View { theme, selection, slow: true, terms, is_puzzle, board, ..View::sized(width, height) };
-        let cue = cue_of_film(page.activity(), &page.session, span.from_us);
+        let cue = cue_of_recording(page.activity(), &page.session, span.from_us);
         motion.jump(page.session.world(), &view, &cue);
         let from = page.session.history().moment();
         if video {
@@ -164,9 +165,9 @@ impl Sharing {
     }
 
     /// Continues the recording after this much real time.
-    pub fn film(&mut self, page: &mut Page, real_ms: f64) {
+    pub fn record_frame(&mut self, page: &mut Page, real_ms: f64) {
         let Some(mut recording) = self.recording.take() else { return };
-        let done = self.film_on(page, &mut recording, real_ms);
+        let done = self.add_frame(page, &mut recording, real_ms);
         self.recording = Some(recording);
         if done {
             self.finish_recording(page);
@@ -176,22 +177,22 @@ impl Sharing {
     }
 
     /// Adds a picture. Returns whether it was the last.
-    fn film_on(&mut self, page: &mut Page, recording: &mut Recording, real_ms: f64) -> bool {
+    fn add_frame(&mut self, page: &mut Page, recording: &mut Recording, real_ms: f64) -> bool {
         let Recording { span, view, motion, means, .. } = recording;
         match means {
             Means::Ending(_) => false,
-            Means::Video(camera) => {
-                let cue = cue_of_film(page.activity(), &page.session, page.session.world().now_us());
-                camera.draw(&frame(page.session.world(), view, &cue, motion, (real_ms / 1000.0) as f32));
+            Means::Video(recorder) => {
+                let cue = cue_of_recording(page.activity(), &page.session, page.session.world().now_us());
+                recorder.draw(&frame(page.session.world(), view, &cue, motion, (real_ms / 1000.0) as f32));
                 page.session.world().now_us() >= span.end_us() || !page.session.playback().is_moving()
             }
-            Means::Film(film, source) => {
+            Means::Flipbook(flipbook, source) => {
                 let (count, picture_ms) = span.pictures();
-                let now_us = span.picture_us(film.count() as u32);
-                let cue = cue_of_film(page.activity(), &page.session, now_us);
+                let now_us = span.picture_us(flipbook.count() as u32);
+                let cue = cue_of_recording(page.activity(), &page.session, now_us);
                 let world = source.play_to(now_us, &mut page.session);
-                let fits = film.push(&frame(world, view, &cue, motion, picture_ms as f32 / 1000.0));
-                !fits || film.count() as u32 >= count
+                let fits = flipbook.push(&frame(world, view, &cue, motion, picture_ms as f32 / 1000.0));
+                !fits || flipbook.count() as u32 >= count
             }
         }
     }
@@ -201,16 +202,16 @@ impl Sharing {
         page.session.pause();
         page.session.go_back(recording.from);
         match recording.means {
-            Means::Film(film, _) => {
+            Means::Flipbook(flipbook, _) => {
                 let name = format!("{}.svg", recording.name);
                 let picture_ms = recording.span.pictures().1;
-                let saved = browser::save(&name, "image/svg+xml", &film.svg(picture_ms));
+                let saved = browser::save(&name, "image/svg+xml", &flipbook.svg(picture_ms));
                 self.form_mut().progress = None;
                 self.say_saved(saved);
             }
-            Means::Video(camera) | Means::Ending(camera) => {
-                camera.stop();
-                recording.means = Means::Ending(camera);
+            Means::Video(recorder) | Means::Ending(recorder) => {
+                recorder.stop();
+                recording.means = Means::Ending(recorder);
                 self.recording = Some(recording);
             }
         }
@@ -244,7 +245,7 @@ impl Sharing {
         let now_us = page.session.world().now_us();
         let percent = self.recording.as_ref().map(|recording| match &recording.means {
             Means::Ending(_) => 100,
-            Means::Film(_, Source::Copy(history)) => recording.span.percent(history.world().now_us()),
+            Means::Flipbook(_, Source::Copy(history)) => recording.span.percent(history.world().now_us()),
             _ => recording.span.percent(now_us),
         });
         if self.form.progress != percent {

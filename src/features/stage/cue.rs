@@ -30,8 +30,8 @@ pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {
     cue
 }
 
-/// The cue of a film at this simulated time. A film has no captions, so nothing is lit.
-pub fn cue_of_film(activity: &Activity, session: &Session, now_us: u64) -> Cue {
+/// The cue of a recording at this simulated time. A recording has no captions, so nothing is lit.
+pub fn cue_of_recording(activity: &Activity, session: &Session, now_us: u64) -> Cue {
     match session.lesson() {
         Some(card) if !card.left => {
             let script = &card.lesson.script;

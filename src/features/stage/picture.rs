@@ -240,7 +240,7 @@ fn scene_of(session: &Session, view: &View, cue: &Cue, motion: &mut Motion, seco
     let mut scene = frame_with(world, proposal.as_ref(), view, cue, motion, seconds);
     // The card of the session, not the one in the panels: the panels change only after this picture.
     if session.lesson().is_some_and(|card| card.is_open()) {
-        scene.hush();
+        scene.hide_answers();
     }
     scene
 }

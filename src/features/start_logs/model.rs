@@ -5,7 +5,7 @@ use std::rc::Rc;
 use recraft_protocol::types::{NodeId, Term};
 use recraft_scene::view::Crowning;
 use recraft_script::slide::{Change, MoreNodes, Objection, Slide, TERM_MAX, Unreadable, text_of};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
@@ -43,7 +43,7 @@ pub struct Form {
     chosen_term: Term,
 }
 
-code_of_record!(Form { initial_text, chosen_term });
+codec_of_record!(Form { initial_text, chosen_term });
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum Problem {

@@ -4,7 +4,7 @@
 //!
 //! The card is `#task`. It has these attributes:
 //!
-//! - `data-state`: `open`, `solved`, `failed` or `film`;
+//! - `data-state`: `open`, `solved`, `failed` or `film` (a replay);
 //! - `data-used`: how many actions the user has needed;
 //! - `data-left`: how many are left, if there is a limit.
 //!
@@ -74,7 +74,7 @@ pub fn task(card: &TaskCard, heading: Html, around: &Around<'_>) -> Element {
 }
 
 const fn state(card: &TaskCard) -> &'static str {
-    if card.shows_film {
+    if card.shows_replay {
         "film"
     } else if card.is_solved {
         "solved"
@@ -118,7 +118,7 @@ fn what_to_do(card: &TaskCard, around: &Around<'_>) -> Element {
     let news = news(card, around);
     let has_news = news.is_some();
     let row = fragment().child(div("result").id("task-news").role("status").child(news));
-    if card.is_solved || card.shows_film {
+    if card.is_solved || card.shows_replay {
         let hands_in = activity.student().is_none() && around.onward.is_some();
         return row.child(watch()).child(hands_in.then(|| link("task-hand-in", t!("Hand in…"), hand_in())));
     }
@@ -184,10 +184,10 @@ fn time(passed_us: u64, limit_us: u64) -> Element {
 fn news(card: &TaskCard, around: &Around<'_>) -> Option<Element> {
     let plain = |text: String| Some(moves::not_yet(el("p").child(text)));
     match around.activity.student() {
-        Some(name) if card.shows_film => return plain(t!("This is the solution of {name}.", name)),
+        Some(name) if card.shows_replay => return plain(t!("This is the solution of {name}.", name)),
         Some(name) if card.is_solved => return plain(t!("{name} has reached the goal.", name)),
         Some(name) => return plain(t!("{name} has not reached the goal.", name)),
-        None if card.shows_film => return plain(t!("This is your solution.").into()),
+        None if card.shows_replay => return plain(t!("This is your solution.").into()),
         None => {}
     }
     if card.is_solved {
@@ -207,7 +207,7 @@ fn news(card: &TaskCard, around: &Around<'_>) -> Option<Element> {
 
 fn ways(card: &TaskCard, around: &Around<'_>) -> Ways {
     let on = around.names.on;
-    let is_done = card.is_solved || card.shows_film;
+    let is_done = card.is_solved || card.shows_replay;
     let why_not = card.actions.is_empty().then(|| t!("There is nothing to undo."));
     let mut small =
         vec![unless(moves::small("task-undo", t!("Undo")), why_not, Action::Travel(Travel::Undo), on)];

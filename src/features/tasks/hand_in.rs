@@ -4,7 +4,7 @@
 //! the course. `recraft grade` reads it.
 
 use recraft_script::practice::quiz::Quiz;
-use recraft_share::hand_in::{HandIn as Code, NAME_MAX, Played, Work};
+use recraft_share::hand_in::{HandIn as Code, NAME_MAX, SubmittedRun, Work};
 use recraft_telling::words::outside::command_words;
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
@@ -35,7 +35,7 @@ const CODE: &str = "hand-in-code";
 pub struct HandIn {
     works: Merged<Works>,
     /// The stored attempt at the task on the stage, as this tab last saw it.
-    seen_attempt: Option<Played>,
+    seen_attempt: Option<SubmittedRun>,
     title: String,
     /// `None` if the work is no task.
     counts_as_solved: Option<bool>,

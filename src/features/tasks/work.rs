@@ -2,7 +2,7 @@
 //!
 //! The browser keeps it in the form of a hand-in, so that it can be handed in later, also after a reload.
 
-use recraft_share::hand_in::{Answer, HandIn, Played, Work, read};
+use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work, read};
 
 use crate::activity::Activity;
 use crate::keep::{self, Merge, MergedKey};
@@ -15,7 +15,7 @@ pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
     }
     let of = activity.counts_as(session)?;
     if let Some(Solution { run, end }) = session.attempt() {
-        return Some(Work { of, played: Some(Played { run, at: end }), ..Work::default() });
+        return Some(Work { of, played: Some(SubmittedRun { run, at: end }), ..Work::default() });
     }
     let edition = session.edition();
     let answer = |chosen: Option<usize>| match chosen.map(|place| place as u32) {
@@ -138,7 +138,7 @@ mod tests {
     fn stored_work_is_read_again_and_anything_else_is_ignored() {
         let mut works = Works::default();
         works.all.name = "Zoë".into();
-        let played = Played { run: Preset::Three.run(4), at: Moment { at_us: 5, given: 0 } };
+        let played = SubmittedRun { run: Preset::Three.run(4), at: Moment { at_us: 5, given: 0 } };
         assert!(works.note(Work { of: "04-a".into(), played: Some(played), ..Work::default() }));
         assert!(works.note(answers("02-b", &[Answer::choice(1), Answer::Nothing])));
         assert_eq!(Works::read(&works.write().unwrap()), works);

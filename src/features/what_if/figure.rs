@@ -8,7 +8,7 @@ use crate::msg::Msg;
 use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::whole_lab::open_in_lab;
 
-use super::model::Played;
+use super::model::OpenExperiment;
 use super::{WhatIf, view};
 
 /// `lab` is the address of the whole lab, in which the reader can change the experiment.
@@ -42,7 +42,7 @@ pub fn for_the_room(state: &WhatIf, on: &Callback<Msg>) -> Element {
         .children(design.about.iter().map(|paragraph| p("").child(paragraph)))
 }
 
-fn findings(state: &WhatIf, played: &Played, lab: &AttrValue, on: &Callback<Msg>) -> Element {
+fn findings(state: &WhatIf, played: &OpenExperiment, lab: &AttrValue, on: &Callback<Msg>) -> Element {
     let design = &played.form.design;
     let title = div("grow")
         .child(el("h1").child(&design.title))

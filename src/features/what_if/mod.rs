@@ -35,7 +35,7 @@ use crate::page::places::DialogEvent;
 use crate::ui::words::file_part;
 use crate::work::{Job, News};
 
-use model::{Played, Texts};
+use model::{OpenExperiment, Texts};
 
 /// How long before its fault an opened run starts, in microseconds.
 const BEFORE_US: u64 = 50_000;
@@ -48,7 +48,7 @@ pub struct WhatIf {
     /// Whether the user has changed this experiment. Only then does it outlast the tab.
     is_changed: bool,
     /// The last experiment that could be read, with its results so far.
-    played: Option<Played>,
+    played: Option<OpenExperiment>,
     /// What is wrong with the text, or what has failed.
     problems: Vec<String>,
     /// How many texts had errors. A field that shows such a text is made again when this number changes.
@@ -295,7 +295,7 @@ impl WhatIf {
         self.texts.respell(&form.text);
         self.put(form.text.clone(), page);
         self.start(Ask::Play { text: form.text.clone(), shard: Shard::WHOLE }, page);
-        let mut played = Played::new(Rc::new(form), self.played.as_ref(), self.refused_texts);
+        let mut played = OpenExperiment::new(Rc::new(form), self.played.as_ref(), self.refused_texts);
         if let Some(quantity) = self.restored.quantity.take() {
             played.measure(quantity);
         }

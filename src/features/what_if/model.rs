@@ -73,7 +73,7 @@ impl Texts {
 }
 
 /// An experiment with its results so far.
-pub struct Played {
+pub struct OpenExperiment {
     pub form: Rc<Form>,
     pub results: Results,
     pub chart: Rc<Chart>,
@@ -82,7 +82,7 @@ pub struct Played {
     pub refused_texts: u32,
 }
 
-impl Played {
+impl OpenExperiment {
     /// The measure that the user has chosen for the experiment `before` stays, unless the text names another one now, or
     /// no longer has this one.
     pub fn new(form: Rc<Form>, before: Option<&Self>, refused_texts: u32) -> Self {
@@ -167,7 +167,7 @@ mod tests {
     fn keys_and_the_pointer_reach_the_worst_run() {
         let text = "recraft scenario 1\nnodes 3\nseeds 9\nuntil c1 has a leader\nmeasure time until c1 has a leader within 5s\ncrash the leader of c1\n";
         let experiment = Experiment::read(text).unwrap();
-        let mut played = Played::new(Rc::new(Form::of(&experiment)), None, 0);
+        let mut played = OpenExperiment::new(Rc::new(Form::of(&experiment)), None, 0);
         played
             .add(experiment.play_all(&played.form.design, PlayOptions::default()).dots().cloned().collect());
         let chart = &played.chart;

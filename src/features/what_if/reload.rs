@@ -5,7 +5,7 @@
 use recraft_experiment::Quantity;
 use recraft_protocol::edition::Edition;
 use recraft_script::with_edition;
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 
 use crate::keep::{self, TypedText};
@@ -34,9 +34,9 @@ struct Sheet {
     watched: Option<Watched>,
 }
 
-code_of_record!(Stored { sheet, earlier, unplayed_typing, is_changed, of_log });
-code_of_record!(Sheet { text, is_open, quantity, source, watched });
-code_of_record!(Watched { from, visit, words, is_away });
+codec_of_record!(Stored { sheet, earlier, unplayed_typing, is_changed, of_log });
+codec_of_record!(Sheet { text, is_open, quantity, source, watched });
+codec_of_record!(Watched { from, visit, words, is_away });
 
 impl Stored {
     fn of_first_form(sheet: Sheet) -> Self {

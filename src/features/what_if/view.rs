@@ -15,7 +15,7 @@ use crate::ui::icon::Icon;
 use crate::ui::memo::memo;
 use crate::ui::press::{add_moment_icon, icon_button, press, send};
 
-use super::model::{Played, beside};
+use super::model::{OpenExperiment, beside};
 use super::{WhatIf, chart, form, message};
 
 /// The id of the part beside the chart.
@@ -56,7 +56,7 @@ pub fn watched(state: &WhatIf, page: &Page) -> Option<Element> {
     })
 }
 
-fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
+fn findings(state: &WhatIf, played: &OpenExperiment, on: &Callback<Msg>) -> Element {
     let design = &played.form.design;
     let chart = &played.chart;
     let quantities = Quantity::ALL.into_iter().filter(|&quantity| design.measures(quantity));
@@ -84,7 +84,7 @@ fn findings(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
         .child(div("below").child(selection(played, on)).child(controls(state, played, on)))
 }
 
-pub(super) fn verdict(state: &WhatIf, played: &Played) -> Element {
+pub(super) fn verdict(state: &WhatIf, played: &OpenExperiment) -> Element {
     let is_known = played.results.is_complete() || played.form.design.no_verdict.is_some();
     let verdict = match (is_known, state.job.is_some()) {
         (true, _) => played.chart.verdict.clone(),
@@ -103,7 +103,7 @@ pub(super) fn verdict(state: &WhatIf, played: &Played) -> Element {
         .child(div("reasons").id("what-if-reasons").children(reasons))
 }
 
-pub(super) fn dots(played: &Played, on: &Callback<Msg>) -> Html {
+pub(super) fn dots(played: &OpenExperiment, on: &Callback<Msg>) -> Html {
     let props = chart::Props {
         chart: played.chart.clone(),
         varied: played.form.design.varied.join(" · "),
@@ -113,7 +113,7 @@ pub(super) fn dots(played: &Played, on: &Callback<Msg>) -> Html {
     memo(chart::chart, props)
 }
 
-fn table(played: &Played) -> Element {
+fn table(played: &OpenExperiment) -> Element {
     let rows = cells(&played.form.design, &played.chart);
     let row = |(place, cells): (usize, &Vec<String>)| {
         el("tr").children(cells.iter().enumerate().map(|(column, cell)| match (place, column) {
@@ -134,7 +134,7 @@ fn table(played: &Played) -> Element {
 }
 
 /// The selected run, with buttons for a finger.
-pub(super) fn selection(played: &Played, on: &Callback<Msg>) -> Element {
+pub(super) fn selection(played: &OpenExperiment, on: &Callback<Msg>) -> Element {
     let Some(run) = played.selected else {
         return div("selection dim").child(t!("Choose a dot to see its run."));
     };
@@ -149,7 +149,7 @@ pub(super) fn selection(played: &Played, on: &Callback<Msg>) -> Element {
         .child(action("what-if-watch", t!("Open this run"), WhatIfMsg::Watch(run), on).class("primary"))
 }
 
-fn controls(state: &WhatIf, played: &Played, on: &Callback<Msg>) -> Element {
+fn controls(state: &WhatIf, played: &OpenExperiment, on: &Callback<Msg>) -> Element {
     let done = played.chart.seeds;
     let all = played.form.design.seeds;
     let files = [

@@ -14,8 +14,8 @@ use recraft_words::{NUMBERS, NodeNames, t};
 use yew::prelude::*;
 
 use crate::browser::focused_id;
-use crate::features::hall::hands::Hands;
 use crate::features::moves::card::small;
+use crate::features::presenter::hands::Hands;
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::page::opening::FORWARD;

@@ -153,7 +153,7 @@ impl LessonCard {
 impl Session {
     /// What the page shows of the current lesson.
     pub fn lesson(&self) -> Option<LessonCard> {
-        let player = self.player.as_ref().filter(|player| !player.is_film())?;
+        let player = self.player.as_ref().filter(|player| !player.is_replay())?;
         let left = !self.on_script() && !self.is_in_attempt();
         let moving = self.on_script() && self.playback.is_moving();
         Some(LessonCard {

@@ -53,8 +53,8 @@ pub struct LessonPlayer {
     reported: Option<Position>,
     /// `None` unless the run is playing to the next beat.
     stretch: Option<Stretch>,
-    /// A film continues after each beat by itself. This is for how many more real milliseconds it stands still.
-    film_rests_ms: Option<f64>,
+    /// A replay continues after each beat by itself. This is for how many more real milliseconds it stands still.
+    replay_rests_ms: Option<f64>,
     /// Whether the captions change while the run plays, instead of stopping it.
     captions_pass: bool,
     /// The way back, if this is a side road.
@@ -71,7 +71,7 @@ impl LessonPlayer {
             reading: Reading::new(branch, place),
             reported: None,
             stretch: None,
-            film_rests_ms: None,
+            replay_rests_ms: None,
             captions_pass: false,
             home: None,
         }
@@ -86,12 +86,12 @@ impl LessonPlayer {
     }
 
     /// A lesson without texts, which needs no reader.
-    pub(super) fn film(lesson: Rc<Lesson>, branch: BranchId) -> Self {
-        Self { film_rests_ms: Some(0.0), ..Self::new(lesson, branch, 0) }
+    pub(super) fn replay(lesson: Rc<Lesson>, branch: BranchId) -> Self {
+        Self { replay_rests_ms: Some(0.0), ..Self::new(lesson, branch, 0) }
     }
 
-    const fn is_film(&self) -> bool {
-        self.film_rests_ms.is_some()
+    const fn is_replay(&self) -> bool {
+        self.replay_rests_ms.is_some()
     }
 
     /// The shown beat. `None` at the end.
@@ -216,7 +216,7 @@ impl Session {
             player.report_position(on_script, &mut self.outbox);
         }
         if !self.has_more_beats() {
-            self.end_film();
+            self.end_replay();
         }
     }
 
@@ -235,12 +235,12 @@ impl Session {
         }
     }
 
-    pub(super) fn shows_film(&self) -> bool {
-        self.player.as_ref().is_some_and(LessonPlayer::is_film)
+    pub(super) fn shows_replay(&self) -> bool {
+        self.player.as_ref().is_some_and(LessonPlayer::is_replay)
     }
 
-    pub(super) fn end_film(&mut self) {
-        self.player.take_if(|player| player.is_film());
+    pub(super) fn end_replay(&mut self) {
+        self.player.take_if(|player| player.is_replay());
     }
 
     /// Until when the reader may see the run. The next question hides what happens after it, because that would
@@ -277,7 +277,7 @@ impl Session {
     }
 
     pub fn has_lesson(&self) -> bool {
-        self.player.as_ref().is_some_and(|player| !player.is_film())
+        self.player.as_ref().is_some_and(|player| !player.is_replay())
     }
 }
 

@@ -6,7 +6,7 @@
 use recraft_history::BranchId;
 use recraft_history::lesson::Says;
 use recraft_protocol::table::Table;
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 
 use crate::session::Session;
 use crate::session::event::{Event, Outbox};
@@ -30,7 +30,7 @@ pub(in crate::session) struct Reading {
     first: Table<usize, usize>,
 }
 
-code_of_record!(Reading { branch, place, reached, answered, answers, first });
+codec_of_record!(Reading { branch, place, reached, answered, answers, first });
 
 /// Where the reader is in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq)]

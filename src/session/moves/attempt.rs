@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Press, Spot, Verb};
 use recraft_protocol::types::NodeSet;
-use recraft_script::moves::{Challenge, Ending, Played, cut_around, presses};
+use recraft_script::moves::{AttemptRun, Challenge, Ending, cut_around, presses};
 use recraft_script::task::ActionKind;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::world::World;
@@ -235,7 +235,7 @@ impl Session {
 
     /// Puts the attempt with these actions on the stage, paused at this time.
     fn replay(&mut self, challenge: &Challenge, actions: Vec<TimedCommand>, at_us: u64) {
-        let Played { commands, outlook } = challenge.play(&actions);
+        let AttemptRun { commands, outlook } = challenge.play(&actions);
         self.open_attempt_branch(challenge.begins(), &commands);
         if !self.is_in_attempt() {
             return;

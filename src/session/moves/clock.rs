@@ -125,7 +125,7 @@ impl Session {
     /// that would take long.
     pub(in crate::session) fn move_pace(&self) -> Option<f64> {
         let outlook = self.outlook()?;
-        if self.playback.glides_to()? != outlook.end_us || self.shows_film() {
+        if self.playback.glides_to()? != outlook.end_us || self.shows_replay() {
             return None;
         }
         let is_toy = matches!(self.open_move(), Some(Open::Challenge(challenge)) if challenge.is_toy());

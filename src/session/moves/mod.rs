@@ -26,7 +26,7 @@ use recraft_history::lesson::{Press, Spot, Verb, YourMove};
 use recraft_protocol::types::NodeSet;
 use recraft_script::moves::Challenge;
 use recraft_script::task::ActionKind;
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_sim::command::{Command, TimedCommand};
 
 use super::{Action, LessonStep, Session, Travel};
@@ -90,7 +90,7 @@ pub(super) struct Attempt {
     hint: usize,
 }
 
-code_of_record!(Attempt { place, branch, pressed, actions, is_solution, has_ended, hint });
+codec_of_record!(Attempt { place, branch, pressed, actions, is_solution, has_ended, hint });
 
 /// The move that is open.
 enum Open {

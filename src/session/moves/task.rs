@@ -37,7 +37,7 @@ impl Session {
 
     pub(super) fn can_act_in_task(&self) -> bool {
         let Some(player) = &self.task else { return false };
-        !player.verdict.is_solved() && !self.shows_film() && self.history.moment() >= player.judge.begins()
+        !player.verdict.is_solved() && !self.shows_replay() && self.history.moment() >= player.judge.begins()
     }
 
     /// The side that the reader has cut off with their latest action.

@@ -34,7 +34,7 @@ pub struct TaskCard {
     pub is_solved: bool,
     /// Whether the user has solved the task, here or in another attempt.
     pub has_solution: bool,
-    pub shows_film: bool,
+    pub shows_replay: bool,
     /// Whether the moment is before the start of the task.
     pub is_early: bool,
 }
@@ -108,7 +108,7 @@ impl Session {
             hint: player.trying.hints.checked_sub(1),
             is_solved: verdict.is_solved(),
             has_solution: player.trying.solution.is_some(),
-            shows_film: self.shows_film(),
+            shows_replay: self.shows_replay(),
             is_early: now < begins,
         })
     }

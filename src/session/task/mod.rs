@@ -1,20 +1,20 @@
 //! A task on the stage: the user tries to reach its goals with a few actions.
 //!
 //! The [`Judge`] watches the history. So the verdict always fits the picture: what was undone does not count, and another
-//! branch is another attempt. When the last goal is reached, the run stops, and the attempt is kept. [`film`] shows it
+//! branch is another attempt. When the last goal is reached, the run stops, and the attempt is kept. [`replay`] shows it
 //! again, and [`card`] is what the page says about the task.
 //!
 //! A command that the task does not allow never becomes a part of the run, wherever the user gives it: every
 //! command of the user goes through [`Session::give`], which asks [`Session::task_refuses`] first.
 
 mod card;
-mod film;
+mod replay;
 
 use recraft_history::{BranchId, Moment};
 use recraft_protocol::edition::Edition;
 use recraft_script::model::{ClusterFact, Condition};
 use recraft_script::task::{ActionKind, GRACE_US, Judge, Task, Verdict};
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_sim::run::Run;
 use recraft_words::t;
 
@@ -30,19 +30,19 @@ pub struct TaskPlayer {
     pub(super) verdict: Verdict,
     /// The moment of the verdict, and its branch.
     pub(super) judged: Option<(BranchId, Moment)>,
-    pub(super) trying: Trying,
+    pub(super) trying: TaskProgress,
 }
 
 /// What the user has done in a task, besides the run.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Trying {
+pub(super) struct TaskProgress {
     /// The number of the shown hint, from 1.
     hints: usize,
     solution: Option<Solution>,
 }
 
-code_of_record!(Trying { hints, solution });
-code_of_record!(Solution { run, end });
+codec_of_record!(TaskProgress { hints, solution });
+codec_of_record!(Solution { run, end });
 
 /// A run that solves the task, up to the moment at which the last goal was reached.
 #[derive(Clone, Debug, PartialEq)]
@@ -53,7 +53,7 @@ pub struct Solution {
 
 impl TaskPlayer {
     pub fn new(judge: Judge) -> Self {
-        Self { judge, verdict: Verdict::default(), judged: None, trying: Trying::default() }
+        Self { judge, verdict: Verdict::default(), judged: None, trying: TaskProgress::default() }
     }
 
     /// An attempt from an earlier visit can have another edition of the protocol, and so another start.
@@ -124,7 +124,7 @@ impl Session {
         Some(task.judge.judge(&run, Moment { at_us: end.at_us + GRACE_US, ..end }).is_solved())
     }
 
-    /// Shows an attempt at the task on the stage: a solution as a film, and any other run at its end.
+    /// Shows an attempt at the task on the stage: a solution as a replay, and any other run at its end.
     pub fn show_attempt(&mut self, attempt: Solution) {
         let end = attempt.end;
         self.restore_solution(attempt.clone());
@@ -229,7 +229,7 @@ impl Session {
             TaskStep::Again => self.start_task_again(),
             TaskStep::Watch => self.watch_solution(),
             TaskStep::Close => {
-                self.end_film();
+                self.end_replay();
                 self.task = None;
             }
         }
@@ -237,7 +237,7 @@ impl Session {
 
     /// Starts a new attempt. The earlier one stays as a branch.
     fn start_task_again(&mut self) {
-        self.end_film();
+        self.end_replay();
         let Some(task) = &self.task else { return };
         let begins = task.judge.begins();
         self.playback.pause();

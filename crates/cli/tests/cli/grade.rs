@@ -8,7 +8,7 @@ use recraft_protocol::edition::Edition;
 use recraft_script::library::Entry;
 use recraft_script::practice::question;
 use recraft_script::{parse, play};
-use recraft_share::hand_in::{Answer, HandIn, Played, Practised, Work};
+use recraft_share::hand_in::{Answer, HandIn, Practised, SubmittedRun, Work};
 use serde_json::Value;
 
 use super::{err, out, recraft, root, scenarios_in};
@@ -21,7 +21,7 @@ pub(crate) fn work(task: &str, lines: &str) -> Work {
     let report = play(&parse(&format!("{start}\n{lines}\n")).expect("the lines have no errors"));
     let at = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
     let of = scenario.title.expect("a title");
-    Work { of, played: Some(Played { run: report.run, at }), ..Work::default() }
+    Work { of, played: Some(SubmittedRun { run: report.run, at }), ..Work::default() }
 }
 
 pub(crate) fn code(name: &str, works: Vec<Work>) -> String {

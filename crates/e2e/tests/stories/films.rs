@@ -150,7 +150,7 @@ fn a_film_of_de5d3cd2_plays_its_move_and_leaves_its_challenge_to_the_lab() {
         assert!(page.all("iframe")?.is_empty());
         press(page, ".target")?;
         wait_for_lab(page)?;
-        frame(page, 0)?.wait_for_text("How few crashes stop them?")
+        page.within(&frame(page, "recraft-lab")?, |page| page.wait_for_text("How few crashes stop them?"))
     });
 }
 

@@ -8,7 +8,7 @@ use recraft_e2e::{OrFail, Outcome, Page, in_each_browser};
 use recraft_history::Moment;
 use recraft_script::library::Entry;
 use recraft_script::{parse, play};
-use recraft_share::hand_in::{Answer, HandIn, Played, Work};
+use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work};
 use zip::write::SimpleFileOptions;
 
 use crate::scorm::recraft;
@@ -27,7 +27,8 @@ fn code(name: &str, crashed: &str) -> String {
     let (start, _) = task.split_once("\ntask ").expect("a task");
     let report = play(&parse(&format!("{start}\ncrash {crashed}\nafter 2s\n")).expect("a scenario"));
     let at = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
-    let work = Work { of: TASK.into(), played: Some(Played { run: report.run, at }), ..Work::default() };
+    let work =
+        Work { of: TASK.into(), played: Some(SubmittedRun { run: report.run, at }), ..Work::default() };
     HandIn { name: name.into(), works: vec![work], ..HandIn::default() }.write().expect("it is short")
 }
 

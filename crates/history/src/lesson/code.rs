@@ -1,8 +1,8 @@
 //! The code of a script. A browser tab stores the script of a written scenario, so what earlier versions wrote stays
 //! readable: a number keeps its meaning, and what is new gets a new number.
 
-use recraft_sim::code::{Code, Reader, Unreadable, write_number};
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::code::{Codec, Reader, Unreadable, write_number};
+use recraft_sim::{codec_of_choice, codec_of_record};
 
 use super::{Beat, Kind, Layout, Link, Marks, Says, Script, Shown};
 
@@ -11,7 +11,7 @@ const ONLY_NAMED: u64 = 3;
 /// Before the layout: the roles of the reader follow.
 const WITH_ROLES: u64 = 4;
 
-impl Code for Script {
+impl Codec for Script {
     fn write(&self, out: &mut Vec<u8>) {
         let Self { run, beats, end, layout, marks, roles } = self;
         run.write(out);
@@ -32,15 +32,15 @@ impl Code for Script {
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        let (run, beats, end) = (Code::read(from)?, Code::read(from)?, Code::read(from)?);
+        let (run, beats, end) = (Codec::read(from)?, Codec::read(from)?, Codec::read(from)?);
         let mut number = from.number()?;
         let mut roles = Vec::new();
         if number == WITH_ROLES {
-            roles = Code::read(from)?;
+            roles = Codec::read(from)?;
             number = from.number()?;
         }
         let (layout, marks) = match number {
-            ONLY_NAMED => (Code::read(from)?, Marks::Named(Code::read(from)?)),
+            ONLY_NAMED => (Codec::read(from)?, Marks::Named(Codec::read(from)?)),
             number => (Layout::numbered(number)?, Marks::All),
         };
         Ok(Self { run, beats, end, layout, marks, roles })
@@ -58,7 +58,7 @@ impl Layout {
     }
 }
 
-impl Code for Layout {
+impl Codec for Layout {
     fn write(&self, out: &mut Vec<u8>) {
         let number = match self {
             Self::Ring => 0,
@@ -73,7 +73,7 @@ impl Code for Layout {
     }
 }
 
-impl Code for Says {
+impl Codec for Says {
     fn write(&self, out: &mut Vec<u8>) {
         match self {
             Self::Answer { text, because, whys } => {
@@ -105,28 +105,30 @@ impl Code for Says {
         // 0, 1, 3 and 5 are the forms without their last fields.
         Ok(match from.number()? {
             number @ (0 | 3 | 5 | 6) => Self::Caption {
-                text: Code::read(from)?,
-                shows: Code::read(from)?,
-                see: Code::read(from)?,
-                phrases: if number == 0 { Vec::new() } else { Code::read(from)? },
-                button: if number >= 5 { Code::read(from)? } else { None },
-                your_move: if number == 6 { Code::read(from)? } else { None },
+                text: Codec::read(from)?,
+                shows: Codec::read(from)?,
+                see: Codec::read(from)?,
+                phrases: if number == 0 { Vec::new() } else { Codec::read(from)? },
+                button: if number >= 5 { Codec::read(from)? } else { None },
+                your_move: if number == 6 { Codec::read(from)? } else { None },
             },
             number @ (1 | 4) => Self::Question {
-                text: Code::read(from)?,
-                choices: Code::read(from)?,
-                you: Code::read(from)?,
-                shows: if number == 1 { Vec::new() } else { Code::read(from)? },
+                text: Codec::read(from)?,
+                choices: Codec::read(from)?,
+                you: Codec::read(from)?,
+                shows: if number == 1 { Vec::new() } else { Codec::read(from)? },
             },
-            2 => {
-                Self::Answer { text: Code::read(from)?, because: Code::read(from)?, whys: Code::read(from)? }
-            }
+            2 => Self::Answer {
+                text: Codec::read(from)?,
+                because: Codec::read(from)?,
+                whys: Codec::read(from)?,
+            },
             other => return Err(Unreadable::Kind(other)),
         })
     }
 }
 
-impl Code for Shown {
+impl Codec for Shown {
     fn write(&self, out: &mut Vec<u8>) {
         let mut numbered = |number: u64, write: &dyn Fn(&mut Vec<u8>)| {
             write_number(number, out);
@@ -145,18 +147,18 @@ impl Code for Shown {
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(match from.number()? {
-            0 => Self::Node(Code::read(from)?),
-            1 => Self::Cluster(Code::read(from)?),
-            2 => Self::Client(Code::read(from)?),
+            0 => Self::Node(Codec::read(from)?),
+            1 => Self::Cluster(Codec::read(from)?),
+            2 => Self::Client(Codec::read(from)?),
             3 => Self::Kind(Kind::Terms),
-            4 => Self::Layout(Code::read(from)?),
-            5 => Self::Sign(Code::read(from)?),
-            6 => Self::Index(Code::read(from)?),
-            7 => Self::Kind(Code::read(from)?),
+            4 => Self::Layout(Codec::read(from)?),
+            5 => Self::Sign(Codec::read(from)?),
+            6 => Self::Index(Codec::read(from)?),
+            7 => Self::Kind(Codec::read(from)?),
             other => return Err(Unreadable::Kind(other)),
         })
     }
 }
 
-code_of_record!(Beat { at, says });
-code_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name), 3 => SideRoad { name, button } });
+codec_of_record!(Beat { at, says });
+codec_of_choice!(Link { 0 => Lesson(name), 1 => Scenario(name), 2 => View(name), 3 => SideRoad { name, button } });

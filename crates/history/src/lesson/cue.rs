@@ -1,6 +1,6 @@
 //! What a step of a lesson asks of the picture: which things are lit, and which kinds of marks are there.
 
-use recraft_sim::code_of_choice;
+use recraft_sim::codec_of_choice;
 
 use super::{Beat, Piece, Press, RingTurn, Says, Script, Shown, Spot};
 
@@ -300,7 +300,7 @@ fn writes_cluster_name(beat: &Beat) -> bool {
     beat.pieces().iter().any(is_name)
 }
 
-code_of_choice!(Kind {
+codec_of_choice!(Kind {
     0 => Entries,
     1 => Votes,
     2 => Clients,

@@ -3,7 +3,7 @@
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::flight::FlightId;
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 
 /// What the reader does at a caption that begins with `your move`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,9 +57,9 @@ pub enum Spot {
     Button,
 }
 
-code_of_record!(Press { verb, spot, command });
-code_of_choice!(YourMove { 0 => Guided(presses), 1 => Challenge });
-code_of_choice!(Spot {
+codec_of_record!(Press { verb, spot, command });
+codec_of_choice!(YourMove { 0 => Guided(presses), 1 => Challenge });
+codec_of_choice!(Spot {
     0 => Node(node),
     1 => Client(client),
     2 => Message(message),
@@ -68,7 +68,7 @@ code_of_choice!(Spot {
     5 => And,
     6 => Button,
 });
-code_of_choice!(Verb {
+codec_of_choice!(Verb {
     0 => Crash,
     1 => Restart,
     2 => Pause,

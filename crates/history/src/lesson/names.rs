@@ -1,7 +1,7 @@
 //! The names in a caption: `n3`, `c1`, `k1`, J, N and P, and links such as `[on the left](votes)`.
 
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 use recraft_words::NodeNames;
 use recraft_words::wide::is_in_word;
 
@@ -218,8 +218,8 @@ impl Beat {
     }
 }
 
-code_of_record!(Phrase { start, end, names });
-code_of_choice!(Sign { 0 => Joint, 1 => New, 2 => Promise });
+codec_of_record!(Phrase { start, end, names });
+codec_of_choice!(Sign { 0 => Joint, 1 => New, 2 => Promise });
 
 #[cfg(test)]
 mod tests {

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use recraft_protocol::types::{Epoch, NodeId, NodeSet, Term};
 use recraft_sim::turn::{Answer, Turn};
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 
 use super::{Beat, Layout, Says, Script};
 
@@ -106,5 +106,5 @@ impl Script {
     }
 }
 
-code_of_choice!(Role { 0 => Usual, 1 => Nobody, 2 => WithoutLogs(turn) });
-code_of_record!(RingTurn { sender, epoch, term, right, votes });
+codec_of_choice!(Role { 0 => Usual, 1 => Nobody, 2 => WithoutLogs(turn) });
+codec_of_record!(RingTurn { sender, epoch, term, right, votes });

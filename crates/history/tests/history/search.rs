@@ -1,6 +1,6 @@
 //! Tests of the search for the next or the previous event of a kind.
 
-use recraft_history::{History, Kinds, MarkKind, Moment, Played, Stop, kind_of};
+use recraft_history::{History, Kinds, MarkKind, Moment, Stop, StopReason, kind_of};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::event::Event;
@@ -133,7 +133,7 @@ fn searching_after_the_head_does_not_change_the_run() {
     let before = history.world().full_hash();
     let to = history.next(Stop::At(Kinds::ELECTIONS)).unwrap();
     assert_eq!((history.world().full_hash(), history.branch().head().at_us), (before, 100_000));
-    assert_eq!(history.play(to.at_us + 1_000_000, u64::MAX, Kinds::ELECTIONS), Played::ToAMark);
+    assert_eq!(history.play(to.at_us + 1_000_000, u64::MAX, Kinds::ELECTIONS), StopReason::MarkReached);
     assert_eq!(history.moment(), to);
     assert_eq!(history.next(Stop::At(Kinds::VIOLATIONS)), None);
 }
@@ -142,7 +142,7 @@ fn searching_after_the_head_does_not_change_the_run() {
 fn playing_stops_at_the_event_limit() {
     let mut history = played(&scenario(), 1_500_000);
     let before = history.world().statistics().events;
-    assert_eq!(history.play(9_000_000, 100, Kinds::NONE), Played::Interrupted);
+    assert_eq!(history.play(9_000_000, 100, Kinds::NONE), StopReason::Interrupted);
     let done = history.world().statistics().events - before;
     assert!((100..120).contains(&done), "{done}");
     assert_same(&history, &scenario());

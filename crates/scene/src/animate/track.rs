@@ -1,8 +1,8 @@
 //! Reduces a movement to a few moments. Between them, the values change evenly.
 
-/// The time of a moment in milliseconds, and its sample.
+/// The time of a keyframe in milliseconds, and its sample.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Moment {
+pub(super) struct Keyframe {
     pub(super) at: f32,
     pub(super) sample: usize,
 }
@@ -24,11 +24,11 @@ fn rest_of(stands: &[usize], place: usize, begin: usize) -> (usize, usize) {
 
 /// The moments that are needed to describe the samples with this `tolerance`. Each sample has the number of
 /// its scene, and `time` returns the start of a scene. If nothing changes, there are no moments.
-pub(super) fn moments(
+pub(super) fn keyframes(
     samples: &[(usize, &[f32])],
     tolerance: f32,
     time: impl Fn(usize) -> f32,
-) -> Vec<Moment> {
+) -> Vec<Keyframe> {
     let off = |a: &[f32], b: &[f32]| a.iter().zip(b).fold(0.0_f32, |most, (a, b)| most.max((a - b).abs()));
     if samples
         .windows(2)
@@ -49,7 +49,7 @@ pub(super) fn moments(
     let samples: Vec<(usize, &[f32])> =
         samples.iter().zip(&stands).map(|(sample, &held)| (sample.0, samples[held].1)).collect();
     let samples = &samples[..];
-    let mut moments: Vec<Moment> = Vec::new();
+    let mut keyframes: Vec<Keyframe> = Vec::new();
     let mut begin = 0;
     while begin < samples.len() {
         let goes_on = |end: &usize| {
@@ -58,8 +58,8 @@ pub(super) fn moments(
         };
         let end = begin + (begin + 1..samples.len()).take_while(goes_on).count();
         // Before a jump, the old value stays until the jump.
-        if let Some(last) = moments.last().copied() {
-            moments.push(Moment { at: time(samples[begin].0), ..last });
+        if let Some(last) = keyframes.last().copied() {
+            keyframes.push(Keyframe { at: time(samples[begin].0), ..last });
         }
         let mut kept = vec![begin];
         // Keep both ends of a rest. Otherwise, the rest would become a slow movement.
@@ -77,12 +77,12 @@ pub(super) fn moments(
                 simplify(samples, (from, place), ON_THE_WAY * tolerance, &time, &mut kept);
             }
         }
-        moments.extend(
-            kept.into_iter().map(|place| Moment { at: time(samples[place].0), sample: stands[place] }),
+        keyframes.extend(
+            kept.into_iter().map(|place| Keyframe { at: time(samples[place].0), sample: stands[place] }),
         );
         begin = end + 1;
     }
-    moments
+    keyframes
 }
 
 /// Adds the samples that are needed. All others are near the straight lines between them (algorithm of Ramer,
@@ -122,9 +122,9 @@ mod tests {
         let numbers: Vec<(usize, [f32; 1])> = values.iter().map(|&(frame, value)| (frame, [value])).collect();
         let samples: Vec<(usize, &[f32])> =
             numbers.iter().map(|(frame, value)| (*frame, &value[..])).collect();
-        moments(&samples, 0.2, |frame| frame as f32 / 10.0)
+        keyframes(&samples, 0.2, |frame| frame as f32 / 10.0)
             .into_iter()
-            .map(|moment| (moment.at, moment.sample))
+            .map(|keyframe| (keyframe.at, keyframe.sample))
             .collect()
     }
 

@@ -10,7 +10,7 @@ use crate::scene::Align;
 use crate::svg::{escape, number, short};
 
 use super::record::{Form, Shape};
-use super::track::{Moment, moments};
+use super::track::{Keyframe, keyframes};
 use super::{Actor, Colours, Part};
 
 /// A smaller error in a position is not visible, in pixels.
@@ -70,10 +70,10 @@ impl<'a> Writer<'a> {
     }
 
     /// The moments that are needed to describe how numbers change. Each frame has its numbers.
-    fn moments(&self, frames: &[usize], numbers: &[impl AsRef<[f32]>], tolerance: f32) -> Vec<Moment> {
+    fn keyframes(&self, frames: &[usize], numbers: &[impl AsRef<[f32]>], tolerance: f32) -> Vec<Keyframe> {
         let samples: Vec<(usize, &[f32])> =
             frames.iter().copied().zip(numbers.iter().map(AsRef::as_ref)).collect();
-        moments(&samples, tolerance, |frame| self.time(frame) as f32)
+        keyframes(&samples, tolerance, |frame| self.time(frame) as f32)
     }
 
     /// The attributes of an animation with this start and duration.
@@ -95,7 +95,7 @@ impl<'a> Writer<'a> {
         let (is_first, shown) = self.shown(&frames, &all);
         let numbers: Vec<[f32; 2]> = actor.at.iter().map(|(_, at)| [at.x, at.y]).collect();
         let text = |sample: usize| format!("{} {}", pixels(numbers[sample][0]), pixels(numbers[sample][1]));
-        let moved = self.moments(&frames, &numbers, OFF_PLACE);
+        let moved = self.keyframes(&frames, &numbers, OFF_PLACE);
         let moved = self.transform("translate", &moved, text);
         let place = match &numbers[0] {
             [0.0, 0.0] => String::new(),
@@ -159,15 +159,15 @@ impl<'a> Writer<'a> {
                 // An outline has many numbers. While it moves, you cannot see that they are rounded.
                 let is_long = commands.len() > LONG;
                 let tolerance = if is_long { 3.0 * OFF_PLACE } else { 2.0 * OFF_PLACE };
-                let moments = self.moments(frames, &numbers, tolerance);
+                let keyframes = self.keyframes(frames, &numbers, tolerance);
                 let rests = |sample: usize| {
-                    let places = moments.windows(2).filter(|pair| pair[0].sample == pair[1].sample);
-                    moments.last().is_some_and(|last| last.sample == sample)
+                    let places = keyframes.windows(2).filter(|pair| pair[0].sample == pair[1].sample);
+                    keyframes.last().is_some_and(|last| last.sample == sample)
                         || places.into_iter().any(|pair| pair[0].sample == sample)
                 };
                 let rounded =
                     |sample: usize| path(commands, &shapes[sample].numbers, is_long && !rests(sample));
-                inner.push_str(&self.animate("d", &moments, rounded));
+                inner.push_str(&self.animate("d", &keyframes, rounded));
                 ("path", String::new())
             }
             Form::Circle => {
@@ -212,7 +212,7 @@ impl<'a> Writer<'a> {
         let turns: Vec<[f32; 1]> = shapes.iter().map(|shape| [shape.numbers[4].to_degrees()]).collect();
         let text = |sample: usize| format!("{} {} {}", pixels(turns[sample][0]), pixels(x), pixels(y));
         let _ = write!(style, " transform=\"rotate({})\"", text(0));
-        inner.push_str(&self.transform("rotate", &self.moments(frames, &turns, 1.0), text));
+        inner.push_str(&self.transform("rotate", &self.keyframes(frames, &turns, 1.0), text));
     }
 
     /// A numeric attribute: its first value, and its changes.
@@ -225,7 +225,7 @@ impl<'a> Writer<'a> {
         (style, inner): (&mut String, &mut String),
     ) {
         let values: Vec<[f32; 1]> = shapes.iter().map(|shape| [of(shape)]).collect();
-        let moments = self.moments(frames, &values, tolerance);
+        let keyframes = self.keyframes(frames, &values, tolerance);
         let is_default = match name {
             "cx" | "cy" | "x" | "stroke-dashoffset" => values[0][0].abs() < 0.05,
             "fill-opacity" | "stroke-opacity" | "stroke-width" => (values[0][0] - 1.0).abs() < 0.005,
@@ -235,7 +235,7 @@ impl<'a> Writer<'a> {
             let _ = write!(style, " {name}=\"{}\"", number(values[0][0]));
         }
         let text = |sample: usize| number(values[sample][0]);
-        inner.push_str(&self.animate(name, &moments, text));
+        inner.push_str(&self.animate(name, &keyframes, text));
     }
 
     /// The classes for the colours of a shape, and their changes.
@@ -299,22 +299,22 @@ impl<'a> Writer<'a> {
         format!("<set attributeName=\"{name}\" to=\"{to}\" {time}/>")
     }
 
-    fn animate(&self, name: &str, moments: &[Moment], value: impl Fn(usize) -> String) -> String {
-        self.movements(&format!("animate attributeName=\"{name}\""), moments, value)
+    fn animate(&self, name: &str, keyframes: &[Keyframe], value: impl Fn(usize) -> String) -> String {
+        self.movements(&format!("animate attributeName=\"{name}\""), keyframes, value)
     }
 
-    fn transform(&self, kind: &str, moments: &[Moment], value: impl Fn(usize) -> String) -> String {
+    fn transform(&self, kind: &str, keyframes: &[Keyframe], value: impl Fn(usize) -> String) -> String {
         self.movements(
             &format!("animateTransform attributeName=\"transform\" type=\"{kind}\""),
-            moments,
+            keyframes,
             value,
         )
     }
 
     /// One animation for each time in which the value changes. Between them, the value stays the same.
-    fn movements(&self, tag: &str, moments: &[Moment], value: impl Fn(usize) -> String) -> String {
+    fn movements(&self, tag: &str, keyframes: &[Keyframe], value: impl Fn(usize) -> String) -> String {
         let values: Vec<(u32, String)> =
-            moments.iter().map(|moment| (moment.at as u32, value(moment.sample))).collect();
+            keyframes.iter().map(|keyframe| (keyframe.at as u32, value(keyframe.sample))).collect();
         let mut out = String::new();
         let mut place = 0;
         // When the animation repeats, everything returns to its first value.

@@ -14,7 +14,7 @@ use crate::view::{BoardView, View};
 pub fn worksheet(world: &World, view: &View, cue: &Cue) -> [Scene; 2] {
     let board = BoardView { has_room_to_write: true, ..BoardView::default() };
     let mut now = still_at(world, &View { board: Some(board), terms: true, ..*view }, cue);
-    now.hush();
+    now.hide_answers();
     let mut afterwards = now.clone();
     for mark in &mut now.marks {
         if let Mark::Board(BoardMark::Row(row)) = mark {

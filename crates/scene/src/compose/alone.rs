@@ -38,7 +38,7 @@ pub(super) fn as_one_node_knows_it(
             }
         }
     }
-    scene.hush();
+    scene.hide_answers();
     scene.sink_messages();
     scene
 }

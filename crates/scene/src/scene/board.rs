@@ -213,7 +213,7 @@ pub struct Crown {
 
 impl BoardMark {
     /// Removes what would answer a question.
-    pub(super) fn hush(&mut self, names_band: bool) {
+    pub(super) fn hide_answers(&mut self, names_band: bool) {
         match self {
             Self::Row(row) => {
                 for cell in &mut row.cells {

@@ -9,22 +9,22 @@
 
 use recraft_protocol::table::Table;
 use recraft_sim::flight::Endpoint;
-use recraft_sim::traffic::{Moment, Sent, Traffic};
+use recraft_sim::traffic::{Sent, Timestamp, Traffic};
 
 /// The event or message for which a cone is computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Focus {
     /// The node and the moment at which its past ends.
-    pub past: (Endpoint, Moment),
+    pub past: (Endpoint, Timestamp),
     /// The node and the moment at which its future begins. A lost message has no future.
-    pub future: Option<(Endpoint, Moment)>,
+    pub future: Option<(Endpoint, Timestamp)>,
 }
 
 impl Focus {
     /// An event on a node, with this time and number.
     #[must_use]
     pub const fn event(at: Endpoint, us: u64, seq: u64) -> Self {
-        let moment = Moment { us, seq };
+        let moment = Timestamp { us, seq };
         Self { past: (at, moment), future: Some((at, moment)) }
     }
 
@@ -39,9 +39,9 @@ impl Focus {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cone {
     /// The last moment of each node that belongs to the past.
-    past: Table<Endpoint, Moment>,
+    past: Table<Endpoint, Timestamp>,
     /// The first moment of each node that belongs to the future.
-    future: Table<Endpoint, Moment>,
+    future: Table<Endpoint, Timestamp>,
 }
 
 impl Cone {
@@ -69,17 +69,17 @@ impl Cone {
     }
 
     /// Whether a moment on a node could have influenced the focus.
-    fn could_matter(&self, place: Endpoint, at: Moment) -> bool {
+    fn could_matter(&self, place: Endpoint, at: Timestamp) -> bool {
         self.past.get(&place).is_some_and(|last| at <= *last)
     }
 
     /// Whether the focus could have influenced a moment on a node.
-    fn could_be_touched(&self, place: Endpoint, at: Moment) -> bool {
+    fn could_be_touched(&self, place: Endpoint, at: Timestamp) -> bool {
         self.future.get(&place).is_some_and(|first| at >= *first)
     }
 
     /// Whether a moment on a node belongs to the past or the future.
-    pub(crate) fn has(&self, place: Endpoint, at: Moment) -> bool {
+    pub(crate) fn has(&self, place: Endpoint, at: Timestamp) -> bool {
         self.could_matter(place, at) || self.could_be_touched(place, at)
     }
 
@@ -92,7 +92,7 @@ impl Cone {
 
     /// The end of a node's past, and the beginning of its future, in microseconds.
     pub(crate) fn at(&self, place: Endpoint) -> (Option<u64>, Option<u64>) {
-        let us = |moments: &Table<Endpoint, Moment>| moments.get(&place).map(|at| at.us);
+        let us = |moments: &Table<Endpoint, Timestamp>| moments.get(&place).map(|at| at.us);
         (us(&self.past), us(&self.future))
     }
 }

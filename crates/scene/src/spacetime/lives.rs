@@ -10,7 +10,7 @@ use recraft_protocol::types::{ClusterId, EpochTerm, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::event::{Event, What};
 use recraft_sim::server::Server;
-use recraft_sim::traffic::Moment;
+use recraft_sim::traffic::Timestamp;
 use recraft_sim::world::World;
 
 /// The number of states that are kept for each node. Older ones are deleted.
@@ -58,7 +58,7 @@ pub enum Sign {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Happening {
     /// The time, and the number of the event.
-    pub at: Moment,
+    pub at: Timestamp,
     pub node: NodeId,
     pub sign: Sign,
 }
@@ -129,7 +129,7 @@ impl Lives {
     }
 
     fn take_event(&mut self, event: &Event) {
-        let sign = |node, sign| Happening { at: Moment { us: event.at_us, seq: event.seq }, node, sign };
+        let sign = |node, sign| Happening { at: Timestamp { us: event.at_us, seq: event.seq }, node, sign };
         match &event.what {
             What::Observed { node, observation } => {
                 self.change(*node, event.at_us, |state| observed(state, observation));

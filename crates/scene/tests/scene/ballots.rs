@@ -95,9 +95,9 @@ fn ballots_wait_until_they_are_shown_and_stay_only_in_a_question_that_names_them
     let picture = |shown| still_at(&challenge(), &view(STAGES[0]), &Cue { shown, ..Cue::default() });
     let mut scene = picture(Kinds::NONE.with(Kind::Votes));
     assert_eq!((counts(&picture(Kinds::NONE)), counts(&scene)), (0, 4), "the ballots, and three arrows");
-    scene.hush();
+    scene.hide_answers();
     let mut unasked = picture(Kinds::ALL);
-    unasked.hush();
+    unasked.hide_answers();
     assert_eq!((counts(&scene), counts(&unasked)), (4, 0));
 }
 

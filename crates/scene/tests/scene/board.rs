@@ -445,7 +445,7 @@ fn an_open_question_and_a_worksheet_give_nothing_away() {
     };
     let mut scene = still(&world, &View { board, ..view(HALL) });
     assert!(tells(&scene) && !tells(&still(&world, &View { board, asks: true, ..view(HALL) })));
-    scene.hush();
+    scene.hide_answers();
     let [now, afterwards] = worksheet(&world, &view(HALL), &Cue::default());
     assert!(!tells(&scene) && !tells(&now));
     assert_eq!(read(row(&now, 3)), "1 1 1 4");

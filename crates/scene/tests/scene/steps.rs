@@ -42,7 +42,7 @@ impl Step {
             }
         }
         if self.is_question {
-            scene.hush();
+            scene.hide_answers();
         }
         scene
     }

@@ -41,7 +41,7 @@ impl Step {
     fn picture(&self, size: (f32, f32)) -> Scene {
         let mut scene = still_at(&self.world, &self.view(size), &self.cue);
         if self.turn.is_some() {
-            scene.hush();
+            scene.hide_answers();
         }
         scene
     }

@@ -2,7 +2,7 @@
 
 use recraft_history::lesson;
 use recraft_protocol::settings::Settings;
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::{NetworkSetup, Setup};
 
@@ -134,7 +134,7 @@ pub struct Observed {
     pub max_us: Option<u64>,
 }
 
-code_of_record!(Observed { min_us, max_us });
+codec_of_record!(Observed { min_us, max_us });
 
 impl Observed {
     #[must_use]

@@ -1,6 +1,6 @@
 //! The steps that follow the setup.
 
-use recraft_sim::code_of_choice;
+use recraft_sim::codec_of_choice;
 
 use super::{Caption, ChallengeLines, Condition, Group, Move, Order, Question, Who};
 
@@ -115,4 +115,4 @@ impl Quantity {
     }
 }
 
-code_of_choice!(Quantity { 0 => LongestGap, 1 => TimeUntil, 2 => WithoutLeader, 3 => Elections, 4 => Latency50, 5 => Latency99 });
+codec_of_choice!(Quantity { 0 => LongestGap, 1 => TimeUntil, 2 => WithoutLeader, 3 => Elections, 4 => Latency50, 5 => Latency99 });

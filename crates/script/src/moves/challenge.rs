@@ -35,7 +35,7 @@ pub struct Challenge {
 
 /// An attempt that has been played.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Played {
+pub struct AttemptRun {
     /// The commands from the caption to the end: the actions, and the lab's own steps.
     pub commands: Vec<TimedCommand>,
     pub outlook: Outlook,
@@ -118,7 +118,7 @@ impl Challenge {
 
     /// Plays an attempt with these actions, which are in order of time.
     #[must_use]
-    pub fn play(&self, actions: &[TimedCommand]) -> Played {
+    pub fn play(&self, actions: &[TimedCommand]) -> AttemptRun {
         let mut commands = self.with_own_steps(actions);
         let mut run = self.start.run.without_names();
         run.commands.extend(commands.iter().cloned());
@@ -126,7 +126,7 @@ impl Challenge {
         history.play_to(self.begins().at_us);
         let outlook = Outlook::of(history, &self.judge);
         commands.retain(|timed| timed.at_us <= outlook.end_us);
-        Played { commands, outlook }
+        AttemptRun { commands, outlook }
     }
 
     /// The actions, and the commands that the lines `meanwhile` give between them.

@@ -12,7 +12,7 @@ use super::Player;
 
 /// A question whose answer will be shown.
 #[derive(Clone, Debug)]
-pub(super) struct Asked {
+pub(super) struct PendingQuestion {
     /// With all choices.
     pub(super) question: Question,
     /// For each choice: the node that it is about.
@@ -73,7 +73,7 @@ impl Player<'_> {
     }
 
     /// Asks a question: chooses the nodes among its choices, and decides the answer if the present state does.
-    pub(super) fn offer(&mut self, question: &Question) -> Result<Asked, String> {
+    pub(super) fn offer(&mut self, question: &Question) -> Result<PendingQuestion, String> {
         let mut choices = Vec::new();
         let mut about = Vec::new();
         let has_otherwise = question.choices.iter().any(|choice| choice.when == Some(Condition::Otherwise));
@@ -97,7 +97,7 @@ impl Player<'_> {
         }
         let text = self.with_names(&question.text);
         let mut asked =
-            Asked { question: Question { text, choices, ..question.clone() }, about, answer: None };
+            PendingQuestion { question: Question { text, choices, ..question.clone() }, about, answer: None };
         if question.is_answered_now {
             let answer = self.answer(&asked)?;
             self.name_choices(&asked, &answer.text);
@@ -135,7 +135,7 @@ impl Player<'_> {
     }
 
     /// Gives the nodes among the choices the names `right` and `wrong`.
-    fn name_choices(&mut self, asked: &Asked, answer: &str) {
+    fn name_choices(&mut self, asked: &PendingQuestion, answer: &str) {
         let nodes = |is_right: bool| {
             let choices = asked.about.iter().zip(&asked.question.choices);
             choices
@@ -148,7 +148,7 @@ impl Player<'_> {
     }
 
     /// The choice that the present state shows to be right. Exactly one choice must be right.
-    pub(super) fn answer(&self, asked: &Asked) -> Result<RightAnswer, String> {
+    pub(super) fn answer(&self, asked: &PendingQuestion) -> Result<RightAnswer, String> {
         let choices = || asked.question.choices.iter().zip(&asked.about);
         let holds = |(choice, about): &(&Choice, &Option<NodeId>)| match (&choice.when, about) {
             (Some(when), Some(node)) => check_of(&self.world, &self.names, *node, when).is_ok(),
@@ -181,7 +181,7 @@ impl Player<'_> {
     }
 
     /// Why each choice of a practice question is right or wrong. “None of them” is explained by all other choices.
-    fn whys_of_template(&self, asked: &Asked) -> Vec<String> {
+    fn whys_of_template(&self, asked: &PendingQuestion) -> Vec<String> {
         let choices = || asked.question.choices.iter().zip(&asked.about);
         let own = |(choice, about): (&Choice, &Option<NodeId>)| {
             choice

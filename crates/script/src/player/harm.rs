@@ -18,7 +18,7 @@ use recraft_sim::run::Run;
 use recraft_sim::server::Server;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 use recraft_telling::words::lists::{all_of, time};
 use recraft_telling::words::violations::{detail, known_as};
 use recraft_words::punctuation::two_sentences;
@@ -89,10 +89,10 @@ pub struct HarmStep {
     pub until_us: u64,
 }
 
-code_of_choice!(Finding { 0 => Harm(harm), 1 => NotFound { steps }, 2 => OnlySlow });
-code_of_record!(Harm { commands, steps, property, what, overwritten, for_clients });
-code_of_record!(Overwritten { index, what, by, on });
-code_of_record!(HarmStep { text, until_us });
+codec_of_choice!(Finding { 0 => Harm(harm), 1 => NotFound { steps }, 2 => OnlySlow });
+codec_of_record!(Harm { commands, steps, property, what, overwritten, for_clients });
+codec_of_record!(Overwritten { index, what, by, on });
+codec_of_record!(HarmStep { text, until_us });
 
 #[derive(Clone, Debug)]
 enum Step {

@@ -4,7 +4,7 @@
 
 use std::ops::Range;
 
-use recraft_sim::code_of_choice;
+use recraft_sim::codec_of_choice;
 
 use super::{Line, SpanKind};
 
@@ -15,7 +15,7 @@ pub enum Origin {
     Assumed,
 }
 
-code_of_choice!(Origin { 0 => Log, 1 => User, 2 => Assumed });
+codec_of_choice!(Origin { 0 => Log, 1 => User, 2 => Assumed });
 
 impl Origin {
     #[must_use]

@@ -5,9 +5,9 @@ use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
-use recraft_script::moves::{Challenge, Ending, Played, review};
+use recraft_script::moves::{AttemptRun, Challenge, Ending, review};
 use recraft_script::{parse, play};
-use recraft_sim::code::{Code, Reader};
+use recraft_sim::code::{Codec, Reader};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::world::World;
 
@@ -69,7 +69,7 @@ fn a_move_changes_neither_the_run_nor_the_moments_of_its_captions() {
 
     let mut bytes = Vec::new();
     with.write(&mut bytes);
-    assert_eq!(Code::read(&mut Reader::of_own(&bytes)), Ok(with));
+    assert_eq!(Codec::read(&mut Reader::of_own(&bytes)), Ok(with));
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn crashes(nodes: &NodeSet) -> impl Iterator<Item = Command> {
     nodes.iter().map(|node| Command::Crash { node })
 }
 
-fn last_world(challenge: &Challenge, played: &Played) -> World {
+fn last_world(challenge: &Challenge, played: &AttemptRun) -> World {
     let mut run = challenge.run().clone();
     run.commands.extend(played.commands.iter().cloned());
     run.play(played.outlook.end_us)

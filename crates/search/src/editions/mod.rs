@@ -19,7 +19,7 @@ use crate::explore::seed_of;
 pub use circumstance::{Circumstance, Circumstances};
 pub use findings::{Finding, findings};
 pub use measure::{Measure, Measured};
-pub use plan::{Plan, Played};
+pub use plan::{EditionRun, Plan};
 
 /// A series of plans for two editions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

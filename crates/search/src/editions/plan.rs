@@ -70,7 +70,7 @@ pub struct Plan {
 
 /// A plan in one edition.
 #[derive(Clone, Debug)]
-pub struct Played {
+pub struct EditionRun {
     pub run: Run,
     pub ended_us: u64,
     pub measured: Measured,
@@ -242,7 +242,7 @@ impl Plan {
     }
 
     #[must_use]
-    pub fn play(&self, edition: Edition) -> Played {
+    pub fn play(&self, edition: Edition) -> EditionRun {
         let setup = Setup { edition, ..self.setup.clone() };
         // A lost disk can violate safety. To look for violations is the job of the explorer.
         let world = World::new(setup.clone()).without_checks().without_record();
@@ -259,7 +259,7 @@ impl Plan {
                 meter.look(&player.world);
             }
         }
-        Played { run: player.run, ended_us: END_US, measured: meter.measured }
+        EditionRun { run: player.run, ended_us: END_US, measured: meter.measured }
     }
 }
 

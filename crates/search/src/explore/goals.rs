@@ -104,7 +104,7 @@ fn two_clusters(knobs: Knobs) -> Knobs {
 
 /// The leader that accepted a request, and whether it has crashed since then.
 #[derive(Clone, Copy, Debug)]
-struct Asked {
+struct AcceptedRequest {
     leader: NodeId,
     crashed: bool,
 }
@@ -118,7 +118,7 @@ pub(super) struct Watch {
     /// The event at which the situation happened.
     pub(super) shown: Option<Event>,
     /// Clusters whose leader has accepted the request that this search is about.
-    asked: Table<ClusterId, Asked>,
+    asked: Table<ClusterId, AcceptedRequest>,
 }
 
 impl Watch {
@@ -168,7 +168,7 @@ impl Watch {
                 Wish::MergeWithoutItsLeader,
                 Observation::RequestAccepted { request: AdminRequest::Merge { .. }, .. },
             ) => {
-                let asked = Asked { leader: node, crashed: false };
+                let asked = AcceptedRequest { leader: node, crashed: false };
                 self.asked.extend(home(world, node).map(|cluster| (cluster, asked)));
                 false
             }

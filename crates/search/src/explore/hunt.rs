@@ -17,7 +17,7 @@ use super::goals::Wish;
 use super::knobs::Knobs;
 use super::mistakes::{knobs_for, knobs_for_rules};
 use super::random_action::RandomAction;
-use super::shrink::{Aim, Limits, Showing, shrink_to};
+use super::shrink::{Aim, Limits, Reproduction, shrink_to};
 use super::{Explorer, explore_with, seed_of};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -189,7 +189,7 @@ impl Hunt {
         tell(Report::Found { find: find.clone(), last: false });
         let limits = Limits { replays_max: self.replays_max, seeds: 3 };
         let Some(small) = shrink_to(&part, aim, find.at_us, limits, tell) else { return Some(find) };
-        let Showing { run, failure, ended_us, .. } = small.best;
+        let Reproduction { run, failure, ended_us, .. } = small.best;
         let what = failure.map_or(find.what, Found::from);
         Some(Find { nth: Some(nth), run, at_us: ended_us, what })
     }

@@ -4,9 +4,9 @@
 
 use recraft_sim::code::{self, Unreadable};
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
-use recraft_sim::{code_of_choice, code_of_record};
+use recraft_sim::{codec_of_choice, codec_of_record};
 
-use super::{Answer, HandIn, Played, Practised, Work};
+use super::{Answer, HandIn, Practised, SubmittedRun, Work};
 
 struct HandIn1 {
     name: String,
@@ -16,7 +16,7 @@ struct HandIn1 {
 struct Work1 {
     of: String,
     answers: Vec<Answer3>,
-    played: Option<Played>,
+    played: Option<SubmittedRun>,
 }
 
 struct HandIn3 {
@@ -44,12 +44,12 @@ enum Answer3 {
     Decided { seed: u64, choice: u32 },
 }
 
-code_of_record!(HandIn1 { name, works });
-code_of_record!(Work1 { of, answers, played });
-code_of_record!(HandIn3 { name, id, works });
-code_of_record!(Work3 { work, practised });
-code_of_record!(Practised3 { template, seed, fingerprint, answer });
-code_of_choice!(Answer3 { 0 => Nothing, 1 => Choice(choice), 2 => Words(words), 3 => Decided { seed, choice } });
+codec_of_record!(HandIn1 { name, works });
+codec_of_record!(Work1 { of, answers, played });
+codec_of_record!(HandIn3 { name, id, works });
+codec_of_record!(Work3 { work, practised });
+codec_of_record!(Practised3 { template, seed, fingerprint, answer });
+codec_of_choice!(Answer3 { 0 => Nothing, 1 => Choice(choice), 2 => Words(words), 3 => Decided { seed, choice } });
 
 pub(super) fn read_version_1(content: &[u8]) -> Result<HandIn, Unreadable> {
     let HandIn1 { name, works } = code::read(content)?;

@@ -3,7 +3,9 @@
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
-use recraft_share::hand_in::{Answer, Bad, CODE_MAX, HandIn, MARK, NAME_MAX, Played, Practised, Work, read};
+use recraft_share::hand_in::{
+    Answer, Bad, CODE_MAX, HandIn, MARK, NAME_MAX, Practised, SubmittedRun, Work, read,
+};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::Preset;
 
@@ -31,7 +33,7 @@ fn hand_in() -> HandIn {
         id: "48001".into(),
         works: vec![
             Work { of: "02-leader-election".into(), answers, ..Work::default() },
-            Work { of: "stop-a-cluster".into(), played: Some(Played { run, at }), ..Work::default() },
+            Work { of: "stop-a-cluster".into(), played: Some(SubmittedRun { run, at }), ..Work::default() },
             Work { of: "practice".into(), practised, ..Work::default() },
         ],
     }
@@ -105,7 +107,7 @@ fn long_names_are_cut_and_long_hand_ins_are_refused() {
 #[test]
 fn names_of_nodes_do_not_change_a_hand_in() {
     let code = |run| {
-        let played = Some(Played { run, at: Moment::default() });
+        let played = Some(SubmittedRun { run, at: Moment::default() });
         HandIn { works: vec![Work { played, ..Work::default() }], ..HandIn::default() }.write()
     };
     let mut named = Preset::Three.run(1);

@@ -18,12 +18,12 @@ use crate::setup::{ClusterSetup, NetworkSetup, Setup, UNRECORDED_EDITION};
 use crate::stage::{NodeStage, StagedEntry};
 use crate::turn::Answer;
 
-use super::{Code, Reader, Unreadable, write_number};
+use super::{Codec, Reader, Unreadable, write_number};
 
-crate::code_of_record!(Delay { min_us, max_us });
-crate::code_of_record!(Timing { election, heartbeat_us, retry_us });
-crate::code_of_record!(Settings { timing, extensions, mistakes });
-crate::code_of_record!(Extensions {
+crate::codec_of_record!(Delay { min_us, max_us });
+crate::codec_of_record!(Timing { election, heartbeat_us, retry_us });
+crate::codec_of_record!(Settings { timing, extensions, mistakes });
+crate::codec_of_record!(Extensions {
     fast_backup,
     window,
     batch,
@@ -37,12 +37,12 @@ crate::code_of_record!(Extensions {
     learners,
     membership,
 });
-crate::code_of_choice!(Reads { 0 => ThroughLog, 1 => ReadIndex, 2 => Lease });
-crate::code_of_choice!(MembershipScheme { 0 => ReCraft, 1 => OneAtATime, 2 => Joint });
+crate::codec_of_choice!(Reads { 0 => ThroughLog, 1 => ReadIndex, 2 => Lease });
+crate::codec_of_choice!(MembershipScheme { 0 => ReCraft, 1 => OneAtATime, 2 => Joint });
 
-crate::code_of_record!(KeyRange { start, end });
-crate::code_of_record!(ClusterSetup { cluster, members, ranges });
-crate::code_of_record!(StagedEntry { term, operation });
+crate::codec_of_record!(KeyRange { start, end });
+crate::codec_of_record!(ClusterSetup { cluster, members, ranges });
+crate::codec_of_record!(StagedEntry { term, operation });
 
 /// Flags in the number of duplicated messages, which needs only the lower 32 bits. They say that a bandwidth, a manager
 /// setup, an edition or names follow. Old codes have none of them, so they can still be read.
@@ -78,16 +78,16 @@ fn write_network(network: &NetworkSetup, Extras { manager, edition, names }: Ext
 }
 
 fn read_network(from: &mut Reader<'_>) -> Result<(NetworkSetup, Extras), Unreadable> {
-    let latency = Code::read(from)?;
-    let loss_ppm = Code::read(from)?;
+    let latency = Codec::read(from)?;
+    let loss_ppm = Codec::read(from)?;
     let number = from.number()?;
     if number >= 2 * HAS_NAMES {
         return Err(Unreadable::Number);
     }
-    let bytes_per_second = if number & HAS_BANDWIDTH == 0 { None } else { Some(Code::read(from)?) };
-    let manager = if number & HAS_MANAGER == 0 { None } else { Some(Code::read(from)?) };
-    let edition = if number & HAS_EDITION == 0 { None } else { Some(Code::read(from)?) };
-    let names = if number & HAS_NAMES == 0 { NodeNames::new() } else { Code::read(from)? };
+    let bytes_per_second = if number & HAS_BANDWIDTH == 0 { None } else { Some(Codec::read(from)?) };
+    let manager = if number & HAS_MANAGER == 0 { None } else { Some(Codec::read(from)?) };
+    let edition = if number & HAS_EDITION == 0 { None } else { Some(Codec::read(from)?) };
+    let names = if number & HAS_NAMES == 0 { NodeNames::new() } else { Codec::read(from)? };
     let duplication_ppm = number as u32;
     Ok((
         NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second },
@@ -95,7 +95,7 @@ fn read_network(from: &mut Reader<'_>) -> Result<(NetworkSetup, Extras), Unreada
     ))
 }
 
-impl Code for Edition {
+impl Codec for Edition {
     fn write(&self, out: &mut Vec<u8>) {
         u32::from(*self).write(out);
     }
@@ -106,7 +106,7 @@ impl Code for Edition {
     }
 }
 
-impl Code for NodeNames {
+impl Codec for NodeNames {
     fn write(&self, out: &mut Vec<u8>) {
         self.written().write(out);
     }
@@ -116,7 +116,7 @@ impl Code for NodeNames {
     }
 }
 
-impl Code for NetworkSetup {
+impl Codec for NetworkSetup {
     fn write(&self, out: &mut Vec<u8>) {
         write_network(self, Extras::default(), out);
     }
@@ -130,7 +130,7 @@ impl Code for NetworkSetup {
 /// In the place of the vote, this number says that the node leads. Its vote follows. Old codes have only 0 and 1 there.
 const LEADS: u64 = 2;
 
-impl Code for NodeStage {
+impl Codec for NodeStage {
     fn write(&self, out: &mut Vec<u8>) {
         let Self { term, vote, log, commit, leads } = self;
         term.write(out);
@@ -143,18 +143,18 @@ impl Code for NodeStage {
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        let term = Code::read(from)?;
+        let term = Codec::read(from)?;
         let (leads, vote) = match from.number()? {
             0 => (false, None),
-            1 => (false, Some(Code::read(from)?)),
-            LEADS => (true, Code::read(from)?),
+            1 => (false, Some(Codec::read(from)?)),
+            LEADS => (true, Codec::read(from)?),
             other => return Err(Unreadable::Kind(other)),
         };
-        Ok(Self { term, vote, log: Code::read(from)?, commit: Code::read(from)?, leads })
+        Ok(Self { term, vote, log: Codec::read(from)?, commit: Codec::read(from)?, leads })
     }
 }
 
-impl Code for Setup {
+impl Codec for Setup {
     fn write(&self, out: &mut Vec<u8>) {
         let Self { seed, edition, clusters, spares, network, settings, stage, manager, names } = self;
         seed.write(out);
@@ -168,21 +168,21 @@ impl Code for Setup {
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        let seed = Code::read(from)?;
-        let clusters = Code::read(from)?;
-        let spares = Code::read(from)?;
+        let seed = Codec::read(from)?;
+        let clusters = Codec::read(from)?;
+        let spares = Codec::read(from)?;
         let (network, Extras { manager, edition, names }) = read_network(from)?;
         let manager = manager.unwrap_or_default();
         let edition = edition.unwrap_or(UNRECORDED_EDITION);
-        let settings = Code::read(from)?;
-        let stage = Code::read(from)?;
+        let settings = Codec::read(from)?;
+        let stage = Codec::read(from)?;
         Ok(Self { seed, edition, clusters, spares, network, settings, stage, manager, names })
     }
 }
 
-crate::code_of_record!(Part { members, ranges });
+crate::codec_of_record!(Part { members, ranges });
 
-crate::code_of_choice!(Timer {
+crate::codec_of_choice!(Timer {
     0 => Election,
     1 => Heartbeat,
     2 => Pull,
@@ -190,7 +190,7 @@ crate::code_of_choice!(Timer {
     4 => LeaderAlive,
 });
 
-crate::code_of_choice!(Operation {
+crate::codec_of_choice!(Operation {
     0 => Get { key },
     1 => Put { key, value },
     2 => Append { key, value },
@@ -198,7 +198,7 @@ crate::code_of_choice!(Operation {
     4 => CompareAndSet { key, expected, value },
 });
 
-crate::code_of_choice!(Command {
+crate::codec_of_choice!(Command {
     0 => Crash { node },
     1 => Restart { node },
     2 => Timeout { node },
@@ -248,8 +248,8 @@ crate::code_of_choice!(Command {
     46 => LoseEntries { node, count },
 });
 
-crate::code_of_record!(TimedCommand { at_us, command });
-crate::code_of_choice!(Answer {
+crate::codec_of_record!(TimedCommand { at_us, command });
+crate::codec_of_choice!(Answer {
     0 => Vote(yes),
     1 => Accept(yes),
     2 => Keep(index),
@@ -259,10 +259,10 @@ crate::code_of_choice!(Answer {
     6 => Start(yes),
 });
 
-crate::code_of_record!(Region { name, nodes });
-crate::code_of_record!(LinkSetup { latency, loss_ppm, bytes_per_second });
-crate::code_of_choice!(Site { 0 => Node(node), 1 => Region(name) });
-crate::code_of_choice!(Change {
+crate::codec_of_record!(Region { name, nodes });
+crate::codec_of_record!(LinkSetup { latency, loss_ppm, bytes_per_second });
+crate::codec_of_choice!(Site { 0 => Node(node), 1 => Region(name) });
+crate::codec_of_choice!(Change {
     0 => Regions { regions },
     1 => Link { from, to, both, setup },
     2 => BetweenRegions { setup },
@@ -274,7 +274,7 @@ crate::code_of_choice!(Change {
     8 => Usual,
 });
 
-crate::code_of_choice!(Property {
+crate::codec_of_choice!(Property {
     0 => ElectionSafety,
     1 => LeaderAppendOnly,
     2 => LogMatching,
@@ -291,9 +291,9 @@ crate::code_of_choice!(Property {
     13 => CommittedOnQuorum,
 });
 
-crate::code_of_record!(ManagerSetup { start_us });
+crate::codec_of_record!(ManagerSetup { start_us });
 
-impl Code for Moment {
+impl Codec for Moment {
     fn write(&self, out: &mut Vec<u8>) {
         self.at_us.write(out);
         (self.given as u64).write(out);

@@ -128,7 +128,7 @@ pub fn write_number(mut number: u64, out: &mut Vec<u8>) {
     out.push(number as u8);
 }
 
-pub trait Code: Sized {
+pub trait Codec: Sized {
     /// Appends the code of this value to `out`.
     fn write(&self, out: &mut Vec<u8>);
 
@@ -143,7 +143,7 @@ pub trait Code: Sized {
 ///
 /// # Errors
 /// Says what is wrong with the bytes.
-pub fn read<T: Code>(bytes: &[u8]) -> Result<T, Unreadable> {
+pub fn read<T: Codec>(bytes: &[u8]) -> Result<T, Unreadable> {
     let mut from = Reader::new(bytes)?;
     let value = T::read(&mut from)?;
     from.end()?;
@@ -154,7 +154,7 @@ pub fn read<T: Code>(bytes: &[u8]) -> Result<T, Unreadable> {
 ///
 /// # Errors
 /// Says what is wrong with the bytes.
-pub fn read_own<T: Code>(bytes: &[u8]) -> Result<T, Unreadable> {
+pub fn read_own<T: Codec>(bytes: &[u8]) -> Result<T, Unreadable> {
     let mut from = Reader::of_own(bytes);
     let value = T::read(&mut from)?;
     from.end()?;
@@ -163,7 +163,7 @@ pub fn read_own<T: Code>(bytes: &[u8]) -> Result<T, Unreadable> {
 
 /// The code of a value.
 #[must_use]
-pub fn write<T: Code>(value: &T) -> Vec<u8> {
+pub fn write<T: Codec>(value: &T) -> Vec<u8> {
     let mut out = Vec::new();
     value.write(&mut out);
     out

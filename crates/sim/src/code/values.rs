@@ -11,9 +11,9 @@ use crate::flight::FlightId;
 use crate::run::Run;
 use crate::setup::Setup;
 
-use super::{Code, LASTS_US_MAX, Reader, Unreadable, write_number};
+use super::{Codec, LASTS_US_MAX, Reader, Unreadable, write_number};
 
-impl Code for u64 {
+impl Codec for u64 {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(*self, out);
     }
@@ -23,7 +23,7 @@ impl Code for u64 {
     }
 }
 
-impl Code for u32 {
+impl Codec for u32 {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(u64::from(*self), out);
     }
@@ -33,7 +33,7 @@ impl Code for u32 {
     }
 }
 
-impl Code for usize {
+impl Codec for usize {
     fn write(&self, out: &mut Vec<u8>) {
         (*self as u64).write(out);
     }
@@ -44,7 +44,7 @@ impl Code for usize {
     }
 }
 
-impl Code for bool {
+impl Codec for bool {
     fn write(&self, out: &mut Vec<u8>) {
         out.push(u8::from(*self));
     }
@@ -58,7 +58,7 @@ impl Code for bool {
     }
 }
 
-impl Code for f64 {
+impl Codec for f64 {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.to_bits(), out);
     }
@@ -68,7 +68,7 @@ impl Code for f64 {
     }
 }
 
-impl Code for String {
+impl Codec for String {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.len() as u64, out);
         out.extend_from_slice(self.as_bytes());
@@ -81,7 +81,7 @@ impl Code for String {
     }
 }
 
-impl Code for Text {
+impl Codec for Text {
     fn write(&self, out: &mut Vec<u8>) {
         self.to_string().write(out);
     }
@@ -91,7 +91,7 @@ impl Code for Text {
     }
 }
 
-impl<T: Code> Code for Option<T> {
+impl<T: Codec> Codec for Option<T> {
     fn write(&self, out: &mut Vec<u8>) {
         self.is_some().write(out);
         if let Some(value) = self {
@@ -104,7 +104,7 @@ impl<T: Code> Code for Option<T> {
     }
 }
 
-impl<T: Code> Code for Vec<T> {
+impl<T: Codec> Codec for Vec<T> {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.len() as u64, out);
         for value in self {
@@ -122,7 +122,7 @@ impl<T: Code> Code for Vec<T> {
     }
 }
 
-impl<A: Code, B: Code> Code for (A, B) {
+impl<A: Codec, B: Codec> Codec for (A, B) {
     fn write(&self, out: &mut Vec<u8>) {
         self.0.write(out);
         self.1.write(out);
@@ -133,7 +133,7 @@ impl<A: Code, B: Code> Code for (A, B) {
     }
 }
 
-impl<K: Code + Ord, V: Code> Code for Table<K, V> {
+impl<K: Codec + Ord, V: Codec> Codec for Table<K, V> {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.len() as u64, out);
         for (key, value) in self.iter() {
@@ -154,13 +154,13 @@ impl<K: Code + Ord, V: Code> Code for Table<K, V> {
 /// Ids that contain one number.
 macro_rules! names {
     ($($name:ident),*) => {$(
-        impl Code for $name {
+        impl Codec for $name {
             fn write(&self, out: &mut Vec<u8>) {
                 self.0.write(out);
             }
 
             fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-                Code::read(from).map(Self)
+                Codec::read(from).map(Self)
             }
         }
     )*};
@@ -168,7 +168,7 @@ macro_rules! names {
 
 names!(NodeId, ClusterId, ClientId, TxId, FlightId);
 
-impl Code for NodeSet {
+impl Codec for NodeSet {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.len() as u64, out);
         self.iter().for_each(|node| node.write(out));
@@ -179,7 +179,7 @@ impl Code for NodeSet {
     }
 }
 
-impl Code for KeyRanges {
+impl Codec for KeyRanges {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.ranges().len() as u64, out);
         self.ranges().iter().for_each(|range| range.write(out));
@@ -190,7 +190,7 @@ impl Code for KeyRanges {
     }
 }
 
-impl Code for Mistakes {
+impl Codec for Mistakes {
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.iter().fold(0, |all, mistake| all | 1 << mistake as u64), out);
     }
@@ -228,12 +228,12 @@ pub fn read_commands(since_us: u64, from: &mut Reader<'_>) -> Result<Vec<TimedCo
         if at_us > LASTS_US_MAX {
             return Err(Unreadable::Number);
         }
-        commands.push(TimedCommand { at_us, command: Code::read(from)? });
+        commands.push(TimedCommand { at_us, command: Codec::read(from)? });
     }
     Ok(commands)
 }
 
-impl Code for Run {
+impl Codec for Run {
     fn write(&self, out: &mut Vec<u8>) {
         self.setup.write(out);
         write_commands(&self.commands, 0, out);

@@ -16,7 +16,7 @@ use crate::queue::Happening;
 use crate::server::{Server, TIMERS};
 use crate::setup::{LONGEST_US, NetworkSetup};
 use crate::steps::Steps;
-use crate::traffic::{End, Moment};
+use crate::traffic::{End, Timestamp};
 use crate::world::World;
 use crate::world::environment::ready_in;
 use crate::world::hold::is_between_nodes;
@@ -240,8 +240,8 @@ impl World {
     }
 
     /// The present moment. All events from now on come after it.
-    const fn moment(&self) -> Moment {
-        Moment { us: self.now_us, seq: self.last_seq }
+    const fn moment(&self) -> Timestamp {
+        Timestamp { us: self.now_us, seq: self.last_seq }
     }
 
     /// Decides again which messages on their way arrive, after links were cut or restored.

@@ -9,7 +9,7 @@ use crate::trace::Trace;
 
 /// A request: the events at which the client sent it and, if there is one, received its response.
 #[derive(Clone, Copy, Debug)]
-struct Asked {
+struct RequestSpan {
     from: usize,
     until: Option<usize>,
 }
@@ -17,7 +17,7 @@ struct Asked {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
     names: Names,
-    asked: Vec<Asked>,
+    asked: Vec<RequestSpan>,
     keys: Names,
     /// For each key, the requests that can change it.
     writes: Vec<Vec<usize>>,
@@ -25,7 +25,7 @@ pub(super) struct Clients {
 
 /// A request that can change the key that was read.
 struct Write<'a> {
-    asked: Asked,
+    asked: RequestSpan,
     operation: &'a Operation,
 }
 
@@ -64,7 +64,7 @@ impl Checker {
         }
     }
 
-    fn check_read(&mut self, read: Asked, key: &str, value: Option<&str>, step: &Step<'_>) {
+    fn check_read(&mut self, read: RequestSpan, key: &str, value: Option<&str>, step: &Step<'_>) {
         let writes = self.clients.writes(key, step.trace);
         self.checked(Rule::ReadsSeeWrites);
         if let Some((write, written)) = lost(&writes, read, value) {
@@ -122,7 +122,7 @@ fn name(client: &str, id: &str) -> String {
     format!("{client} {id}")
 }
 
-fn request(trace: &Trace, asked: Asked) -> Option<&Request> {
+fn request(trace: &Trace, asked: RequestSpan) -> Option<&Request> {
     match &trace.events()[asked.from].what {
         What::Asked(request) => Some(request),
         _ => None,
@@ -140,7 +140,7 @@ impl Clients {
         if place < self.asked.len() {
             return; // The client sends the same request again.
         }
-        self.asked.push(Asked { from: at, until: None });
+        self.asked.push(RequestSpan { from: at, until: None });
         if let (Some(key), false) = (&request.key, request.operation == Operation::Read) {
             let key = self.keys.number(key);
             self.writes.resize_with(self.keys.list.len(), Vec::new);
@@ -159,8 +159,8 @@ impl Clients {
 }
 
 /// A write that was acknowledged before the read began, but that the read did not see.
-fn lost<'a>(writes: &[Write<'a>], read: Asked, value: Option<&str>) -> Option<(Asked, &'a str)> {
-    let ended_before = |write: Asked, at: usize| write.until.is_some_and(|until| until < at);
+fn lost<'a>(writes: &[Write<'a>], read: RequestSpan, value: Option<&str>) -> Option<(RequestSpan, &'a str)> {
+    let ended_before = |write: RequestSpan, at: usize| write.until.is_some_and(|until| until < at);
     if writes.iter().all(|write| matches!(write.operation, Operation::Append(_))) {
         return writes.iter().find_map(|write| match write.operation {
             Operation::Append(text)
@@ -177,8 +177,8 @@ fn lost<'a>(writes: &[Write<'a>], read: Asked, value: Option<&str>) -> Option<(A
         Operation::Delete => Some((write.asked, None)),
         _ => None,
     };
-    let written: Vec<(Asked, Option<&str>)> = writes.iter().map(written).collect::<Option<_>>()?;
-    let replaced = |source: Option<Asked>| {
+    let written: Vec<(RequestSpan, Option<&str>)> = writes.iter().map(written).collect::<Option<_>>()?;
+    let replaced = |source: Option<RequestSpan>| {
         written.iter().find(|(write, text)| {
             ended_before(*write, read.from)
                 && *text != value
@@ -187,7 +187,7 @@ fn lost<'a>(writes: &[Write<'a>], read: Asked, value: Option<&str>) -> Option<(A
     };
     // The writes that can explain the value that was read. If the key had no value from the beginning, there
     // are none.
-    let is_source = |(write, text): &&(Asked, Option<&str>)| {
+    let is_source = |(write, text): &&(RequestSpan, Option<&str>)| {
         write.from < read.until.unwrap_or(usize::MAX) && *text == value
     };
     let mut lost = if value.is_none() { replaced(None) } else { None };

@@ -21,7 +21,7 @@ mod read;
 mod report;
 
 pub use rate_limit::RateLimit;
-pub use read::{Asked, Read, What, reachable, read};
+pub use read::{HostRequest, Read, What, reachable, read};
 pub use report::{clock, happenings, last_seq, state};
 
 /// How far a message can seek beyond the played part of the run.

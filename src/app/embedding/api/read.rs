@@ -25,11 +25,11 @@ pub struct Read {
     /// The type. Empty if the message has no valid type.
     pub kind: String,
     /// The request, or why it is refused.
-    pub asked: Result<Asked, Refusal>,
+    pub asked: Result<HostRequest, Refusal>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Asked {
+pub enum HostRequest {
     Load {
         what: What,
         /// The simulated time to show first, in microseconds. `None` means the beginning, or the moment in a
@@ -56,7 +56,7 @@ pub enum Asked {
     SetTheme(Option<Theme>),
 }
 
-impl Asked {
+impl HostRequest {
     /// Whether the request is about the run on the stage.
     pub const fn needs_run(&self) -> bool {
         !matches!(self, Self::Load { .. } | Self::SetTheme(_) | Self::Events(_))
@@ -107,20 +107,22 @@ fn version(fields: &Fields) -> Result<(), Refusal> {
     }
 }
 
-fn asked(kind: &str, fields: &Fields) -> Result<Asked, Refusal> {
+fn asked(kind: &str, fields: &Fields) -> Result<HostRequest, Refusal> {
     Ok(match kind {
         "load" => load(fields)?,
-        "play" => Asked::Play(optional(fields, "speed", speed)?),
-        "pause" => Asked::Pause,
-        "speed" => Asked::Act(Action::SetSpeed(required(fields, "speed", speed)?)),
-        "seek" => Asked::Seek(required(fields, "ms", time)?),
-        "step" => optional(fields, "to", step)?.unwrap_or(Asked::Act(Action::NextEvent)),
-        "position" => Asked::Position(usize::try_from(required(fields, "to", whole)?).unwrap_or(usize::MAX)),
-        "command" => Asked::Command(required(fields, "line", line)?),
-        "until" => Asked::Command(format!("until {}", required(fields, "line", line)?)),
-        "state" => Asked::State,
-        "events" => Asked::Events(required(fields, "level", level)?),
-        "theme" => Asked::SetTheme(required(fields, "theme", theme)?),
+        "play" => HostRequest::Play(optional(fields, "speed", speed)?),
+        "pause" => HostRequest::Pause,
+        "speed" => HostRequest::Act(Action::SetSpeed(required(fields, "speed", speed)?)),
+        "seek" => HostRequest::Seek(required(fields, "ms", time)?),
+        "step" => optional(fields, "to", step)?.unwrap_or(HostRequest::Act(Action::NextEvent)),
+        "position" => {
+            HostRequest::Position(usize::try_from(required(fields, "to", whole)?).unwrap_or(usize::MAX))
+        }
+        "command" => HostRequest::Command(required(fields, "line", line)?),
+        "until" => HostRequest::Command(format!("until {}", required(fields, "line", line)?)),
+        "state" => HostRequest::State,
+        "events" => HostRequest::Events(required(fields, "level", level)?),
+        "theme" => HostRequest::SetTheme(required(fields, "theme", theme)?),
         _ => {
             let types =
                 "load, play, pause, speed, seek, step, position, command, until, state, events, theme";
@@ -129,7 +131,7 @@ fn asked(kind: &str, fields: &Fields) -> Result<Asked, Refusal> {
     })
 }
 
-fn load(fields: &Fields) -> Result<Asked, Refusal> {
+fn load(fields: &Fields) -> Result<HostRequest, Refusal> {
     let seed = optional(fields, "seed", whole)?;
     let preset = optional(fields, "preset", preset)?.map(|preset| What::Preset(preset, seed));
     let story = optional(fields, "story", name)?.map(What::Story);
@@ -145,7 +147,7 @@ fn load(fields: &Fields) -> Result<Asked, Refusal> {
         ));
     };
     let at_us = optional(fields, "ms", time)?;
-    Ok(Asked::Load { what, at_us, play: optional(fields, "play", flag)?.unwrap_or(false) })
+    Ok(HostRequest::Load { what, at_us, play: optional(fields, "play", flag)?.unwrap_or(false) })
 }
 
 /// The name of a scenario. Older pages also wrote its text here.
@@ -230,11 +232,11 @@ fn preset(field: &Field) -> Result<Preset, &'static str> {
     preset.ok_or(t!("one of three, five, seven, figure-3, five-by-five, ten-by-ten or hundred"))
 }
 
-fn step(field: &Field) -> Result<Asked, &'static str> {
+fn step(field: &Field) -> Result<HostRequest, &'static str> {
     if let Ok(number) = whole(field) {
-        return Ok(Asked::Caption(usize::try_from(number).unwrap_or(usize::MAX)));
+        return Ok(HostRequest::Caption(usize::try_from(number).unwrap_or(usize::MAX)));
     }
-    Ok(Asked::Act(match text(field).as_deref() {
+    Ok(HostRequest::Act(match text(field).as_deref() {
         Ok("next") => Action::NextEvent,
         Ok("back") => Action::Travel(Travel::Back(Stop::Anything)),
         Ok("milestone") => Action::SkipAhead,
@@ -297,7 +299,7 @@ mod tests {
         Field::Text(text.into())
     }
 
-    fn asked(parts: &[(&str, Field)]) -> Result<Asked, Refusal> {
+    fn asked(parts: &[(&str, Field)]) -> Result<HostRequest, Refusal> {
         read(&message(parts)).asked
     }
 
@@ -308,39 +310,42 @@ mod tests {
     #[test]
     fn every_message_type_can_be_read() {
         let number = Field::Number;
-        assert_eq!(asked(&[("type", word("play"))]), Ok(Asked::Play(None)));
+        assert_eq!(asked(&[("type", word("play"))]), Ok(HostRequest::Play(None)));
         assert_eq!(
             asked(&[("type", word("play")), ("speed", number(0.1))]),
-            Ok(Asked::Play(Some(Speed::nearest(0.1))))
+            Ok(HostRequest::Play(Some(Speed::nearest(0.1))))
         );
-        assert_eq!(asked(&[("type", word("pause"))]), Ok(Asked::Pause));
+        assert_eq!(asked(&[("type", word("pause"))]), Ok(HostRequest::Pause));
         assert_eq!(
             asked(&[("type", word("speed")), ("speed", number(2.0))]),
-            Ok(Asked::Act(Action::SetSpeed(Speed::nearest(2.0))))
+            Ok(HostRequest::Act(Action::SetSpeed(Speed::nearest(2.0))))
         );
-        assert_eq!(asked(&[("type", word("seek")), ("ms", number(1.5))]), Ok(Asked::Seek(1500)));
-        assert_eq!(asked(&[("type", word("step"))]), Ok(Asked::Act(Action::NextEvent)));
+        assert_eq!(asked(&[("type", word("seek")), ("ms", number(1.5))]), Ok(HostRequest::Seek(1500)));
+        assert_eq!(asked(&[("type", word("step"))]), Ok(HostRequest::Act(Action::NextEvent)));
         assert_eq!(
             asked(&[("type", word("step")), ("to", word("milestone"))]),
-            Ok(Asked::Act(Action::SkipAhead))
+            Ok(HostRequest::Act(Action::SkipAhead))
         );
         assert_eq!(
             asked(&[("type", word("step")), ("to", word("caption"))]),
-            Ok(Asked::Act(Action::Lesson(LessonStep::Next)))
+            Ok(HostRequest::Act(Action::Lesson(LessonStep::Next)))
         );
         assert_eq!(
             asked(&[("type", word("command")), ("line", word("crash n1"))]),
-            Ok(Asked::Command("crash n1".into()))
+            Ok(HostRequest::Command("crash n1".into()))
         );
-        assert_eq!(asked(&[("type", word("state"))]), Ok(Asked::State));
+        assert_eq!(asked(&[("type", word("state"))]), Ok(HostRequest::State));
         assert_eq!(
             asked(&[("type", word("events")), ("level", word("all"))]),
-            Ok(Asked::Events(Some(Level::All)))
+            Ok(HostRequest::Events(Some(Level::All)))
         );
-        assert_eq!(asked(&[("type", word("theme")), ("theme", word("auto"))]), Ok(Asked::SetTheme(None)));
+        assert_eq!(
+            asked(&[("type", word("theme")), ("theme", word("auto"))]),
+            Ok(HostRequest::SetTheme(None))
+        );
         assert_eq!(
             asked(&[("type", word("theme")), ("theme", word("dark"))]),
-            Ok(Asked::SetTheme(Some(Theme::Dark)))
+            Ok(HostRequest::SetTheme(Some(Theme::Dark)))
         );
         let what = What::Preset(Preset::Seven, Some(4));
         assert_eq!(
@@ -351,7 +356,7 @@ mod tests {
                 ("play", Field::Flag(true)),
                 ("ms", number(2.0))
             ]),
-            Ok(Asked::Load { what, at_us: Some(2000), play: true })
+            Ok(HostRequest::Load { what, at_us: Some(2000), play: true })
         );
         let what = What::Story("merge".into());
         assert_eq!(
@@ -364,7 +369,7 @@ mod tests {
         );
         assert_eq!(
             asked(&[("type", word("load")), ("story", word("merge"))]),
-            Ok(Asked::Load { what, at_us: None, play: false })
+            Ok(HostRequest::Load { what, at_us: None, play: false })
         );
         for (text, part, options) in [
             ("https://lab.example/?theme=dark#r=AQB4", "r=AQB4", ""),
@@ -376,7 +381,7 @@ mod tests {
             let what = What::Link { fragment: part.into(), arrival: Arrival::of(&parse(options).0) };
             assert_eq!(
                 asked(&[("type", word("load")), ("link", word(text))]),
-                Ok(Asked::Load { what, at_us: None, play: false })
+                Ok(HostRequest::Load { what, at_us: None, play: false })
             );
         }
     }

@@ -8,7 +8,7 @@ use recraft_scene::compose::{CardWords, card};
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_script::library::Entry;
-use recraft_script::moves::{self, Challenge, Played};
+use recraft_script::moves::{self, AttemptRun, Challenge};
 use recraft_sim::world::World;
 use recraft_words::punctuation::{paragraph, signs, with_colon, with_full_stop};
 use recraft_words::t;
@@ -165,7 +165,7 @@ impl Ending {
     }
 }
 
-fn world_at_win(challenge: &Challenge, played: Played) -> Option<World> {
+fn world_at_win(challenge: &Challenge, played: AttemptRun) -> Option<World> {
     if played.outlook.ending != moves::Ending::Won {
         return None;
     }

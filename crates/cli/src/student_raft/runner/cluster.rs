@@ -49,7 +49,7 @@ pub(super) enum Stop {
     Trouble(Node, Trouble),
 }
 
-pub(super) type Played<T = ()> = Result<T, Stop>;
+pub(super) type RunResult<T = ()> = Result<T, Stop>;
 
 /// What the network does with a message.
 pub(super) enum Action {
@@ -246,7 +246,11 @@ impl Cluster {
     }
 
     /// Runs the network until something has happened. `what` says it to the user, after the word "until".
-    pub(super) fn wait_until(&mut self, what: &str, mut has_happened: impl FnMut(&Self) -> bool) -> Played {
+    pub(super) fn wait_until(
+        &mut self,
+        what: &str,
+        mut has_happened: impl FnMut(&Self) -> bool,
+    ) -> RunResult {
         let began = self.clock();
         while !self.run_for(Duration::from_millis(500), &mut has_happened)? {
             progress(&format!("{} ({} s): waiting until {what}", self.situation, self.clock().as_secs()));
@@ -280,7 +284,7 @@ impl Cluster {
         &mut self,
         time: Duration,
         mut has_happened: impl FnMut(&Self) -> bool,
-    ) -> Played<bool> {
+    ) -> RunResult<bool> {
         let end = self.clock() + time;
         while !has_happened(self) {
             if interrupt::asked() {
@@ -293,7 +297,7 @@ impl Cluster {
     }
 
     /// Waits for at most one line, and then delivers the messages that are due.
-    fn step(&mut self, mut timeout: Duration) -> Played {
+    fn step(&mut self, mut timeout: Duration) -> RunResult {
         if let Some((due, _)) = self.arrivals.first() {
             timeout = timeout.min(due.saturating_sub(self.clock()));
         }

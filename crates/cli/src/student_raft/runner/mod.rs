@@ -18,7 +18,7 @@ use recraft_trace::wire::Recorder;
 use super::Options;
 use super::invocation::Invocation;
 use super::report::{Ending, Report, Run};
-use cluster::{Cluster, Ended, NODES, Played, Race, Stop};
+use cluster::{Cluster, Ended, NODES, Race, RunResult, Stop};
 use situations::Situation;
 use trouble::Trouble;
 
@@ -142,7 +142,7 @@ impl Runner<'_, '_> {
     }
 
     /// Starts fresh clusters until the timers of one fit the situation. Returns the last one.
-    fn attempt(&mut self, situation: Situation<'_>) -> Result<(Cluster, Played), String> {
+    fn attempt(&mut self, situation: Situation<'_>) -> Result<(Cluster, RunResult), String> {
         let patience = self.options.patience.map(Duration::from_micros);
         let mut attempts = 0;
         loop {
@@ -156,7 +156,7 @@ impl Runner<'_, '_> {
         }
     }
 
-    fn conclude(&mut self, cluster: &Cluster, played: Played) -> Conclusion {
+    fn conclude(&mut self, cluster: &Cluster, played: RunResult) -> Conclusion {
         let messages = cluster.messages();
         match played {
             // The report finds the broken rule in the messages.

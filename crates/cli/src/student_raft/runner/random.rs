@@ -8,7 +8,7 @@ use recraft_trace::event::{Kind, Message, Node};
 use crate::student_raft::report::progress;
 
 use super::clients::Access;
-use super::cluster::{Action, Cluster, NODES, Played};
+use super::cluster::{Action, Cluster, NODES, RunResult};
 use super::situations::is_vote_request;
 
 /// A key gets so many requests. The check of a read takes time for each write of its key.
@@ -29,7 +29,7 @@ fn exponential(mean: Duration) -> Duration {
 }
 
 /// About the shortest election timeout. It is measured between two elections of a node that gets no answers.
-fn pace(cluster: &mut Cluster) -> Played<Duration> {
+fn pace(cluster: &mut Cluster) -> RunResult<Duration> {
     cluster.connect(&[]);
     let first = cluster.wait_for_message("a node asks for votes", is_vote_request)?;
     let began = cluster.clock();
@@ -56,7 +56,7 @@ fn set_faults(cluster: &mut Cluster, isolated: Option<Node>, pace: Duration) {
     });
 }
 
-pub(super) fn play(cluster: &mut Cluster, time: Duration) -> Played {
+pub(super) fn play(cluster: &mut Cluster, time: Duration) -> RunResult {
     let pace = pace(cluster)?;
     let began = cluster.clock();
     let mut isolated = None;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use recraft_trace::event::{Kind, Message, MessageId, Node, Role};
 
 use super::clients::{Access, Status};
-use super::cluster::{Action, Cluster, NODES, Played, Stop, name};
+use super::cluster::{Action, Cluster, NODES, RunResult, Stop, name};
 
 #[derive(Clone, Copy)]
 pub(super) struct Situation<'a> {
@@ -16,7 +16,7 @@ pub(super) struct Situation<'a> {
     pub(super) title: &'static str,
     /// Whether the program must carry out the requests of clients.
     pub(super) needs_clients: bool,
-    pub(super) play: &'a dyn Fn(&mut Cluster) -> Played,
+    pub(super) play: &'a dyn Fn(&mut Cluster) -> RunResult,
 }
 
 pub(super) const ALL: [Situation<'static>; 7] = [
@@ -123,7 +123,7 @@ impl Cluster {
         count: usize,
         what: &str,
         fits: impl Fn(&Self, &Message) -> bool,
-    ) -> Played<MessageId> {
+    ) -> RunResult<MessageId> {
         let mut next = self.messages().len();
         let mut seen = 0;
         self.wait_until(what, |cluster| {
@@ -144,26 +144,26 @@ impl Cluster {
         &mut self,
         what: &str,
         fits: impl Fn(&Message) -> bool,
-    ) -> Played<Message> {
+    ) -> RunResult<Message> {
         let id = self.wait_for_messages(1, what, |_, message| fits(message))?;
         Ok(self.messages()[id.0].clone())
     }
 
-    fn wait_for_election_of(&mut self, node: Node) -> Played<Message> {
+    fn wait_for_election_of(&mut self, node: Node) -> RunResult<Message> {
         self.wait_for_message(&format!("{} asks for votes", name(node)), |message| {
             is_vote_request(message) && message.from == Some(node)
         })
     }
 
     /// The next messages of a node show what it has made of the last one that it got.
-    fn wait_for_reaction(&mut self, node: Node, count: usize) -> Played {
+    fn wait_for_reaction(&mut self, node: Node, count: usize) -> RunResult {
         self.wait_until("all messages have arrived", Self::is_quiet)?;
         let what = format!("{} sends its next messages", name(node));
         self.wait_for_messages(count, &what, |_, message| message.from == Some(node)).map(drop)
     }
 
     /// Asks the leader of the group, until it works. Returns that node.
-    fn serve_request(&mut self, group: &[Node], access: Access) -> Played<Node> {
+    fn serve_request(&mut self, group: &[Node], access: Access) -> RunResult<Node> {
         for _ in 0..4 {
             // A deposed leader still sends heartbeats, but would never answer.
             let is_current = |cluster: &Self, message: &Message| {
@@ -189,13 +189,13 @@ impl Cluster {
     }
 
     /// A leader that has committed a write, and its followers.
-    fn settle(&mut self) -> Played<(Node, [Node; 2])> {
+    fn settle(&mut self) -> RunResult<(Node, [Node; 2])> {
         let leader = self.serve_request(&NODES, Access::Write)?;
         Ok((leader, others(leader)))
     }
 
     /// Only the candidate gets responses, until it asks in a term in which the voter has not voted for itself.
-    fn let_candidate_ask(&mut self, candidate: Node, voter: Node) -> Played {
+    fn let_candidate_ask(&mut self, candidate: Node, voter: Node) -> RunResult {
         self.connect_only(&[candidate, voter], move |message| {
             is_vote_request(message) || (is_vote_response(message) && message.from == Some(voter))
         });
@@ -212,7 +212,7 @@ impl Cluster {
     }
 
     /// Waits until one of two nodes that are cut off starts an election, and returns it. It does not win.
-    fn let_one_leave_its_term(&mut self, nodes: [Node; 2]) -> Played<Node> {
+    fn let_one_leave_its_term(&mut self, nodes: [Node; 2]) -> RunResult<Node> {
         if self.wait_for_election_of(nodes[0])?.kind == Kind::Vote {
             return Ok(nodes[0]);
         }
@@ -226,14 +226,14 @@ impl Cluster {
     }
 
     /// A read shows whether a client sees any damage.
-    fn end_with_read(&mut self, group: &[Node]) -> Played {
+    fn end_with_read(&mut self, group: &[Node]) -> RunResult {
         self.connect(group);
         self.serve_request(group, Access::Read).map(drop)
     }
 }
 
 /// A follower that cuts its log after each AppendEntries loses a committed entry. Its next request for votes shows this.
-fn late_append(cluster: &mut Cluster) -> Played {
+fn late_append(cluster: &mut Cluster) -> RunResult {
     let (leader, [follower, other]) = cluster.settle()?;
     cluster.connect_holding(&[leader, follower], move |message, held| {
         has_entries(message) && message.to == Some(follower) && held == 0
@@ -252,7 +252,7 @@ fn late_append(cluster: &mut Cluster) -> Played {
 }
 
 /// A voter that does not compare the logs elects a leader that lacks a committed entry.
-fn stale_candidate(cluster: &mut Cluster) -> Played {
+fn stale_candidate(cluster: &mut Cluster) -> RunResult {
     let (leader, [voter, behind]) = cluster.settle()?;
     cluster.connect(&[leader, voter]);
     cluster.serve_request(&[leader, voter], Access::Write)?;
@@ -261,7 +261,7 @@ fn stale_candidate(cluster: &mut Cluster) -> Played {
 }
 
 /// A voter that forgets its vote when it hears from the leader votes twice in one term.
-fn second_candidate(cluster: &mut Cluster) -> Played {
+fn second_candidate(cluster: &mut Cluster) -> RunResult {
     cluster.connect_holding(&NODES, |_, _| true);
     let first = cluster.wait_for_message("a node asks for votes", is_vote_request)?.from.unwrap_or_default();
     let [voter, second] = others(first);
@@ -290,7 +290,7 @@ fn second_candidate(cluster: &mut Cluster) -> Played {
 }
 
 /// A candidate that counts a vote of an earlier term becomes leader without a majority.
-fn late_vote(cluster: &mut Cluster) -> Played {
+fn late_vote(cluster: &mut Cluster) -> RunResult {
     let grants = |message: &Message| message.kind == Kind::VoteResponse && message.ok == Some(true);
     cluster.connect_holding(&NODES, move |message, _| grants(message));
     let vote = cluster.wait_for_messages(1, "a node grants its vote", |_, message| grants(message))?;
@@ -309,7 +309,7 @@ fn late_vote(cluster: &mut Cluster) -> Played {
 }
 
 /// A leader that takes a response for its present log commits an entry that only it has.
-fn late_response(cluster: &mut Cluster) -> Played {
+fn late_response(cluster: &mut Cluster) -> RunResult {
     let (leader, [follower, other]) = cluster.settle()?;
     cluster.connect_holding(&[leader, follower], move |message, _| {
         is_from(message, &Kind::AppendResponse, follower)
@@ -330,7 +330,7 @@ fn late_response(cluster: &mut Cluster) -> Played {
 }
 
 /// A leader must not commit an entry of an earlier term by counting its copies (Figure 8 of the Raft paper).
-fn figure_8(cluster: &mut Cluster) -> Played {
+fn figure_8(cluster: &mut Cluster) -> RunResult {
     let (leader, followers) = cluster.settle()?;
     let term = cluster.term(leader);
     cluster.connect(&[]);
@@ -358,7 +358,7 @@ fn figure_8(cluster: &mut Cluster) -> Played {
 
 /// The old leader must not answer a read alone. The others must refuse its late entries, and must not elect it for the
 /// length of its log.
-fn deposed_leader(cluster: &mut Cluster) -> Played {
+fn deposed_leader(cluster: &mut Cluster) -> RunResult {
     let (old, followers) = cluster.settle()?;
     cluster.connect_holding(&followers, move |message, held| {
         has_entries(message) && message.from == Some(old) && held < 2

@@ -72,7 +72,7 @@ impl Aim {
 
 /// A run that was played and reached the aim.
 #[derive(Clone, Debug)]
-pub(super) struct Showing {
+pub(super) struct Reproduction {
     pub(super) run: Run,
     /// The commands of the quiet phase, if the failure is visible only after them.
     quiet: Vec<TimedCommand>,
@@ -91,7 +91,7 @@ pub fn shrink(outcome: &ExploredRun, limits: Limits) -> Option<Shrunk> {
     let part = outcome.failing_part();
     let mut ignore = |_| {};
     let small = shrink_to(&part, aim, outcome.world.now_us(), limits, &mut ignore)?;
-    let Showing { run, failure, ended_us, .. } = small.best;
+    let Reproduction { run, failure, ended_us, .. } = small.best;
     Some(Shrunk { run, failure: failure?, ended_us, replays: small.replays })
 }
 
@@ -132,7 +132,7 @@ pub(super) fn shrink_to<'a>(
 pub(super) struct Shrinker<'a> {
     aim: Aim,
     limits: Limits,
-    pub(super) best: Showing,
+    pub(super) best: Reproduction,
     replays: u32,
     tell: &'a mut dyn FnMut(Report),
 }
@@ -232,7 +232,7 @@ impl Shrinker<'_> {
 }
 
 /// Plays a run. Returns it if it reaches the aim.
-fn judge(run: &Run, aim: Aim, until_us: u64) -> Option<Showing> {
+fn judge(run: &Run, aim: Aim, until_us: u64) -> Option<Reproduction> {
     run.setup.check().ok()?;
     let mut explorer = Explorer::replaying(run.setup.clone(), aim.goal);
     explorer.keeps_going = aim.kind == Some(Kind::Late);
@@ -250,5 +250,5 @@ fn judge(run: &Run, aim: Aim, until_us: u64) -> Option<Showing> {
         return None;
     }
     let quiet = explorer.run.commands.split_off(stormy);
-    Some(Showing { run: explorer.run, quiet, failure, ended_us: explorer.world.now_us() })
+    Some(Reproduction { run: explorer.run, quiet, failure, ended_us: explorer.world.now_us() })
 }

@@ -1,15 +1,15 @@
 //! Where the lecturer is while presenting. The tab keeps it, so a reload in the hall loses nothing.
 
-use recraft_sim::code_of_record;
+use recraft_sim::codec_of_record;
 
 use crate::keep;
 use crate::page::Page;
 
 use super::Lectures;
-use super::list::Moment;
+use super::list::LectureItem;
 use super::target::Target;
 
-pub struct Showing {
+pub struct Presentation {
     /// The place of the moment in the list.
     pub place: usize,
     pub shows: Shows,
@@ -69,9 +69,9 @@ struct Stored {
     trail: Trail,
 }
 
-code_of_record!(Stored { text, place, is_on_stage, trail });
-code_of_record!(Trail { before, visit, began_us, moments });
-code_of_record!(Visited { visit, place });
+codec_of_record!(Stored { text, place, is_on_stage, trail });
+codec_of_record!(Trail { before, visit, began_us, moments });
+codec_of_record!(Visited { visit, place });
 
 impl Trail {
     pub fn new(page: &Page) -> Self {
@@ -96,7 +96,7 @@ impl Shows {
     }
 }
 
-impl Showing {
+impl Presentation {
     pub fn is_on_detour(&self) -> bool {
         self.shows == Shows::Stage && self.trail.place_of(self.trail.visit) != Some(self.place)
     }
@@ -104,8 +104,8 @@ impl Showing {
 
 impl Lectures {
     /// The moment at which the lecturer is.
-    pub fn moment(&self) -> Option<&Moment> {
-        self.moments().get(self.showing.as_ref()?.place)
+    pub fn moment(&self) -> Option<&LectureItem> {
+        self.moments().get(self.presentation.as_ref()?.place)
     }
 
     /// What its address says. `None` for a text.
@@ -118,39 +118,39 @@ impl Lectures {
         if !page.places.presenting {
             return None;
         }
-        self.showing.as_ref().map(|showing| &showing.shows)
+        self.presentation.as_ref().map(|presentation| &presentation.shows)
     }
 
     pub fn show(&mut self, shows: Shows, page: &mut Page) {
-        if let Some(showing) = &mut self.showing {
-            showing.shows = shows;
+        if let Some(presentation) = &mut self.presentation {
+            presentation.shows = shows;
         }
         self.store_place(page);
     }
 
     /// The list has changed. The lecturer stays at the moment that was `shown`, wherever it is now.
-    pub(super) fn follow_shown(&mut self, shown: Option<&Moment>, page: &mut Page) {
+    pub(super) fn follow_shown(&mut self, shown: Option<&LectureItem>, page: &mut Page) {
         let moments = &self.lecture.moments;
-        let (Some(showing), Some(last)) = (&mut self.showing, moments.len().checked_sub(1)) else {
+        let (Some(presentation), Some(last)) = (&mut self.presentation, moments.len().checked_sub(1)) else {
             return self.end(page);
         };
-        let was_on_detour = showing.is_on_detour();
+        let was_on_detour = presentation.is_on_detour();
         let same = (0..=last).filter(|&place| moments.get(place) == shown);
-        if let Some(place) = same.min_by_key(|place| place.abs_diff(showing.place)) {
-            showing.place = place;
+        if let Some(place) = same.min_by_key(|place| place.abs_diff(presentation.place)) {
+            presentation.place = place;
         } else {
-            showing.place = showing.place.min(last);
-            showing.shows = Shows::Interrupted;
+            presentation.place = presentation.place.min(last);
+            presentation.shows = Shows::Interrupted;
         }
-        showing.trail.moments.clear();
-        if showing.shows == Shows::Stage && !was_on_detour {
-            showing.trail.note_moment(showing.place);
+        presentation.trail.moments.clear();
+        if presentation.shows == Shows::Stage && !was_on_detour {
+            presentation.trail.note_moment(presentation.place);
         }
         self.store_place(page);
     }
 
     pub fn end(&mut self, page: &mut Page) {
-        if self.showing.take().is_some()
+        if self.presentation.take().is_some()
             && let Some(stored) = page.beside_visits(keep::LECTURE_PLACE)
         {
             stored.forget();
@@ -158,7 +158,7 @@ impl Lectures {
     }
 
     pub fn store_place(&self, page: &mut Page) {
-        let Some(Showing { place, shows, trail }) = &self.showing else { return };
+        let Some(Presentation { place, shows, trail }) = &self.presentation else { return };
         let is_on_stage = *shows == Shows::Stage;
         let stored = Stored { text: self.text().into(), place: *place, is_on_stage, trail: trail.clone() };
         if let Some(storage) = page.beside_visits_mut(keep::LECTURE_PLACE) {
@@ -174,7 +174,7 @@ impl Lectures {
         self.read();
         if place < self.moments().len() {
             let shows = if is_on_stage { Shows::Stage } else { Shows::Interrupted };
-            self.showing = Some(Showing { place, shows, trail });
+            self.presentation = Some(Presentation { place, shows, trail });
         }
     }
 }

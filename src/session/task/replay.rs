@@ -1,4 +1,4 @@
-//! The film of a solution. It is a lesson with one step for each action, and continues by itself.
+//! The replay of a solution. It is a lesson with one step for each action, and continues by itself.
 
 use std::rc::Rc;
 
@@ -52,10 +52,10 @@ impl Session {
             marks: Default::default(),
             roles: Vec::new(),
         });
-        self.player = Some(LessonPlayer::film(Rc::new(lesson), self.history.branch().id()));
+        self.player = Some(LessonPlayer::replay(Rc::new(lesson), self.history.branch().id()));
         self.playback.speed = Speed::default();
         self.history.seek(begins);
         self.catch_up_with_cursor();
-        self.continue_film();
+        self.continue_replay();
     }
 }

@@ -40,7 +40,7 @@ impl Reel {
     }
 }
 
-pub(crate) struct Camera<'a> {
+pub(crate) struct FilmRenderer<'a> {
     story: &'a Story,
     size: (f32, f32),
     cues: Vec<Cue>,
@@ -50,7 +50,7 @@ pub(crate) struct Camera<'a> {
     motion: Motion,
 }
 
-impl<'a> Camera<'a> {
+impl<'a> FilmRenderer<'a> {
     pub(crate) fn new(story: &'a Story, size: (f32, f32)) -> Self {
         let script = &story.lesson.script;
         let world = World::new(script.run.setup.clone());
@@ -125,7 +125,7 @@ impl<'a> Camera<'a> {
         }
         let mut scene = self.shoot(&self.view_at(place), &cue);
         if self.story.beat(place).is_some_and(|beat| matches!(beat.says, Says::Question { .. })) {
-            scene.hush();
+            scene.hide_answers();
         }
         scene
     }

@@ -16,7 +16,7 @@ pub const BYTES_MAX: usize = 24 << 20;
 
 /// An animation that is being recorded.
 #[derive(Clone, Debug)]
-pub struct Film {
+pub struct Flipbook {
     size: (f32, f32),
     theme: Theme,
     title: String,
@@ -24,7 +24,7 @@ pub struct Film {
     bytes: usize,
 }
 
-impl Film {
+impl Flipbook {
     /// An empty animation. Screen readers read its title.
     #[must_use]
     pub fn new(size: (f32, f32), theme: Theme, title: &str) -> Self {
@@ -88,12 +88,12 @@ fn shown(place: usize, count: usize) -> String {
 mod tests {
     use super::*;
 
-    fn film(count: usize) -> Film {
-        let mut film = Film::new((100.0, 50.0), Theme::Light, "n1 & <n2>");
+    fn flipbook(count: usize) -> Flipbook {
+        let mut flipbook = Flipbook::new((100.0, 50.0), Theme::Light, "n1 & <n2>");
         for _ in 0..count {
-            assert!(film.push(&Scene { width: 100.0, height: 50.0, ..Scene::default() }));
+            assert!(flipbook.push(&Scene { width: 100.0, height: 50.0, ..Scene::default() }));
         }
-        film
+        flipbook
     }
 
     #[test]
@@ -101,7 +101,7 @@ mod tests {
         assert_eq!(shown(0, 4), "values=\"visible;hidden\" keyTimes=\"0;0.250000\"");
         assert_eq!(shown(1, 4), "values=\"hidden;visible;hidden\" keyTimes=\"0;0.250000;0.500000\"");
         assert_eq!(shown(3, 4), "values=\"hidden;visible\" keyTimes=\"0;0.750000\"");
-        let svg = film(3).svg(40);
+        let svg = flipbook(3).svg(40);
         assert_eq!(svg.matches("dur=\"120ms\"").count(), 3);
         assert_eq!(
             svg.matches("<g visibility=\"hidden\">").count(),
@@ -112,7 +112,7 @@ mod tests {
 
     #[test]
     fn a_single_picture_is_not_animated_and_its_title_is_escaped() {
-        let svg = film(1).svg(40);
+        let svg = flipbook(1).svg(40);
         assert!(!svg.contains("<animate") && svg.contains("<title>n1 &amp; &lt;n2&gt;</title>"), "{svg}");
     }
 }

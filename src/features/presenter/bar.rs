@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, text_of_field};
 use crate::features::offers::model::running;
-use crate::msg::{Dialog, HallView, Msg, StartLogsMsg};
+use crate::msg::{Dialog, Msg, PresenterPanel, StartLogsMsg};
 use crate::page::Page;
 use crate::session::acts::client;
 use crate::session::{Action, Selection, Session};
@@ -33,8 +33,8 @@ pub fn bar(page: &Page) -> Element {
         icon_button(icon, name, name).id(id).on_click(press(on, msg))
     };
     let view = |id, icon, name, view| {
-        let is_open = page.places.hall_view == Some(view);
-        open(id, icon, name, Msg::HallView(if is_open { None } else { Some(view) }))
+        let is_open = page.places.presenter_panel == Some(view);
+        open(id, icon, name, Msg::PresenterPanel(if is_open { None } else { Some(view) }))
             .truth("aria-pressed", is_open)
     };
     div("hall")
@@ -57,8 +57,8 @@ pub fn bar(page: &Page) -> Element {
         .child(election(selected, session, on))
         .child(write(session, on))
         .child(layout_button("hall-layout", page.layout() != Layout::Ring, on))
-        .child(view("hall-diagram", Icon::Zigzag, t!("Diagram"), HallView::Diagram))
-        .child(view("hall-terms", Icon::Clock, t!("Terms along a time line"), HallView::Terms))
+        .child(view("hall-diagram", Icon::Zigzag, t!("Diagram"), PresenterPanel::Diagram))
+        .child(view("hall-terms", Icon::Clock, t!("Terms along a time line"), PresenterPanel::Terms))
         .child(open("hall-start", Icon::Pen, t!("Start from logs…"), Msg::StartLogs(StartLogsMsg::Open)))
         .child(add_moment_icon("hall-add", on))
         .child(open("hall-code", Icon::Code, t!("QR code of this moment (Q)"), Msg::Open(Some(Dialog::Code))))

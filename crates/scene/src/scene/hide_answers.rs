@@ -7,7 +7,7 @@ use super::{BoardMark, Mark, Scene, Symbol};
 impl Scene {
     /// Removes votes, quorums, and the texts about what clusters wait for. Places and past events stay
     /// visible. So do the votes of candidates and the hatching in the band, if the question names them as its evidence.
-    pub fn hush(&mut self) {
+    pub fn hide_answers(&mut self) {
         let keeps_votes = self.cue.asks_for(Kind::Votes);
         let names_band = self.cue.asks_for(Kind::Band);
         let keeps_hatching = names_band
@@ -15,7 +15,7 @@ impl Scene {
         self.marks.retain_mut(|mark| match mark {
             Mark::Board(BoardMark::Key(Symbol::Differs, _)) => keeps_hatching,
             Mark::Board(mark) => {
-                mark.hush(names_band);
+                mark.hide_answers(names_band);
                 true
             }
             Mark::Pips(_) | Mark::Refusal(_) => false,
