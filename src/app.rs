@@ -149,7 +149,7 @@ impl Component for App {
     fn view(&self, _ctx: &Context<Self>) -> Html {
         self.clock.stopwatch.time_rendering();
         self.is_new.set(true);
-        fragment().child(self.layout()).child(lectures::sheet::note(&self.lectures)).into()
+        self.html()
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
@@ -169,6 +169,10 @@ impl Component for App {
 }
 
 impl App {
+    fn html(&self) -> Html {
+        fragment().child(self.layout()).child(lectures::sheet::note(&self.lectures)).into()
+    }
+
     /// Does what needs the elements of the new page. While a run plays on a slow machine, Yew calls `rendered`
     /// seconds later, so the next frame also calls this. Otherwise the keyboard focus would move away from a field in
     /// which the user already types. But that frame can come before the parts of the page are rendered, so `rendered`

@@ -208,7 +208,7 @@ fn begin_work(entry: Option<&Entry>, attempt: Option<SubmittedRun>, session: &mu
     }
     match attempt {
         Some(SubmittedRun { run, at }) if session.has_task() => {
-            session.show_attempt(Solution { run, end: at })
+            session.show_attempt(Solution { run, end: at });
         }
         Some(SubmittedRun { run, at }) => session.load(run, at.at_us),
         None => {}

@@ -3,6 +3,8 @@
 mod actions;
 mod cue;
 mod endings;
+mod input_table;
+mod lab;
 mod lessons;
 mod moves;
 mod node_names;

@@ -7,7 +7,7 @@ use web_sys::{History, Location};
 use super::listen::Listener;
 
 fn location(part: fn(&Location) -> Result<String, JsValue>) -> String {
-    web_sys::window().and_then(|window| part(&window.location()).ok()).unwrap_or_default()
+    super::window().and_then(|window| part(&window.location()).ok()).unwrap_or_default()
 }
 
 /// The part of the address after `#`. Browsers do not send it to the server.
@@ -23,7 +23,7 @@ pub(super) fn is_blob() -> bool {
 
 /// The query part of the address, without the question mark.
 pub fn query() -> String {
-    let name = || web_sys::window().and_then(|window| window.name().ok()).unwrap_or_default();
+    let name = || super::window().and_then(|window| window.name().ok()).unwrap_or_default();
     let text = if is_blob() { name() } else { location(Location::search) };
     let text = text.trim_start_matches('?').replace('+', " ");
     decode_uri_component(&text).map_or(text, String::from)
@@ -73,7 +73,7 @@ pub fn place() -> String {
 }
 
 fn history() -> Option<History> {
-    web_sys::window()?.history().ok()
+    super::window()?.history().ok()
 }
 
 /// The name that the page has given to the present entry of the browser's history.
@@ -103,7 +103,7 @@ fn write_entry(write: Write, name: Option<&str>, place: &str) {
 
 /// Calls `on_entry` with the name of the entry to which Back or Forward has led, if it has one.
 pub fn on_entry(on_entry: impl Fn(String) + 'static) -> Option<Listener> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     Some(Listener::new(&window, "popstate", move |_| {
         if let Some(entry) = entry() {
             on_entry(entry);
@@ -113,7 +113,7 @@ pub fn on_entry(on_entry: impl Fn(String) + 'static) -> Option<Listener> {
 
 /// Calls `on_leave` when the page is hidden or closed. It may not get another chance to store anything.
 pub fn on_leave(on_leave: impl Fn() + Clone + 'static) -> Option<[Listener; 2]> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     let listen = |kind| {
         let on_leave = on_leave.clone();
         Listener::new(&window, kind, move |_| on_leave())
@@ -123,11 +123,11 @@ pub fn on_leave(on_leave: impl Fn() + Clone + 'static) -> Option<[Listener; 2]> 
 
 /// Whether the page is in a frame of another page.
 pub fn is_framed() -> bool {
-    web_sys::window().is_some_and(|own| own.parent().ok().flatten().is_some_and(|parent| parent != own))
+    super::window().is_some_and(|own| own.parent().ok().flatten().is_some_and(|parent| parent != own))
 }
 
 /// Calls `on_change` after each change of the part after `#`.
 pub fn on_fragment(on_change: impl Fn() + 'static) -> Option<Listener> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     Some(Listener::new(&window, "hashchange", move |_| on_change()))
 }

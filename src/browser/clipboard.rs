@@ -31,7 +31,7 @@ pub fn copy(text: &str, then: impl FnOnce(bool) + 'static) {
 
 /// Pages without HTTPS have no clipboard.
 fn clipboard() -> Option<Clipboard> {
-    let navigator = web_sys::window()?.navigator();
+    let navigator = super::window()?.navigator();
     Reflect::get(&navigator, &JsValue::from("clipboard")).ok()?.dyn_into().ok()
 }
 

@@ -18,7 +18,7 @@ thread_local! {
 
 /// Stops the keys of an input method before any part of the page hears them. So no other listener needs to check for them.
 pub fn protect_composition() -> Option<[Listener; 3]> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     let keys = Listener::capturing(&window, "keydown", |event| {
         let Some(press) = event.dyn_ref::<KeyboardEvent>() else { return };
         if press.is_composing() || press.key_code() == USED_BY_INPUT_METHOD {

@@ -12,7 +12,7 @@ use yew::{BaseComponent, Renderer};
 use super::frame::performance;
 
 pub(super) fn document() -> Option<Document> {
-    web_sys::window()?.document()
+    super::window()?.document()
 }
 
 pub(super) fn element<E: JsCast>(id: &str) -> Option<E> {
@@ -158,7 +158,7 @@ pub fn press_focused_button(id: &str) -> bool {
 /// Opens the browser's dialog for printing.
 pub fn print() {
     // If the browser refuses, its own menu still prints.
-    _ = web_sys::window().map(|window| window.print());
+    _ = super::window().map(|window| window.print());
 }
 
 /// The id of the element that has the keyboard focus.
@@ -195,7 +195,7 @@ pub fn set_variable(id: &str, name: &str, value: &str) {
 /// The height of the part of the window below `y`, in CSS pixels.
 pub fn height_below(y: f64) -> f64 {
     let height =
-        web_sys::window().and_then(|window| window.inner_height().ok()).and_then(|height| height.as_f64());
+        super::window().and_then(|window| window.inner_height().ok()).and_then(|height| height.as_f64());
     height.unwrap_or(0.0) - y
 }
 

@@ -11,7 +11,7 @@ pub fn fetch(address: &str, then: impl FnOnce(Option<String>) + 'static) {
 }
 
 async fn text(address: &str) -> Result<String, JsValue> {
-    let window = web_sys::window().ok_or(JsValue::NULL)?;
+    let window = super::window().ok_or(JsValue::NULL)?;
     let response: Response = JsFuture::from(window.fetch_with_str(address)).await?.dyn_into()?;
     if !response.ok() {
         return Err(JsValue::NULL);

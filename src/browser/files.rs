@@ -64,7 +64,7 @@ pub fn on_drop(
     on_files: impl Fn(Given) + 'static,
     on_hand_ins: impl Fn(&Event) + 'static,
 ) -> Option<[Listener; 2]> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     let on_files = Rc::new(on_files);
     let over = Listener::new(&window, "dragover", |event| {
         if holds_files(&event) {

@@ -34,7 +34,7 @@ impl FocusKeeper {
     pub fn new() -> Option<Self> {
         let place = Rc::new(RefCell::new(None));
         let noted = place.clone();
-        let window = web_sys::window()?;
+        let window = super::window()?;
         let listener = Listener::new(&window, "focusin", move |event| {
             noted.replace(target(&event).map(Place::of));
         });

@@ -40,7 +40,7 @@ impl FrameLoop {
         if self.shared.pending.get().is_some() {
             return;
         }
-        if let (Some(closure), Some(window)) = (self.shared.closure.get(), web_sys::window()) {
+        if let (Some(closure), Some(window)) = (self.shared.closure.get(), super::window()) {
             self.shared.pending.set(window.request_animation_frame(closure.as_ref().unchecked_ref()).ok());
         }
     }
@@ -48,12 +48,12 @@ impl FrameLoop {
 
 impl Drop for FrameLoop {
     fn drop(&mut self) {
-        if let (Some(pending), Some(window)) = (self.shared.pending.take(), web_sys::window()) {
+        if let (Some(pending), Some(window)) = (self.shared.pending.take(), super::window()) {
             let _ = window.cancel_animation_frame(pending);
         }
     }
 }
 
 pub(super) fn performance() -> Option<web_sys::Performance> {
-    web_sys::window()?.performance()
+    super::window()?.performance()
 }

@@ -23,6 +23,9 @@ pub struct Peer {
 }
 
 impl Peer {
+    /// A script in the lab's own frame.
+    pub const OWN_FRAME: Self = Self { window: None, origin: String::new() };
+
     pub fn post(&self, kind: &'static str, fields: Vec<(&'static str, Value)>) {
         if let Some(window) = &self.window {
             post(window, &self.origin, kind, fields);
@@ -40,7 +43,7 @@ pub struct Host {
 impl Host {
     /// Passes each message for the lab to `on_message`.
     pub fn new(allowed: Option<String>, on_message: impl Fn(Peer, Fields) + 'static) -> Option<Self> {
-        let window = web_sys::window()?;
+        let window = super::window()?;
         let only = allowed.clone();
         let hear = move |event: Event| {
             let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
@@ -63,7 +66,7 @@ impl Host {
 
 /// The windows that can send requests: the parent and the opener.
 fn hosts() -> impl Iterator<Item = Window> {
-    let own = web_sys::window();
+    let own = super::window();
     let parent = own
         .as_ref()
         .and_then(|own| own.parent().ok().flatten())
@@ -76,9 +79,9 @@ fn hosts() -> impl Iterator<Item = Window> {
 /// The sender of a message, if it is allowed.
 fn peer(event: &MessageEvent, allowed: Option<&str>) -> Option<Peer> {
     let source: JsValue = event.source()?.into();
-    let own = web_sys::window()?;
+    let own = super::window()?;
     if source == JsValue::from(own) {
-        return Some(Peer { window: None, origin: String::new() });
+        return Some(Peer::OWN_FRAME);
     }
     // A window of another origin is not an instance of this window's class, so it is found by comparison.
     let window = hosts().find(|host| JsValue::from(host.clone()) == source)?;

@@ -36,7 +36,7 @@ const ALONG_REMOTE: &str = "[data-remote]";
 ///
 /// After a click on a button, Space pauses the run and does not press the button again.
 pub fn on_key(on_press: impl Fn(&KeyPress) -> bool + 'static) -> Option<[Listener; 2]> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     let by_pointer = Rc::new(Cell::new(false));
     let pointed = by_pointer.clone();
     let pointer = Listener::new(&window, "pointerdown", move |event| {

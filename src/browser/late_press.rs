@@ -16,7 +16,7 @@ const FORWARD_KEYS: [&str; 5] = ["n", "r", "Enter", "PageDown", " "];
 
 /// Ignores the buttons and keys that leave a caption, for a moment.
 pub fn ignore_late_presses() {
-    let Some(window) = web_sys::window() else { return };
+    let Some(window) = super::window() else { return };
     let listeners = ["click", "keydown"].map(|kind| {
         Listener::capturing(&window, kind, |event| {
             if leaves_caption(&event) {

@@ -12,7 +12,7 @@ pub struct Media(Option<(MediaQueryList, Listener)>);
 impl Media {
     /// Watches `query`, and calls `on_change` after each change of its result.
     pub fn new(query: &str, on_change: impl Fn() + 'static) -> Self {
-        let list = web_sys::window().and_then(|window| window.match_media(query).ok()?);
+        let list = super::window().and_then(|window| window.match_media(query).ok()?);
         Self(list.map(|list| {
             let listener = Listener::new(&list, "change", move |_| on_change());
             (list, listener)
@@ -26,7 +26,7 @@ impl Media {
 
 /// Calls `on_change` with `true` just before the browser prints, and with `false` afterwards.
 pub fn on_print(on_change: impl Fn(bool) + 'static) -> Option<[Listener; 2]> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     let on_change = Rc::new(on_change);
     let listen = |kind, prints| {
         let on_change = on_change.clone();

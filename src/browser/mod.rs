@@ -3,6 +3,8 @@
 //! Each one is a thin adapter that cleans up when it is dropped: it removes listeners, and cancels timers and
 //! frames. These modules do not decide anything about the run or the page.
 
+#![cfg_attr(test, expect(dead_code, reason = "native tests replace some adapters"))]
+
 mod address;
 mod canvas;
 mod clipboard;
@@ -27,6 +29,8 @@ mod random;
 mod result;
 mod save;
 mod serve;
+#[cfg(test)]
+pub mod simulated;
 mod stage;
 mod stopwatch;
 pub mod storage;
@@ -34,36 +38,28 @@ mod text_area;
 mod words;
 mod worker;
 
-pub use gloo_timers::callback::Timeout;
-
-pub use address::{
-    Home, address, entry, fragment, home, is_framed, on_entry, on_fragment, on_leave, place, push_entry,
-    query, replace_entry, whole_lab,
-};
+pub use address::{Home, address, fragment, home, is_framed, on_entry, on_fragment, on_leave, whole_lab};
 pub use clipboard::{copy, copy_from};
 pub use composition::{protect_composition, text_in_composition};
-pub use compression::{Way, pack};
+pub use compression::Way;
 pub use dom::{
     capture, click_link, focus, focus_next_button, focus_sibling, focused_id, height_below, mark_ready,
     mount, part_of_width, press_focused_button, print, scroll_to_start, set_theme, set_title, set_variable,
     show, show_choice, show_within, take_choice, take_place_of_film, take_time_of_film, text_of_field, title,
     value_of,
 };
-pub use fetch::fetch;
 pub use files::{Given, on_drop, take_files};
 pub use focus::FocusKeeper;
-pub use frame::FrameLoop;
 pub use hand_ins::unpack_hand_ins;
-pub use host::{Host, Peer, is_embedded, is_origin};
+pub use host::{Host, Peer, is_origin};
 pub use keys::{KeyPress, on_key};
 pub use late_press::ignore_late_presses;
 pub use listen::Listener;
-pub use media::{Media, on_print};
+pub use media::on_print;
 pub use memory::held;
 pub use message::{FIELDS, Field, Fields, TEXT_MAX, TRACE_MAX, VERSION, Value, is_ours};
 pub use picture::{Recorded, VideoRecorder, save_png};
 pub use pointer::{pin, pressed, pressed_beside, wheel};
-pub use random::fresh_seed;
 pub use result::tell_result;
 pub use save::save;
 pub use serve::serve_page;
@@ -71,4 +67,29 @@ pub use stage::Stage;
 pub use stopwatch::{Stopwatch, timed};
 pub use text_area::{put_before_caret, replace_text, select_in, text_and_caret};
 pub use words::{english_files, languages, lessons, load_words, reload, reload_with, scenarios};
-pub use worker::{WorkFailure, Worker, cores, now_ms, opened_at_us, read_log_here, today};
+pub use worker::{WorkFailure, cores, opened_at_us, read_log_here, today};
+
+#[cfg(not(test))]
+pub use {
+    address::{entry, place, push_entry, query, replace_entry},
+    compression::pack,
+    fetch::fetch,
+    frame::FrameLoop,
+    gloo_timers::callback::Timeout,
+    host::is_embedded,
+    media::Media,
+    pointer::click_count,
+    random::fresh_seed,
+    worker::{Worker, now_ms},
+};
+
+#[cfg(test)]
+pub use simulated::{
+    FrameLoop, Media, Timeout, Worker, click_count, entry, fetch, fresh_seed, is_embedded, now_ms, pack,
+    place, push_entry, query, replace_entry,
+};
+
+/// The page's window. Native tests have none, so most adapters do nothing there.
+fn window() -> Option<web_sys::Window> {
+    if cfg!(target_arch = "wasm32") { web_sys::window() } else { None }
+}

@@ -60,3 +60,8 @@ pub fn pin(element: &NodeRef, at: Option<(f64, f64)>, (width, height): (f64, f64
     let _ = style.set_property("translate", &format!("{left:.0}px {top:.0}px"));
     let _ = style.set_property("visibility", "visible");
 }
+
+/// 1 for a single click, 2 for the second click of a double click, and 0 if a key has pressed the button.
+pub fn click_count(event: &web_sys::MouseEvent) -> i32 {
+    event.detail()
+}

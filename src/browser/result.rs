@@ -28,7 +28,7 @@ use super::message::Value;
 
 /// Sends the event with this detail.
 pub fn tell_result(detail: &Value) {
-    let Some(window) = web_sys::window() else { return };
+    let Some(window) = super::window() else { return };
     let options = CustomEventInit::new();
     options.set_detail(&js(detail));
     if let Ok(event) = CustomEvent::new_with_event_init_dict("recraft-result", &options) {

@@ -150,7 +150,7 @@ impl Stage {
 
 /// The size of a CSS pixel in pixels of the device.
 fn ratio() -> f64 {
-    web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0)
+    super::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0)
 }
 
 /// Lets the next commands measure in CSS pixels.

@@ -1,5 +1,4 @@
 //! The two storages of the browser. Only `keep` uses them. If the browser does not allow this, nothing is stored.
-#![cfg_attr(test, expect(dead_code, reason = "native tests have a storage of their own"))]
 
 use web_sys::js_sys::Reflect;
 
@@ -14,7 +13,7 @@ pub enum Storage {
 }
 
 fn open(storage: Storage) -> Option<web_sys::Storage> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     match storage {
         Storage::Local => window.local_storage().ok()?,
         Storage::Session => window.session_storage().ok()?,
@@ -41,7 +40,7 @@ pub fn keys(storage: Storage) -> Vec<String> {
 
 /// Calls `on_change` with the key that another tab has changed, or with `None` if it has deleted all.
 pub fn on_change(on_change: impl Fn(Option<String>) + 'static) -> Option<Listener> {
-    let window = web_sys::window()?;
+    let window = super::window()?;
     Some(Listener::new(&window, "storage", move |event| {
         on_change(Reflect::get(&event, &"key".into()).ok().and_then(|key| key.as_string()));
     }))

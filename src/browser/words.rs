@@ -7,7 +7,7 @@ use super::address::is_blob;
 
 /// A value that the script has prepared for the program.
 fn left(field: &str) -> Option<JsValue> {
-    let place = Reflect::get(web_sys::window()?.as_ref(), &"recraftWords".into()).ok()?;
+    let place = Reflect::get(super::window()?.as_ref(), &"recraftWords".into()).ok()?;
     Reflect::get(&place, &field.into()).ok()
 }
 
@@ -38,25 +38,25 @@ pub fn english_files() -> [String; 2] {
 
 /// The available languages: the browser's code for each, and its name in its own language.
 pub fn languages() -> Vec<(String, String)> {
-    let list = left("languages").map(|list| Array::from(&list)).unwrap_or_default();
+    let Some(list) = left("languages") else { return Vec::new() };
     let pair = |entry: JsValue| {
         let entry = entry.as_string()?;
         let (name, own_name) = entry.split_once(' ')?;
         Some((name.to_owned(), own_name.to_owned()))
     };
-    list.iter().filter_map(pair).collect()
+    Array::from(&list).iter().filter_map(pair).collect()
 }
 
 /// Loads the page again.
 pub fn reload() {
-    if let Some(window) = web_sys::window() {
+    if let Some(window) = super::window() {
         let _ = window.location().reload();
     }
 }
 
 /// Loads the page again with this query and this fragment in its address.
 pub fn reload_with(query: &str, fragment: &str) {
-    let Some(window) = web_sys::window() else { return };
+    let Some(window) = super::window() else { return };
     let location = window.location();
     // These calls fail only for invalid addresses. Then the new language is used at the next visit.
     if super::fragment() != fragment {

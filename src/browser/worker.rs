@@ -165,7 +165,7 @@ impl Inner {
 
 /// How many workers can run at the same time. Some browsers tell a lower number, or none.
 pub fn cores() -> u64 {
-    let told = web_sys::window().map(|window| window.navigator().hardware_concurrency());
+    let told = super::window().map(|window| window.navigator().hardware_concurrency());
     told.map_or(1, |cores| cores.max(1.0) as u64)
 }
 

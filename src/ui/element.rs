@@ -13,6 +13,8 @@
 //! after it, and they keep their focus and scroll position. For the same reason, lists of changing length
 //! need keys.
 
+#[cfg(test)]
+pub mod controls;
 mod listen;
 mod piece;
 #[cfg(test)]
@@ -51,11 +53,11 @@ struct Parts {
 }
 
 impl Parts {
-    fn id(&self) -> Option<&str> {
-        let (_, id) = self.attributes.iter().find(|(name, _)| *name == "id")?;
-        match id.as_ref()? {
-            AttributeOrProperty::Static(id) => Some(id),
-            AttributeOrProperty::Attribute(id) => Some(id),
+    fn attribute(&self, wanted: &str) -> Option<&str> {
+        let (_, value) = self.attributes.iter().find(|(name, _)| *name == wanted)?;
+        match value.as_ref()? {
+            AttributeOrProperty::Static(value) => Some(value),
+            AttributeOrProperty::Attribute(value) => Some(value),
             AttributeOrProperty::Property(_) => None,
         }
     }
@@ -240,9 +242,11 @@ impl Element {
 
     fn finish(self) -> Html {
         let mut parts = *self.0;
+        #[cfg(test)]
+        controls::note(&parts);
         // Any other text would end the composition of an input method.
         if parts.value.is_some()
-            && let Some(text) = parts.id().and_then(text_in_composition)
+            && let Some(text) = parts.attribute("id").and_then(text_in_composition)
         {
             parts.value = Some(text.into());
         }

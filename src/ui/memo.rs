@@ -24,6 +24,10 @@ pub fn memo_of<P: PartialEq + 'static>(key: impl Into<Key>, draw: fn(&P) -> Html
 }
 
 fn made(key: Key, part: Rc<dyn Draw>) -> Html {
+    // Native tests cannot render components.
+    if cfg!(test) {
+        return part.draw();
+    }
     keyed::<Memo>(key, Props { part })
 }
 

@@ -35,7 +35,7 @@ pub fn acting_once(made: Element, act: &Act, on: &Callback<Msg>) -> Element {
     let on = on.clone();
     let msg = sent_by(act);
     explained(made, act).on_click(move |event: MouseEvent| {
-        if event.detail() < 2 {
+        if crate::browser::click_count(&event) < 2 {
             on.emit(msg.clone());
         }
     })

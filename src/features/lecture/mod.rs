@@ -138,7 +138,7 @@ impl Lectures {
     pub fn update(&mut self, msg: LectureMsg, page: &mut Page) {
         match msg {
             LectureMsg::Packed { title, address } => {
-                self.append(LectureItem::of_address(&title, &address), page)
+                self.append(LectureItem::of_address(&title, &address), page);
             }
             LectureMsg::AddHeading => {
                 if self.push(LectureItem::of_heading(t!("A heading")), page) {

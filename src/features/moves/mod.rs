@@ -19,7 +19,7 @@ use crate::ui::press::send;
 fn pressing(on: &Callback<Msg>, step: MoveStep) -> Callback<MouseEvent> {
     send(on, move |event: MouseEvent| {
         let mut actions = vec![Action::Move(step.clone())];
-        let is_by_key = event.detail() == 0;
+        let is_by_key = crate::browser::click_count(&event) == 0;
         if is_by_key {
             actions.push(Action::Move(MoveStep::Wait));
         }

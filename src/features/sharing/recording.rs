@@ -135,7 +135,7 @@ impl Sharing {
         let means = if video {
             let on = page.on.clone();
             match VideoRecorder::start(VIDEO, &name, move |video| {
-                on.emit(Msg::Sharing(SharingMsg::Recorded(video)))
+                on.emit(Msg::Sharing(SharingMsg::Recorded(video)));
             }) {
                 Some(recorder) => Means::Video(recorder),
                 None => {

@@ -1,0 +1,152 @@
+//! A browser for native tests: a URL, a clock, the library's file and workers. Each test has its own thread, and so its own browser.
+
+#![expect(
+    clippy::unused_self,
+    clippy::unnecessary_wraps,
+    reason = "these are the signatures of the real adapters"
+)]
+
+use std::cell::RefCell;
+use std::sync::LazyLock;
+
+use recraft_share::Bad;
+use recraft_translations::scenarios::{COURSE, Translations, file};
+use recraft_worker::Program;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Event, MouseEvent};
+
+use super::{Way, WorkFailure};
+
+#[derive(Default)]
+pub struct Browser {
+    /// The part of the URL from `?` on.
+    pub place: String,
+    /// The name of the present entry of the history.
+    pub entry: Option<String>,
+    pub is_embedded: bool,
+    pub reduces_motion: bool,
+    pub now_ms: f64,
+    /// The responses of the network and of workers that have not arrived yet.
+    pub responses: Vec<Box<dyn FnOnce()>>,
+}
+
+thread_local! {
+    pub static BROWSER: RefCell<Browser> = RefCell::default();
+}
+
+pub fn place() -> String {
+    BROWSER.with_borrow(|browser| browser.place.clone())
+}
+
+pub fn query() -> String {
+    place().trim_start_matches('?').to_owned()
+}
+
+pub fn entry() -> Option<String> {
+    BROWSER.with_borrow(|browser| browser.entry.clone())
+}
+
+pub fn replace_entry(name: Option<&str>, place: &str) {
+    BROWSER.with_borrow_mut(|browser| {
+        browser.entry = name.map(str::to_owned);
+        browser.place = place.to_owned();
+    });
+}
+
+pub fn push_entry(name: &str, place: &str) {
+    replace_entry(Some(name), place);
+}
+
+pub fn is_embedded() -> bool {
+    BROWSER.with_borrow(|browser| browser.is_embedded)
+}
+
+pub fn now_ms() -> f64 {
+    BROWSER.with_borrow(|browser| browser.now_ms)
+}
+
+pub const fn fresh_seed() -> u64 {
+    7
+}
+
+/// An event for a listener. Only [`click_count`] can read it.
+pub fn click() -> Event {
+    JsValue::NULL.unchecked_into()
+}
+
+pub const fn click_count(_: &MouseEvent) -> i32 {
+    1
+}
+
+fn respond_later(response: impl FnOnce() + 'static) {
+    BROWSER.with_borrow_mut(|browser| browser.responses.push(Box::new(response)));
+}
+
+/// Each URL has the English lessons.
+pub fn fetch(_address: &str, then: impl FnOnce(Option<String>) + 'static) {
+    static LESSONS: LazyLock<Option<String>> = LazyLock::new(|| file(&COURSE, &Translations::new()).ok());
+    respond_later(move || then(LESSONS.clone()));
+}
+
+/// This browser has no compression.
+pub fn pack(_way: Way, _bytes: Vec<u8>, _max: usize, then: impl FnOnce(Result<Vec<u8>, Bad>) + 'static) {
+    respond_later(move || then(Err(Bad::Packed)));
+}
+
+pub struct Worker {
+    pub program: Program,
+}
+
+impl Worker {
+    pub const fn start(program: Program) -> Option<Self> {
+        Some(Self { program })
+    }
+
+    pub fn ask(&self, request: Vec<u8>, hear: impl Fn(Result<Vec<u8>, WorkFailure>) + 'static) {
+        respond_later(move || recraft_worker::serve(&request, &mut |answer| hear(Ok(answer.to_vec()))));
+    }
+
+    pub const fn withdraw(&self) -> bool {
+        false
+    }
+
+    pub const fn has_failed(&self) -> bool {
+        false
+    }
+}
+
+pub struct Media {
+    is_about_motion: bool,
+}
+
+impl Media {
+    pub fn new(query: &str, _on_change: impl Fn()) -> Self {
+        Self { is_about_motion: query.contains("reduced-motion") }
+    }
+
+    pub fn matches(&self) -> bool {
+        self.is_about_motion && BROWSER.with_borrow(|browser| browser.reduces_motion)
+    }
+}
+
+/// A test sends the frames itself.
+pub struct FrameLoop;
+
+impl FrameLoop {
+    pub fn new(_on_frame: impl Fn(f64)) -> Self {
+        Self
+    }
+
+    pub const fn request(&self) {}
+}
+
+/// A timer that never runs out.
+pub struct Timeout;
+
+impl Timeout {
+    pub fn new(_ms: u32, _then: impl FnOnce()) -> Self {
+        Self
+    }
+
+    pub const fn forget(self) {}
+}
