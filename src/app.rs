@@ -6,7 +6,6 @@
 //! loop. It stops while time is paused and nothing on the stage moves.
 
 mod caption;
-mod clicker;
 mod dialogs;
 mod dock;
 mod doors;
@@ -15,6 +14,7 @@ mod english;
 mod events;
 mod frame;
 mod header;
+mod input;
 mod keys;
 mod language;
 mod layout;
@@ -59,19 +59,21 @@ use crate::features::teachers::Teachers;
 use crate::features::timeline::Scrubbing;
 use crate::features::what_if::WhatIf;
 use crate::features::you::You;
+use crate::input::{Intent, Source};
 use crate::keep::Student;
 use crate::msg::{Dialog, LessonsMsg, Msg, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
 use crate::page::places::Rendering;
-use crate::session::{Action, LessonStep, LogSession};
+use crate::session::{Action, LogSession};
 use crate::ui::element::fragment;
 use crate::ui::whole_lab;
 
 use embedding::Embedding;
 use english::English;
 use frame::Clock;
+use input::CardChanges;
 use panels::Panels;
 use scrolling::Rendered;
 
@@ -84,6 +86,7 @@ pub struct App {
     student: Option<Student>,
     /// The content of the panels, as it was last shown.
     panels: Panels,
+    card_changes: CardChanges,
     clock: Clock,
     stage: Stage,
     diagram: Canvas,
@@ -238,11 +241,13 @@ impl App {
             Msg::Stage(msg @ (StageMsg::Winners | StageMsg::Safe)) => self.stage.toggle_answer(&msg, page),
             Msg::Stage(look) => return self.stage.look_at(look, page),
             Msg::Narrate => return page.narrator.speak(&page.on, page.session.names()),
-            Msg::Act(Action::OpenOwnRun) => self.go_to_own_run(),
-            Msg::Act(action) if self.course.is_stray_click(&action) => {}
-            Msg::Act(Action::Lesson(LessonStep::Next)) if self.practice.refuse_next_without_choice(page) => {}
-            Msg::Act(action) => page.act(action),
-            Msg::Acts(actions) => actions.into_iter().for_each(|action| page.act(action)),
+            Msg::Input(intent, source) => self.input(intent, source),
+            Msg::Act(action) => self.input(action.into(), Source::Button),
+            Msg::Acts(actions) => {
+                for action in actions {
+                    self.input(action.into(), Source::Button);
+                }
+            }
             Msg::Begin => self.begin(),
             Msg::Key(press) => self.press(&press),
             Msg::Resized => self.measure(),
@@ -318,7 +323,7 @@ impl App {
     }
 
     fn begin(&mut self) {
-        self.page.act(Action::TogglePlay);
+        self.input(Intent::Play, Source::Button);
         self.page.places.focus("play");
     }
 

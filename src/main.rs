@@ -9,6 +9,7 @@
 //! | `page` | what all features share: the activity and its session, the library, the open tab and dialog, notices, the address, and the keyboard focus |
 //! | `ui` | building blocks: elements, icons, buttons, dialogs |
 //! | `msg` | all messages. A feature that needs another one sends a message |
+//! | `input` | decides what a press means in each state of the reader, as a pure function |
 //! | `activity` | what is on the stage: the user's own run, a lesson, a scenario, a question or a log |
 //! | `session` | a run that you watch: history, playback, selection, lesson and task |
 //! | `work` | gives jobs to the workers |
@@ -26,6 +27,7 @@ mod activity;
 mod app;
 mod browser;
 mod features;
+mod input;
 mod keep;
 mod msg;
 mod page;

@@ -8,6 +8,7 @@ mod places;
 use recraft_scene::hand::{Phase, Pointer};
 
 use crate::browser::{Fields, KeyPress, Peer};
+use crate::input::{Intent, Source};
 use crate::session::link::Theme;
 use crate::session::{Action, Preset};
 use crate::work::Sent;
@@ -24,6 +25,8 @@ pub use places::{Chapter, Dialog, PresenterPanel, Tab};
 pub enum Msg {
     /// It is time to draw a frame. The time is in milliseconds.
     Frame(f64),
+    Input(Intent, Source),
+    /// A button asks for this action. [`crate::input`] decides what it means now.
     Act(Action),
     /// Several actions that one choice stands for.
     Acts(Vec<Action>),

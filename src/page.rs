@@ -21,7 +21,7 @@ use yew::prelude::*;
 use crate::activity::{Activities, Activity, Setting};
 use crate::browser::FrameLoop;
 use crate::msg::{Msg, Tab};
-use crate::session::{Action, LessonStep, MoveStep, Session};
+use crate::session::{Action, LessonStep, Session};
 use crate::work::{Job, Jobs, Sent};
 
 use browser_tab::BrowserTab;
@@ -96,30 +96,15 @@ impl Page {
         &self.activities.now().activity
     }
 
-    /// Carries out an action of the user on what is on the stage: the log, or else the run. If it fails, a notice
-    /// says why.
+    /// Carries out an action on what is on the stage: the log, or else the run. If it fails, a notice says why.
+    ///
+    /// A press of the reader can mean another action. So a feature sends it as [`Msg::Act`].
     pub fn act(&mut self, action: Action) {
-        if matches!(action, Action::Move(MoveStep::Press(_))) {
-            self.pressed_ms = Some(crate::browser::now_ms());
-        }
-        self.act_exactly(self.session.as_move(action));
-    }
-
-    /// The same for a program, whose commands are no moves.
-    pub fn act_exactly(&mut self, action: Action) {
         let is_run = self.has_run();
         let layout = self.layout();
         let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
         self.has_travelled |= is_run && matches!(action, Action::NextEvent | Action::Travel(_));
-        if action == Action::Lesson(LessonStep::Next) {
-            // A side road begins at the caption.
-            self.session.leave_attempt();
-        }
-        let side = self.session.side_road_of(&action).and_then(|name| library::scenario(&name));
-        // A kept run can be from an earlier edition, in which the side road had another text.
-        let side = side.map(|side| side.for_setup(&self.session.history().run().setup));
-        let is_done = side.is_some_and(|side| self.session.take_side_road(&side.lesson().script));
-        let closes = !is_done && self.activities.act(action, &mut self.session);
+        let closes = self.activities.act(action, &mut self.session);
         if self.device.is_still() {
             self.session.skip_rewinding();
             self.session.avoid_motion_in_move();
@@ -134,6 +119,19 @@ impl Page {
             self.places.tab = Tab::Inspector;
         }
         self.frames.request();
+    }
+
+    /// Goes on with this scenario as a side road. If it is missing or has nothing new, the lesson goes on.
+    pub fn take_side_road(&mut self, name: &str) {
+        // A kept run can be from an earlier edition, in which the side road had another text.
+        let side = library::scenario(name).map(|side| side.for_setup(&self.session.history().run().setup));
+        if let Some(side) = side
+            && self.session.take_side_road(&side.lesson().script)
+        {
+            self.pass_on_complaint();
+        } else {
+            self.act(Action::Lesson(LessonStep::Next));
+        }
     }
 
     pub fn pass_on_complaint(&mut self) {

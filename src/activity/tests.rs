@@ -169,7 +169,9 @@ impl Lab {
 
     /// Acts as the page does, and waits until the run stands still.
     fn act(&mut self, action: Action) {
-        match self.session.side_road_of(&action).map(|name| self.scenario(&name)) {
+        let side_road =
+            if action == Action::Lesson(LessonStep::Next) { self.session.side_road_ahead() } else { None };
+        match side_road.map(|name| self.scenario(&name)) {
             Some(side) => assert!(self.session.take_side_road(&side.lesson().script)),
             None => _ = self.activities.act(action, &mut self.session),
         }

@@ -1,14 +1,12 @@
 //! The card below the picture: the caption of a lesson, a task, or the turn of a reader who is a node.
 
-use recraft_script::library::Entry;
 use yew::prelude::*;
 
-use crate::activity::Activity;
-use crate::features::lessons::card::{self, After, Around};
+use crate::features::lessons::card::{self, Around};
 use crate::features::lessons::{course, map, onward, room};
 use crate::features::stage::view::tools;
 use crate::features::{practice, tasks, you};
-use crate::msg::{Dialog, LessonsMsg, Msg};
+use crate::input::{Destination, InputContext, main_button};
 use crate::session::{LessonCard, TaskCard};
 use crate::ui::caption::Addition;
 use crate::ui::element::{Element, fragment};
@@ -21,13 +19,22 @@ impl App {
     /// The card, if there is one.
     pub fn caption(&self) -> Option<Element> {
         let heading = if self.has_heading_in_header() { Html::default() } else { self.heading()? };
+        let context = self.input_context();
         let card = match (&self.panels.task, &self.panels.you, &self.panels.lesson) {
-            (Some(card), ..) => self.task(card, heading),
+            (Some(card), ..) => self.task(card, heading, &context),
             (None, Some(card), level) => {
                 let steps = level.as_ref().map(|level| self.steps(level)).unwrap_or_default();
-                you::card::card(card, level.as_ref(), heading, steps, &self.hands, &self.page)
+                you::card::card(
+                    card,
+                    level.as_ref(),
+                    heading,
+                    steps,
+                    &main_button(&context),
+                    &self.hands,
+                    &self.page,
+                )
             }
-            (None, None, Some(card)) => self.lesson(card, heading),
+            (None, None, Some(card)) => self.lesson(card, heading, &context),
             (None, None, None) => return None,
         };
         Some(card.child(self.page.has_caption_below().then(|| tools(&self.stage, &self.page))))
@@ -43,25 +50,14 @@ impl App {
         room::steps(card, has_links, self.page.session.names())
     }
 
-    fn task(&self, card: &TaskCard, heading: Html) -> Element {
+    fn task(&self, card: &TaskCard, heading: Html, context: &InputContext) -> Element {
         let around = tasks::card::Around {
             activity: self.page.activity(),
             presses: self.panels.your_move.as_ref(),
-            onward: self.way_on_from_task(),
+            leads_on: context.after.is_some(),
             names: self.names(),
         };
         tasks::card::task(card, heading, &around)
-    }
-
-    /// `None` for a teacher's own task, which belongs to another course than ours.
-    pub fn way_on_from_task(&self) -> Option<Msg> {
-        if self.page.embedded.is_some() || self.page.activity().name_in_course().is_none() {
-            return None;
-        }
-        Some(match self.course.next(&self.page) {
-            Some(next) => Msg::Lessons(LessonsMsg::Begin(next.name().to_owned())),
-            None => Msg::Open(Some(Dialog::Course)),
-        })
     }
 
     /// With all panels, the header has no room for it.
@@ -81,26 +77,15 @@ impl App {
         Some(heading.draw(self.page.places.presenting, on))
     }
 
-    /// Whether the reader has left the script, and the card has no buttons that let the run play.
-    pub fn explores(&self) -> bool {
-        self.panels.you.is_none() && self.panels.lesson.as_ref().is_some_and(|card| card.left)
-    }
-
-    /// Whether the buttons of the card are enough, so that the timeline steps out of the way.
-    pub fn only_reads(&self) -> bool {
-        let session = &self.page.session;
-        let has_beats = self.panels.lesson.as_ref().is_some_and(|card| !card.lesson.script.beats.is_empty());
-        let runs_freely = self.explores() || session.has_chosen_node() || session.captions_pass();
-        self.has_heading_in_header() && (has_beats || session.is_task_by_hand()) && !runs_freely
-    }
-
-    fn lesson(&self, card: &LessonCard, heading: Html) -> Element {
+    fn lesson(&self, card: &LessonCard, heading: Html, context: &InputContext) -> Element {
         let page = &self.page;
         let activity = page.activity();
         let names = self.names();
         let steps = self.steps(card);
         let around = Around {
             activity,
+            state: context.state,
+            forward: &main_button(context),
             offers_own_run: page.activities.own_run().is_some() && course::stop_of(activity).is_none(),
             hands_in: self.course.may_be_set_work(activity),
             way_back: page.activities.came_from(),
@@ -112,11 +97,10 @@ impl App {
         };
         let links = self.course.links(card, &self.page);
         let task = onward::task_after(card, &self.page);
-        let next = self.course.next(&self.page);
         card::lesson(
             card,
             heading,
-            self.after(next.as_deref()),
+            context.after.as_ref().unwrap_or(&Destination::Map),
             &links,
             self.addition(card, names),
             task,
@@ -139,19 +123,5 @@ impl App {
             addition.buttons = fragment().child(addition.buttons).child(onward).into();
         }
         addition
-    }
-
-    fn after<'a>(&self, next: Option<&'a Entry>) -> After<'a> {
-        if let Some(next) = next {
-            return After::Next(next);
-        }
-        match self.page.activity() {
-            Activity::Practice(_) => After::Question,
-            activity if self.page.embedded.is_some() && activity.is_scenario() => After::Again,
-            Activity::Library(_) => After::Scenarios,
-            // A teacher's own lesson belongs to another course than ours.
-            Activity::Written(_) => After::TryIt,
-            _ => After::Map,
-        }
     }
 }

@@ -29,8 +29,7 @@ impl App {
         }
         // Until the run of an address is there, the stage has another one.
         if !self.page.awaits_run {
-            let tells_story = self.page.is_calm_story();
-            self.page.places.follow_story(tells_story);
+            self.page.places.follow_story(self.page.session.guide().is_story());
         }
         if has_heard {
             if self.counts() {

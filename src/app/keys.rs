@@ -1,21 +1,18 @@
-//! What each key does. The keys that act on the selected item are in the table of acts ([`acts`]). The others are also in
-//! the list of `crate::features::help`.
+//! The shortcuts of the page. The keys that lead through a run or a lesson go to [`crate::input`], and those that act on the
+//! selected item are in the table of acts ([`acts`]). `crate::features::help` lists all keys.
 
-use recraft_history::Stop;
 use recraft_history::lesson::Layout;
 use recraft_protocol::types::NodeId;
 
 use crate::app::App;
-use crate::app::clicker::{Stepped, Steps};
 use crate::browser::{KeyPress, focus};
 use crate::features::log_reader;
 use crate::features::outline::view::first_stop;
-use crate::features::presenter::bar::{WRITE, handle_remote_key};
-use crate::features::stage::questions::is_fresh_slide;
-use crate::features::you;
+use crate::features::presenter::bar::WRITE;
+use crate::input::{Cover, KeyMeaning, Source, meaning_of_key};
 use crate::msg::{Dialog, StageMsg, StartLogsMsg};
 use crate::page::device::Device;
-use crate::session::{Action, MoveStep, Selection, Travel, acts};
+use crate::session::{Action, Selection, acts};
 
 /// Whether the page uses a key, so that the browser must not handle it.
 pub fn is_ours(press: &KeyPress) -> bool {
@@ -48,51 +45,51 @@ impl App {
         let key = press.key.to_ascii_lowercase();
         if self.page.is_first_screen() && self.page.places.dialog.is_none() {
             match key.as_str() {
-                " " => return self.page.act(Action::TogglePlay),
-                "escape" | "?" | "search" | "o" => {}
+                " " | "escape" | "?" | "search" | "o" => {}
                 // Who knows a shortcut wants the simulator. Keys such as the arrows can be an attempt to scroll.
                 shortcut if shortcut.chars().count() == 1 => self.leave_first_screen(),
                 _ => return,
             }
         }
-        if self.press_in_lecture(&key) || self.press_on_impossible_logs(&key) {
-            return;
-        }
-        match (self.page.places.dialog, key.as_str()) {
-            (None | Some(Dialog::WhatIf), "m") if self.page.embedded.is_none() => {
-                return self.add_to_lecture();
+        let context = self.input_context();
+        match meaning_of_key(&key, &context) {
+            KeyMeaning::Input(intent, source) if self.page.has_run() || is_for_logs(&key) => {
+                self.input(intent, source);
             }
-            (Some(Dialog::Code), "q") => return self.page.places.open(None),
-            (Some(_), "escape" | "?" | "search") => {}
-            (None, "escape") if self.start_logs.draft().is_some() => {
-                return self.start_logs.update(StartLogsMsg::Close, &mut self.page);
-            }
-            (None, "g") => return self.stage.toggle_answer(&StageMsg::Winners, &mut self.page),
-            (None, "u") => return self.stage.toggle_answer(&StageMsg::Safe, &mut self.page),
-            (None, "?" | "search" | "p") if self.start_logs.question().is_some() => {}
-            (None, _) if self.start_logs.draft().is_none() => {}
-            _ => return,
+            KeyMeaning::Input(..) | KeyMeaning::Nothing => {}
+            KeyMeaning::Shortcut => match context.cover {
+                Some(cover) => self.shortcut_at_cover(&key, cover),
+                None => self.shortcut(&key),
+            },
         }
-        if self.page.places.dialog.is_none() && self.press_in_lesson(&key) {
-            return;
+    }
+
+    /// Handles the few shortcuts that work while something is in front of the run.
+    fn shortcut_at_cover(&mut self, key: &str, cover: Cover) {
+        let page = &mut self.page;
+        let is_item =
+            matches!(cover, Cover::Sheet | Cover::Loading | Cover::ImpossibleLogs { is_item: true, .. });
+        let has_logs = matches!(cover, Cover::ImpossibleLogs { .. });
+        match (page.places.dialog, key) {
+            (Some(Dialog::Code), "q") => page.places.open(None),
+            (Some(Dialog::WhatIf), "m") | (Some(_), "escape" | "?" | "search") => self.shortcut(key),
+            (None, "escape" | "p") if is_item => self.present(false),
+            (None, "escape") => self.start_logs.update(StartLogsMsg::Close, page),
+            (None, "g" | "u") if has_logs => self.start_logs.update(StartLogsMsg::Answer(true), page),
+            (None, "s") if has_logs => self.start_logs.update(StartLogsMsg::Open, page),
+            (None, "?" | "search" | "p") if is_item || has_logs => self.shortcut(key),
+            (None, "m" | "g" | "u") if !is_item => self.shortcut(key),
+            _ => {}
         }
-        if !self.page.has_run() && !is_for_logs(&key) {
-            return;
-        }
-        if self.page.places.presenting && (self.press_on_slide(&key) || handle_remote_key(&key)) {
-            return;
-        }
+    }
+
+    fn shortcut(&mut self, key: &str) {
         let speed = self.page.playback().speed;
-        match key.as_str() {
-            " " => self.page.act(Action::TogglePlay),
-            "arrowleft" | "," => self.page.act(Action::Travel(Travel::Back(Stop::Anything))),
-            "home" => self.page.act(Action::Travel(Travel::Start)),
-            "end" => self.page.act(Action::Travel(Travel::Head)),
-            "undo" => self.page.act(Action::Travel(Travel::Undo)),
-            "redo" => self.page.act(Action::Travel(Travel::Redo)),
-            "arrowright" | "." => self.page.act(Action::NextEvent),
-            "n" => self.page.act(Action::NEXT_STEP),
-            "b" => self.page.act(Action::PREVIOUS_STEP),
+        match key {
+            "m" if self.page.embedded.is_none() => self.add_to_lecture(),
+            "g" => self.stage.toggle_answer(&StageMsg::Winners, &mut self.page),
+            "u" => self.stage.toggle_answer(&StageMsg::Safe, &mut self.page),
+            _ if !self.page.has_run() && !is_for_logs(key) => {}
             "[" => self.page.act(Action::Walk { onward: false }),
             "]" => self.page.act(Action::Walk { onward: true }),
             "+" | "=" => self.page.act(Action::SetSpeed(speed.faster())),
@@ -133,33 +130,6 @@ impl App {
         }
     }
 
-    /// A clicker shows the answers about a slide in turn. Returns whether there was one to show or to hide.
-    fn press_on_slide(&mut self, key: &str) -> bool {
-        if !is_fresh_slide(&self.page) {
-            return false;
-        }
-        match key {
-            "pagedown" => self.show_next_answer(Steps::ALL) != Stepped::Out,
-            "pageup" => self.step_back(Steps::ALL),
-            _ => false,
-        }
-    }
-
-    /// Returns whether the key does anything.
-    fn press_on_impossible_logs(&mut self, key: &str) -> bool {
-        if self.start_logs.question().is_none() || self.page.places.dialog.is_some() {
-            return false;
-        }
-        let msg = match key {
-            "pagedown" | "g" | "u" => StartLogsMsg::Answer(true),
-            "pageup" => StartLogsMsg::Answer(false),
-            "s" => StartLogsMsg::Open,
-            _ => return false,
-        };
-        self.start_logs.update(msg, &mut self.page);
-        true
-    }
-
     fn escape(&mut self) {
         if self.page.places.dialog.is_some() {
             self.page.places.open(None);
@@ -189,7 +159,7 @@ impl App {
 
     fn do_to_selected(&mut self, key: &str) {
         match key.chars().next().and_then(|key| self.page.session.act_of_key(key)) {
-            Some(Ok(action)) => self.page.act(action),
+            Some(Ok(action)) => self.input(action.into(), Source::Key),
             Some(Err(why_not)) => self.page.complain(why_not),
             None => {}
         }
@@ -201,33 +171,5 @@ impl App {
             self.page.places.more = true;
             self.page.places.focus("key");
         }
-    }
-
-    /// Space lets time run until it rests, and a clicker presses the main button.
-    fn press_in_task(&mut self, key: &str) -> bool {
-        if !self.page.session.has_task() {
-            return false;
-        }
-        match (key, self.way_on_from_task()) {
-            (" ", _) if self.page.is_calm_story() && self.page.session.takes_presses() => {
-                self.page.act(Action::Move(MoveStep::Run));
-            }
-            ("pagedown", Some(onward)) => self.page.on.emit(onward),
-            _ => return false,
-        }
-        true
-    }
-
-    /// Handles a key during a lesson. Returns whether the key does anything.
-    fn press_in_lesson(&mut self, key: &str) -> bool {
-        if self.page.session.you_card().is_some_and(|card| you::card::press(key, &card, &mut self.page)) {
-            return true;
-        }
-        if matches!(key, "enter" | "pagedown" | "r" | "n")
-            && self.practice.refuse_next_without_choice(&mut self.page)
-        {
-            return true;
-        }
-        self.press_in_task(key) || self.press_on_card(key)
     }
 }

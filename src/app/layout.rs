@@ -39,7 +39,7 @@ use crate::features::what_if::view::watched;
 use crate::msg::{Msg, PresenterPanel, Tab};
 use crate::page::device::Width;
 use crate::page::lesson_closed;
-use crate::session::{Action, MoveStep, Selection, TaskCard, YouCard};
+use crate::session::{Action, Guide, MoveStep, ReaderState, Selection, TaskCard};
 use crate::ui::element::{Element, component, div, el, fragment, p};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
@@ -69,11 +69,7 @@ impl App {
         if let Some(page) = self.lecture_page() {
             return page;
         }
-        // The presenter view and the legend need the stage.
-        if let Some(ending) = &self.course.ending
-            && !self.page.places.presenting
-            && !self.legend.is_open()
-        {
+        if let Some(ending) = self.shown_ending() {
             return self.last_page(ending);
         }
         let width = self.page.device.width();
@@ -87,7 +83,7 @@ impl App {
         let work = self
             .work("div")
             .child(self.question_of_moment())
-            .child((!self.is_telling()).then(|| self.now()))
+            .child((!self.guide().has_card()).then(|| self.now()))
             .child(div("stage-area").child(self.stage()).child(floats.then(side)))
             .child(questions(&self.stage, &self.page))
             .child(self.presenter_panel())
@@ -101,7 +97,7 @@ impl App {
                 self.app()
                     .class_if("calm", !self.page.places.panels)
                     .class_if("captioned", self.page.has_caption_below())
-                    .class_if("reading", self.only_reads())
+                    .class_if("reading", self.hides_timeline())
                     .attr("inert", self.page.places.dialog.is_some())
                     .child(memo(header::header, header::Props { heading, ..self.header_props() }))
                     .child(self.notes())
@@ -166,14 +162,28 @@ impl App {
         fragment().child(page).child(self.dialog()).into()
     }
 
-    /// Whether a card says what happens, instead of the headline.
-    fn is_telling(&self) -> bool {
-        self.panels.lesson.is_some() || self.panels.you.is_some() || self.panels.task.is_some()
+    pub const fn guide(&self) -> Guide {
+        self.panels.state.guide()
+    }
+
+    /// The ending of a chapter, if it takes the place of the stage. The presenter view and the legend need the stage.
+    pub fn shown_ending(&self) -> Option<&Ending> {
+        if self.page.places.presenting || self.legend.is_open() { None } else { self.course.ending.as_ref() }
+    }
+
+    /// Whether the buttons of the card are enough to control time.
+    fn hides_timeline(&self) -> bool {
+        let is_led_by_card = match self.guide() {
+            Guide::Script => !self.page.session.captions_pass(),
+            Guide::TaskByHand => true,
+            Guide::Headline | Guide::OpenLesson | Guide::TaskWithForms | Guide::Node => false,
+        };
+        is_led_by_card && self.has_heading_in_header()
     }
 
     /// The task, if presses on the stage are not enough for it.
     fn task_with_forms(&self) -> Option<&TaskCard> {
-        if self.page.session.is_task_by_hand() { None } else { self.panels.task.as_deref() }
+        if self.guide() == Guide::TaskByHand { None } else { self.panels.task.as_deref() }
     }
 
     /// The card below the picture. A figure has no inspector, so the forms of a task follow its card.
@@ -191,11 +201,13 @@ impl App {
     /// The row with things to try.
     fn offers(&self) -> Option<Html> {
         let panels = self.page.places.panels;
-        let has_task = self.task_with_forms().is_some();
-        // A node decides nothing until something happens.
-        let waits = matches!(self.panels.you, Some(YouCard::Waiting { .. }));
-        let is_free = !self.is_telling() || self.explores();
-        if !(has_task || waits || (is_free && !panels)) {
+        let has_offers = match self.panels.state {
+            // A node decides nothing until something happens.
+            ReaderState::Waiting | ReaderState::Task { is_by_hand: false, .. } => true,
+            ReaderState::Free | ReaderState::OffScript => !panels,
+            _ => false,
+        };
+        if !has_offers {
             return None;
         }
         let more = if panels { None } else { Some(self.page.places.more) };
@@ -213,7 +225,7 @@ impl App {
         let Some(card) = &self.panels.lesson else { return false };
         let activity = self.page.activity();
         let is_lesson = card.asks() || !activity.is_scenario() || introductions::has(activity);
-        is_lesson && !self.explores()
+        is_lesson && self.panels.state != ReaderState::OffScript
     }
 
     /// The note that replaces a panel while the user sees only what their node knows.
@@ -293,8 +305,8 @@ impl App {
             panels: self.page.places.panels && !self.page.is_first_screen(),
             room: if self.page.is_sandbox() { Room::Sandbox } else { Room::Other },
             log: !self.page.has_run(),
-            story: self.page.is_calm_story(),
-            is_harm_told: self.page.is_calm_story() && self.course.follows_path(self.page.activity()),
+            story: self.guide().is_story(),
+            is_harm_told: self.guide().is_story() && self.course.follows_path(self.page.activity()),
             collects: self.lectures.is_in_use() && self.page.has_run() && !self.page.is_first_screen(),
             heading: None,
             on: self.page.on.clone(),
@@ -330,16 +342,13 @@ impl App {
     pub fn app(&self) -> Element {
         let lesson = self.panels.lesson.as_ref();
         // The card of a lesson or task and the bar of a lecture have their own button for the presenter view.
-        let has_way_out = (self.page.has_run() && self.is_telling()) || self.is_lecturing();
+        let has_way_out = (self.page.has_run() && self.guide().has_card()) || self.is_lecturing();
         div("app")
             .class_if("presenting", self.page.places.presenting)
             .class_if("lecturing", self.is_lecturing())
-            .class_if("telling", self.is_telling())
+            .class_if("telling", self.guide().has_card())
             .class_if("planning", self.page.session.editor().is_some() && self.page.session.draft().is_some())
-            .class_if(
-                "on-script",
-                lesson.is_some_and(|card| !card.left) || self.page.session.is_task_by_hand(),
-            )
+            .class_if("on-script", lesson.is_some_and(|card| !card.left) || self.guide() == Guide::TaskByHand)
             .class_if("tasked", self.task_with_forms().is_some())
             .child((self.page.places.presenting && !has_way_out).then(|| leave_presenter_view(&self.page.on)))
     }
@@ -412,7 +421,7 @@ impl App {
         }
         // The clock of a story stands still, so a form would seem to do nothing.
         if let Inspected::Node(card) = &panels.inspected
-            && self.only_reads()
+            && self.hides_timeline()
         {
             return node_of_story(card, self.page.device.palette(), &self.page.on, self.page.session.names());
         }

@@ -10,14 +10,15 @@ use crate::features::lecture::presentation::{Entrance, Presentation, Shows, Trai
 use crate::features::lecture::sheet::{BACK, BAR, NEXT, SHEET};
 use crate::features::lecture::target::{Opens, Target};
 use crate::features::lessons::drawing::seed_of_game;
+use crate::features::stage::questions::is_fresh_slide;
 use crate::features::start_logs::ShownLogs;
+use crate::input::{Intent, LectureContext, SlideStep, Source, StepRange};
 use crate::msg::{Dialog, LessonsMsg, PresentationMsg, StartLogsMsg};
 use crate::page::library::{Loading, unknown};
 use crate::session::link::Start;
-use crate::session::{Action, YouCard};
+use crate::session::{Action, LessonStep};
 
 use super::App;
-use super::clicker::{Stepped, Steps};
 
 impl App {
     pub fn is_lecturing(&self) -> bool {
@@ -52,8 +53,6 @@ impl App {
         match msg {
             PresentationMsg::Linked(text) => self.present_linked(text),
             PresentationMsg::At(place) => self.open_moment(place, Entrance::Beginning),
-            PresentationMsg::Next => self.go_on_in_lecture(),
-            PresentationMsg::Back => self.go_back_in_lecture(),
         }
     }
 
@@ -247,7 +246,7 @@ impl App {
         }
         self.show_in_lecture(Shows::Stage);
         if entrance == Some(Entrance::End) {
-            self.go_to_last_step(self.steps_of_moment());
+            self.go_to_last_step();
         }
     }
 
@@ -260,7 +259,7 @@ impl App {
             self.page.act(Action::SetSpeed(speed));
         }
         if start.play {
-            self.page.act(Action::TogglePlay);
+            self.input(Intent::Play, Source::Button);
         }
     }
 
@@ -313,51 +312,58 @@ impl App {
         }
     }
 
-    fn steps_of_moment(&self) -> Steps {
-        let is_on_detour = self.lectures.presentation.as_ref().is_some_and(Presentation::is_on_detour);
-        match self.lectures.target() {
-            Some(Ok(Target { start, .. })) if !is_on_detour => Steps {
-                first: start.step.unwrap_or(Steps::ALL.first),
-                last: start.last.unwrap_or(Steps::ALL.last),
-            },
-            _ => Steps::ALL,
+    /// The history of a slide is on its way, and will take its place.
+    pub fn await_history_in_lecture(&mut self) {
+        if self.is_lecturing() {
+            self.show_in_lecture(Shows::Opening(Entrance::History));
         }
     }
 
-    /// Takes a step at logs that cannot exist: their answer appears or disappears. Returns whether there was one to take.
-    fn step_at_impossible_logs(&mut self, onward: bool) -> bool {
-        let Some(is_answered) = self.start_logs.question() else { return false };
-        if is_answered != onward {
-            self.start_logs.update(StartLogsMsg::Answer(onward), &mut self.page);
-            return true;
+    /// `None` unless a lecture is presented.
+    pub fn lecture_context(&self) -> Option<LectureContext> {
+        if !self.is_lecturing() {
+            return None;
         }
-        if self.lectures.shows(&self.page) == Some(&Shows::ImpossibleLogs) {
-            return false;
+        let presentation = self.lectures.presentation.as_ref()?;
+        let session = &self.page.session;
+        let has_played =
+            session.playback().is_moving() || session.world().now_us() > presentation.trail.began_us;
+        let mut context =
+            LectureContext { range: StepRange::ALL, step: None, is_on_side_road: false, has_played };
+        if let Some(Ok(Target { start, .. })) = self.lectures.target()
+            && !presentation.is_on_detour()
+        {
+            context.range.first = start.step.unwrap_or(context.range.first);
+            context.range.last = start.last.unwrap_or(context.range.last);
         }
-        // The lecturer has typed them in between, so the moment is still behind them.
-        self.start_logs.close(&mut self.page);
-        true
+        if let Some(card) = session.lesson()
+            && !card.lesson.script.beats.is_empty()
+        {
+            context.range.last = context.range.last.min(card.lesson.script.beats.len());
+            context.step = Some(card.place + 1);
+            context.is_on_side_road = card.fork.is_some();
+        }
+        Some(context)
     }
 
-    fn go_on_in_lecture(&mut self) {
-        if self.step_at_impossible_logs(true) {
-            return;
+    fn go_to_last_step(&mut self) {
+        let Some(LectureContext { range, step, .. }) = self.lecture_context() else { return };
+        if step.is_some() {
+            self.page.act(Action::Lesson(LessonStep::To(range.last.max(range.first) - 1)));
+        } else if is_fresh_slide(&self.page) {
+            let last =
+                [SlideStep::Safe, SlideStep::Winners].into_iter().find(|step| *step as usize <= range.last);
+            self.show_slide(last.unwrap_or(SlideStep::Question));
         }
+    }
+
+    pub fn open_next_item(&mut self) {
         let Some(presentation) = &self.lectures.presentation else { return };
         let place = presentation.place;
-        let is_on_detour = presentation.is_on_detour();
-        match presentation.shows {
-            // One more press would skip a moment that the room has not seen.
-            Shows::Opening(_) | Shows::Interrupted => return,
-            Shows::Stage => match self.step_on(self.steps_of_moment(), presentation.trail.began_us) {
-                Stepped::Inside => return,
-                Stepped::ToHistory => return self.show_in_lecture(Shows::Opening(Entrance::History)),
-                Stepped::Out => {}
-            },
-            Shows::Text | Shows::Chart | Shows::ImpossibleLogs | Shows::Refused(_) => {}
-        }
-        // A link in a caption has led away from the middle of a moment.
-        if is_on_detour && let Some(kept) = self.page.activities.came_from() {
+        // A link in a caption has led away from the middle of an item.
+        if presentation.is_on_detour()
+            && let Some(kept) = self.page.activities.came_from()
+        {
             return self.go_back(kept.visit.number);
         }
         if place + 1 == self.lectures.moments().len() {
@@ -366,62 +372,23 @@ impl App {
         self.open_moment(place + 1, Entrance::Beginning);
     }
 
-    fn go_back_in_lecture(&mut self) {
-        if self.step_at_impossible_logs(false) {
-            return;
-        }
+    /// Opens the item before this one. After a detour, or if its run has played, this item opens again first.
+    pub fn open_previous_item(&mut self) {
         let Some(presentation) = &self.lectures.presentation else { return };
         let place = presentation.place;
-        let began_us = presentation.trail.began_us;
-        let is_on_detour = presentation.is_on_detour();
         if presentation.shows == Shows::Stage {
-            if self.step_back(self.steps_of_moment()) {
-                return;
-            }
-            if is_on_detour {
+            if presentation.is_on_detour() {
                 return self.open_moment(place, Entrance::End);
             }
+            let has_played = self.lecture_context().is_some_and(|context| context.has_played);
             // A run that plays by itself would never let the lecturer pass.
             let plays_by_itself = matches!(self.lectures.target(), Some(Ok(target)) if target.start.play);
-            if self.page.is_sandbox() && self.has_played_since(began_us) && !plays_by_itself {
+            if self.page.is_sandbox() && has_played && !plays_by_itself {
                 return self.open_moment(place, Entrance::Beginning);
             }
         }
         if let Some(before) = place.checked_sub(1) {
             self.open_moment(before, Entrance::End);
         }
-    }
-
-    /// Handles a key while a lecture is presented. Returns whether the key does nothing else.
-    pub fn press_in_lecture(&mut self, key: &str) -> bool {
-        let Some(shows) = self.lectures.shows(&self.page) else { return false };
-        let is_covered = *shows != Shows::Stage;
-        let has_logs = *shows == Shows::ImpossibleLogs;
-        // Whatever the lecturer has opened with the mouse, the clicker must not be stuck behind it.
-        if self.page.places.dialog.is_some() || self.start_logs.is_editing() {
-            if !matches!(key, "pagedown" | "pageup") {
-                return false;
-            }
-            self.page.places.open(None);
-            if self.start_logs.is_editing() {
-                self.start_logs.update(StartLogsMsg::Close, &mut self.page);
-            }
-            return true;
-        }
-        // In a level, one press too many on the keyboard must not give the answer away.
-        let is_turn = !is_covered && matches!(self.page.session.you_card(), Some(YouCard::Turn(_)));
-        match key {
-            "pagedown" | "arrowright" => self.go_on_in_lecture(),
-            "n" | "enter" if !is_turn => self.go_on_in_lecture(),
-            " " if is_covered => self.go_on_in_lecture(),
-            "pageup" | "arrowleft" => self.go_back_in_lecture(),
-            "b" if !is_covered && self.page.session.has_lesson() => self.go_back_in_lecture(),
-            "escape" | "p" if is_covered => self.present(false),
-            "?" | "search" => return false,
-            "g" | "u" | "s" if has_logs => return false,
-            // The other keys would change a run that the room does not see.
-            _ => return is_covered,
-        }
-        true
     }
 }

@@ -3,12 +3,11 @@
 use recraft_words::t;
 
 use crate::features::introductions::STORIES;
-use crate::features::lessons::{course, keys};
+use crate::features::lessons::course;
 use crate::features::tasks::handed_in;
 use crate::msg::{Dialog, LessonsMsg};
 use crate::page::Page;
 use crate::page::library::{Loading, scenarios, unknown};
-use crate::session::{Action, LessonStep};
 
 use super::App;
 
@@ -113,27 +112,5 @@ impl App {
         } else {
             Err(t!("This link asks for a scenario that is not in the library. “More scenarios…” lists the ones that are.").into())
         }
-    }
-
-    /// Handles a key on the card of a lesson or a question. Returns whether the key does anything.
-    pub fn press_on_card(&mut self, key: &str) -> bool {
-        let Some(card) = &self.panels.lesson else { return false };
-        let Some(step) = keys::step(key, card) else { return keys::is_part_of_answer(key, card) };
-        let page = &mut self.page;
-        let goes_on = step == LessonStep::Next && !card.left;
-        let is_explained = page.activity().question().is_some() && !card.asks() && !card.moving;
-        let is_over = card.place >= card.lesson.script.beats.len();
-        if goes_on && is_explained {
-            self.practice.ask(None, page, self.hand_in.works());
-        } else if goes_on && self.course.ending.is_some() {
-            self.carry_out_or_wait(LessonsMsg::Continue);
-        } else if goes_on && is_over {
-            if let Some(next) = self.course.next(page) {
-                self.course.begin(next.name(), page, self.hand_in.works());
-            }
-        } else {
-            page.act(Action::Lesson(step));
-        }
-        true
     }
 }

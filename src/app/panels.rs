@@ -18,10 +18,11 @@ use crate::msg::Tab;
 use crate::session::acts::Act;
 use crate::session::draft::Planned;
 use crate::session::feed::Feed;
-use crate::session::{LessonCard, MoveCard, Playback, Session, TaskCard, YouCard};
+use crate::session::{LessonCard, MoveCard, Playback, ReaderState, Session, TaskCard, YouCard};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Panels {
+    pub state: ReaderState,
     pub playback: Playback,
     pub now: Now,
     pub offers: Option<Offers>,
@@ -48,6 +49,7 @@ impl Panels {
         let session = &*session;
         let offers = Offers::of(session);
         Self {
+            state: session.reader_state(),
             playback: session.playback().clone(),
             now: session.headline(),
             feed: session.feed().clone(),

@@ -8,6 +8,7 @@ use crate::features::you;
 use crate::msg::{PresenterPanel, Tab};
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
+use crate::session::Guide;
 
 use super::App;
 use super::dock::tab_on;
@@ -49,12 +50,8 @@ impl App {
         let tab = self.open_tab();
         let next = Panels::of(&mut self.page.session, &self.page.activities, tab);
         you::card::move_focus(self.panels.you.as_ref(), next.you.as_ref(), &mut self.page);
-        if let (Some(before), Some(now)) = (&self.panels.lesson, &next.lesson)
-            && before.moving
-            && !now.moving
-            && now.place != before.place
-        {
-            crate::browser::ignore_late_presses();
+        if let (Some(before), Some(now)) = (&self.panels.lesson, &next.lesson) {
+            self.card_changes.note(before, now);
         }
         let presses = |panels: &Panels| panels.your_move.as_ref().map_or(0, |card| card.presses.len());
         let has_lost_target = presses(&next) < presses(&self.panels) && is_target_focused();
@@ -71,8 +68,7 @@ impl App {
     /// One voice at a time: a lesson and the first screen speak for themselves.
     fn narrate(&mut self) {
         let lines = &self.panels.feed.lines;
-        let is_on_script = self.panels.lesson.as_ref().is_some_and(|card| !card.left);
-        if is_on_script || self.panels.you.is_some() || self.page.is_first_screen() {
+        if matches!(self.guide(), Guide::Script | Guide::Node) || self.page.is_first_screen() {
             self.page.narrator.skip(lines);
         } else if !self.page.playback().is_moving() && std::mem::take(&mut self.page.has_travelled) {
             self.page.narrator.arrive(lines);

@@ -26,6 +26,7 @@ use crate::session::link::{Start, parse};
 use crate::session::{Action, LessonStep, Session, measure};
 
 use super::frame::Clock;
+use super::input::CardChanges;
 use super::panels::Panels;
 use super::{App, doors, keys};
 
@@ -79,6 +80,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     let mut app = App {
         student,
         panels,
+        card_changes: CardChanges::NONE,
         clock: Clock::new(Stopwatch::new(start.measure)),
         stage: Default::default(),
         diagram: Default::default(),

@@ -146,13 +146,17 @@ pub fn focus_sibling(event: &Event, onward: bool) {
     }
 }
 
-/// Returns whether a button inside this element has the keyboard focus.
-pub fn press_focused_button(id: &str) -> bool {
-    let Some((mut buttons, Some(place))) = buttons_in(id) else { return false };
+/// Whether a button inside this element has the keyboard focus.
+pub fn has_focused_button(id: &str) -> bool {
+    matches!(buttons_in(id), Some((_, Some(_))))
+}
+
+/// Presses the button inside this element that has the keyboard focus.
+pub fn press_focused_button(id: &str) {
+    let Some((mut buttons, Some(place))) = buttons_in(id) else { return };
     let button = buttons.swap_remove(place);
     // The click sends a message, and the page is still handling the key.
     Timeout::new(0, move || button.click()).forget();
-    true
 }
 
 /// Opens the browser's dialog for printing.

@@ -6,6 +6,7 @@
 #![cfg_attr(test, expect(dead_code, reason = "native tests replace some adapters"))]
 
 mod address;
+mod arrival_mark;
 mod canvas;
 mod clipboard;
 mod composition;
@@ -18,7 +19,6 @@ mod frame;
 mod hand_ins;
 mod host;
 mod keys;
-mod late_press;
 mod listen;
 mod media;
 mod memory;
@@ -39,21 +39,21 @@ mod words;
 mod worker;
 
 pub use address::{Home, address, fragment, home, is_framed, on_entry, on_fragment, on_leave, whole_lab};
+pub use arrival_mark::mark_arrival;
 pub use clipboard::{copy, copy_from};
 pub use composition::{protect_composition, text_in_composition};
 pub use compression::Way;
 pub use dom::{
-    capture, click_link, focus, focus_next_button, focus_sibling, focused_id, height_below, mark_ready,
-    mount, part_of_width, press_focused_button, print, scroll_to_start, set_theme, set_title, set_variable,
-    show, show_choice, show_within, take_choice, take_place_of_film, take_time_of_film, text_of_field, title,
-    value_of,
+    capture, click_link, focus, focus_next_button, focus_sibling, focused_id, has_focused_button,
+    height_below, mark_ready, mount, part_of_width, press_focused_button, print, scroll_to_start, set_theme,
+    set_title, set_variable, show, show_choice, show_within, take_choice, take_place_of_film,
+    take_time_of_film, text_of_field, title, value_of,
 };
 pub use files::{Given, on_drop, take_files};
 pub use focus::FocusKeeper;
 pub use hand_ins::unpack_hand_ins;
 pub use host::{Host, Peer, is_origin};
 pub use keys::{KeyPress, on_key};
-pub use late_press::ignore_late_presses;
 pub use listen::Listener;
 pub use media::on_print;
 pub use memory::held;

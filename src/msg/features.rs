@@ -93,8 +93,6 @@ pub enum PresentationMsg {
     Linked(String),
     /// Present the moment at this place.
     At(usize),
-    Next,
-    Back,
 }
 
 /// What the reader does with the ending of a chapter.

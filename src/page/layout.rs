@@ -29,16 +29,6 @@ impl Page {
         self.has_run() && !self.is_first_screen() && !self.session.has_lesson() && !self.session.has_task()
     }
 
-    /// Whether a story, a lesson or a level is on the stage.
-    pub fn tells_story(&self) -> bool {
-        self.has_run() && self.session.has_lesson() && !self.session.has_task()
-    }
-
-    /// Whether the picture and its card are all that the reader needs: in a story, and in a task without forms.
-    pub fn is_calm_story(&self) -> bool {
-        self.tells_story() || (self.has_run() && self.session.is_task_by_hand())
-    }
-
     /// Whether a press on the stage is a move. With all panels, it selects, and only the targets make moves.
     pub fn takes_presses(&self) -> bool {
         self.has_run() && (!self.places.panels || self.is_first_screen()) && self.session.takes_presses()
@@ -47,9 +37,7 @@ impl Page {
     /// Whether the page consists of the picture and a caption below it. Embedded labs and the presenter view have their own
     /// layouts.
     pub fn has_caption_below(&self) -> bool {
-        let session = &self.session;
-        let has_card = session.has_lesson() || session.has_task() || session.has_chosen_node();
-        self.has_run() && has_card && self.is_whole_page() && !self.has_task_beside()
+        self.session.guide().has_card() && self.is_whole_page() && !self.has_task_beside()
     }
 
     /// Whether the card of a task is in a column. An open view, such as the editor of rules, needs the room below the picture.

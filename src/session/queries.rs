@@ -66,11 +66,6 @@ impl Session {
         self.world().partition().is_some() || self.world().cut_links().next().is_some()
     }
 
-    /// Whether the headline tells the run. Lessons, tasks and levels have their own texts.
-    pub fn has_headline(&self) -> bool {
-        !self.has_lesson() && self.task.is_none() && self.you().is_none()
-    }
-
     pub fn headline(&self) -> Now {
         Now::diagnosed(self.world(), &self.record.diagnosis, self.selected_cluster())
     }

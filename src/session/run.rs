@@ -224,7 +224,7 @@ impl Session {
     /// Updates what only the panels need.
     pub fn refresh(&mut self) {
         self.record.refresh(&self.history);
-        if !self.has_headline() {
+        if self.guide().has_card() {
             // Advice would give away the answer of a question or a task.
             self.record.diagnosis = Diagnosis::default();
         } else if !self.record.diagnosis.holds_for(self.world()) {

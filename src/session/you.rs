@@ -258,15 +258,6 @@ impl Session {
         Some(YouCard::Waiting { node, plays: self.playback.is_playing() })
     }
 
-    /// Whether captions lead the reader. A wrong answer in a level changes the run, but the level goes on leading.
-    pub fn follows_script(&self) -> bool {
-        let Some(card) = self.lesson() else { return false };
-        if card.lesson.script.beats.is_empty() || self.has_task() || self.has_chosen_node() {
-            return false;
-        }
-        !card.left || self.shown_choice().is_some()
-    }
-
     /// The index of the committed entry that the shown answer costs.
     pub fn overwritten_index(&self) -> Option<Index> {
         Some(self.shown_choice()?.harm()?.overwritten.as_ref()?.index)

@@ -6,6 +6,7 @@ use recraft_words::punctuation::with_brackets;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
+use crate::input::{Intent, Source};
 use crate::msg::Msg;
 use crate::session::acts::Act;
 use crate::session::{Action, Selection};
@@ -22,6 +23,11 @@ pub fn press(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
 /// Sends this action to the session when the button is pressed.
 pub fn act(on: &Callback<Msg>, action: Action) -> Callback<MouseEvent> {
     press(on, Msg::Act(action))
+}
+
+/// Sends this intent when the button is pressed.
+pub fn intend(on: &Callback<Msg>, intent: Intent) -> Callback<MouseEvent> {
+    press(on, Msg::Input(intent, Source::Button))
 }
 
 /// The button of an act.

@@ -5,10 +5,12 @@
 
 use recraft_script::moves::Challenge;
 
+use crate::app::App;
 use crate::features::lessons::card::pages;
+use crate::input::{Intent, Source};
 use crate::page::Page;
 use crate::page::library::Loading;
-use crate::session::{Action, LessonCard, LessonStep, Outcome};
+use crate::session::{LessonCard, Outcome};
 
 /// The most presses from one position to the next: one returns to the script, one goes on, and the others shorten the way.
 const PRESSES_MAX: usize = 6;
@@ -53,32 +55,38 @@ impl Position {
     }
 }
 
-/// Goes to a position. The last step forward plays, as after “Next”. The way back is a jump.
-pub fn go_to_position(page: &mut Page, wanted: usize) {
-    let Some(from) = Position::of(page) else { return };
-    let now = |page: &Page| Position::of(page).unwrap_or_default().now;
-    let presses = 0..PRESSES_MAX * (from.last + 1);
-    let goes_back = wanted < from.now;
-    let go_back = |page: &mut Page| {
-        for _ in presses.clone() {
-            if now(page) <= wanted {
+impl App {
+    /// Goes to a position. The last step forward plays, as after “Next”. The way back is a jump.
+    pub(super) fn go_to_position(&mut self, wanted: usize) {
+        let Some(from) = Position::of(&self.page) else { return };
+        let presses_max = PRESSES_MAX * (from.last + 1);
+        let goes_back = wanted < from.now;
+        self.go_back_to_position(wanted, presses_max);
+        // “Back” leaves out side roads and solutions, so the way back can also need steps forward.
+        for _ in 0..presses_max {
+            let must_arrive = goes_back && is_on_its_way(&self.page);
+            if self.position() >= wanted && !must_arrive {
                 break;
             }
-            page.act_exactly(Action::Lesson(LessonStep::Back));
+            self.input(Intent::Forward, Source::Deck);
         }
-    };
-    go_back(page);
-    // “Back” leaves out side roads and solutions, so the way back can also need steps forward.
-    for _ in presses.clone() {
-        let must_arrive = goes_back && is_on_its_way(page);
-        if now(page) >= wanted && !must_arrive {
-            break;
+        if goes_back {
+            // A solution that cannot be played has no position. It must not block the way back.
+            self.go_back_to_position(wanted, presses_max);
         }
-        page.act(Action::Lesson(LessonStep::Next));
     }
-    if goes_back {
-        // A solution that cannot be played has no position. It must not block the way back.
-        go_back(page);
+
+    fn go_back_to_position(&mut self, wanted: usize, presses_max: usize) {
+        for _ in 0..presses_max {
+            if self.position() <= wanted {
+                break;
+            }
+            self.input(Intent::Back, Source::Deck);
+        }
+    }
+
+    fn position(&self) -> usize {
+        Position::of(&self.page).unwrap_or_default().now
     }
 }
 

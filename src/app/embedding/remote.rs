@@ -11,6 +11,7 @@ use crate::browser::{self, Fields, Peer, Value};
 use crate::features::sharing::LinkOutcome;
 use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::NewLink;
+use crate::input::Source;
 use crate::msg::{Msg, StartAt, Waits};
 use crate::page::embed::Embed;
 use crate::page::library::{self, Loading};
@@ -18,7 +19,7 @@ use crate::session::{Action, LessonStep, Travel};
 use crate::work::{News, Sent, WorkFailure};
 
 use super::api::{HostRequest, Level, Read, Refusal, What, last_seq, reachable, read, state};
-use super::position::{Position, go_to_position};
+use super::position::Position;
 
 /// So many requests can wait for the course.
 const HELD_MAX: usize = 200;
@@ -201,7 +202,7 @@ impl App {
             HostRequest::Position(wanted) if wanted > Position::of(&self.page).unwrap_or_default().last => {
                 return Err(Refusal::new("too-far", t!("This run has fewer captions.")));
             }
-            HostRequest::Position(wanted) => go_to_position(&mut self.page, wanted),
+            HostRequest::Position(wanted) => self.go_to_position(wanted),
             HostRequest::Act(action) => self.attempt(action)?,
             HostRequest::Events(level) => self.subscribe(&waits.peer, level),
             HostRequest::SetTheme(theme) => self.page.device.show_theme(theme),
@@ -242,7 +243,7 @@ impl App {
     }
 
     fn attempt(&mut self, action: Action) -> Result<(), Refusal> {
-        self.page.act_exactly(action);
+        self.input(action.into(), Source::Host);
         self.page.complaint().map_or(Ok(()), |complaint| Err(Refusal::impossible(complaint)))
     }
 

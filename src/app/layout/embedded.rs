@@ -32,7 +32,7 @@ impl App {
                     .child(self.notes())
                     .child(
                         self.work("main")
-                            .child((!self.is_telling()).then(|| self.title_or_now()))
+                            .child((!self.guide().has_card()).then(|| self.title_or_now()))
                             .child(div("stage-area").child(self.stage()))
                             .child(self.card())
                             .child((!self.page.is_chart_figure()).then(|| self.transport())),

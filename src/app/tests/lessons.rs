@@ -11,6 +11,7 @@ use recraft_scene::view::View;
 use super::suggestions;
 use crate::features::lessons::course::english;
 use crate::features::timeline::model::Timeline;
+use crate::input::{InputContext, Intent, KeyMeaning, meaning_of_key};
 use crate::page::library::scenario;
 use crate::session::Preset;
 use crate::session::{Action, LessonCard, LessonStep, Selection, Session, Travel};
@@ -35,6 +36,13 @@ fn next(session: &mut Session) -> f64 {
         assert!(real_ms < 60_000.0, "it never comes to the next beat");
     }
     real_ms
+}
+
+fn chosen_by(session: &Session, key: &str) -> Option<usize> {
+    match meaning_of_key(key, &InputContext::of(session)) {
+        KeyMeaning::Input(Intent::Choose(index), _) => Some(index),
+        _ => None,
+    }
 }
 
 #[test]
@@ -100,7 +108,7 @@ fn a_question_is_answered_with_the_number_that_the_reader_sees() {
     let (mut numbers, mut texts, mut at_once) = (0, 0, 0);
     while card(&session).place < card(&session).lesson.script.beats.len() {
         let now = card(&session);
-        let chosen = ["1", "2", "3", "5", "a", "b", "c"].map(|key| now.chosen_by(key));
+        let chosen = ["1", "2", "3", "5", "a", "b", "c"].map(|key| chosen_by(&session, key));
         if !now.is_open() {
             assert_eq!(chosen, [None; 7], "nothing is asked");
         } else if now.choices() == ["2", "3", "5"] {
@@ -329,11 +337,10 @@ fn the_letters_of_figure_3_are_on_the_timeline_and_go_to_their_captions() {
 
 /// Plays a lesson up to the side road that breaks a rule, and then to the last page of the side road.
 fn on_side_road(session: &mut Session) -> usize {
-    let next_step = Action::Lesson(LessonStep::Next);
-    while session.side_road_of(&next_step).is_none_or(|name| name == "why-a-leader-is-busy") {
+    while session.side_road_ahead().is_none_or(|name| name == "why-a-leader-is-busy") {
         next(session);
     }
-    let (place, name) = (card(session).place, session.side_road_of(&next_step).unwrap());
+    let (place, name) = (card(session).place, session.side_road_ahead().unwrap());
     let now_us = session.world().now_us();
     assert!(session.take_side_road(&scenario(&name).unwrap().lesson().script));
     assert_eq!(session.world().now_us(), now_us, "the side road goes on from here");

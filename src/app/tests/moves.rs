@@ -17,9 +17,10 @@ use crate::features::introductions::STORIES;
 use crate::features::sharing::address::OnStage;
 use crate::features::sharing::worksheet::Sheet;
 use crate::features::stage::picture::still;
+use crate::input::{Effect, InputContext, Source, resolve};
 use crate::page::library::scenario;
 use crate::session::{
-    Action, LessonStep, MoveCard, MoveKind, MoveStep, Outcome, Preset, Session, TaskPlayer, Tool,
+    Action, LessonStep, MoveCard, MoveKind, MoveStep, Outcome, Preset, ReaderState, Session, TaskPlayer, Tool,
 };
 
 const CHAPTER: &str = "chapter-1";
@@ -38,7 +39,12 @@ fn at(name: &str, step: usize) -> Session {
 }
 
 fn act(session: &mut Session, action: Action) {
-    session.act(session.as_move(action));
+    match resolve(action.into(), Source::Button, &InputContext::of(session)) {
+        Effect::Act(action) => session.act(action),
+        // These tests stay in the story itself.
+        Effect::TakeSideRoad(_) => session.act(Action::Lesson(LessonStep::Next)),
+        other => assert_eq!(other, Effect::Ignore),
+    }
     assert_eq!(session.complaint(), None);
 }
 
@@ -70,6 +76,10 @@ fn card(session: &Session) -> MoveCard {
 
 fn outcome(session: &Session) -> Option<Outcome> {
     card(session).challenge?.outcome
+}
+
+fn can_show(session: &Session) -> bool {
+    matches!(session.reader_state(), ReaderState::Challenge { can_show: true, .. })
 }
 
 fn is_won(session: &Session) -> bool {
@@ -215,7 +225,7 @@ fn the_split_keeps_the_cut_and_the_and_and_gives_a_hint_for_each_loss() {
     assert!(session.world().settings().mistakes.is_empty());
     step(&mut session, MoveStep::Press(Spot::And));
     watch(&mut session);
-    assert!(is_won(&session) && !card(&session).can_show);
+    assert!(is_won(&session) && !can_show(&session));
 }
 
 #[test]
@@ -287,7 +297,7 @@ fn the_last_step_of_the_five_minutes_is_a_toy_in_which_time_runs_at_once() {
     let mut session = at("raft-in-five-minutes", 12);
     let leader = |session: &Session| session.world().clusters()[0].leader;
     let first = leader(&session).unwrap();
-    assert_eq!((card(&session).kind, card(&session).can_show), (MoveKind::Toy, false));
+    assert_eq!((card(&session).kind, can_show(&session)), (MoveKind::Toy, false));
     press(&mut session, &[first.0]);
     assert!(session.playback().is_moving());
     watch(&mut session);

@@ -23,7 +23,9 @@ use crate::features::you::level::LEVELS;
 use crate::features::you::verdict;
 use crate::msg::Tab;
 use crate::page::library::scenario;
-use crate::session::{Action, Event, HarmSearch, LessonStep, Preset, Session, Travel, YouCard, YouStep};
+use crate::session::{
+    Action, Event, Guide, HarmSearch, LessonStep, Preset, Session, Travel, YouCard, YouStep,
+};
 use crate::ui::names::look;
 
 use super::panels_of;
@@ -103,14 +105,14 @@ fn the_verdict_names_who_lost_the_entry_and_the_stage_lights_them() {
 fn the_scissors_wait_until_the_reader_leaves_the_script() {
     let mut session = game(&levels()[0], 1);
     let turn = next_turn(&mut session).expect("a turn");
-    assert!(session.follows_script());
+    assert_eq!(session.guide(), Guide::Script);
     answer(&mut session, &turn, false);
-    assert!(session.follows_script(), "a wrong answer belongs to the level");
+    assert_eq!(session.guide(), Guide::Script, "a wrong answer belongs to the level");
 
     session.play_lesson(scenario(SPLIT).expect("the story").lesson().clone(), 0);
-    assert!(session.follows_script());
+    assert_eq!(session.guide(), Guide::Script);
     session.act(Action::Do(Command::Crash { node: NodeId(2) }));
-    assert!(!session.follows_script());
+    assert_ne!(session.guide(), Guide::Script);
 }
 
 #[test]

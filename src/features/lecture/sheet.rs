@@ -7,7 +7,8 @@
 
 use recraft_words::{NUMBERS, t};
 
-use crate::msg::{Dialog, Msg, PresentationMsg};
+use crate::input::{Intent, Source};
+use crate::msg::{Dialog, Msg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::icon::Icon;
@@ -84,15 +85,13 @@ pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
         .on_click(press(on, Msg::Open(Some(Dialog::Lecture))))
         .child(span("count").child(t!("{number} of {count}", number = place + 1, count)))
         .child(span("word").child(styled(title, NUMBERS)));
-    let way = |id: &'static str, tip: &'static str, msg| {
-        button("button").id(id).title(tip).on_click(press(on, Msg::Presentation(msg)))
+    let way = |id: &'static str, tip: &'static str, intent| {
+        button("button").id(id).title(tip).on_click(press(on, Msg::Input(intent, Source::Clicker)))
     };
-    let back = way(BACK, t!("Go back (Page Up)"), PresentationMsg::Back)
-        .child(Icon::Backward.draw())
-        .child(t!("Back"));
-    let next = way(NEXT, t!("Continue (Page Down)"), PresentationMsg::Next)
-        .child(t!("Next"))
-        .child(Icon::Forward.draw());
+    let back =
+        way(BACK, t!("Go back (Page Up)"), Intent::Back).child(Icon::Backward.draw()).child(t!("Back"));
+    let next =
+        way(NEXT, t!("Continue (Page Down)"), Intent::Forward).child(t!("Next")).child(Icon::Forward.draw());
     let leave = icon_button(Icon::Shrink, t!("End presenter view"), t!("End presenter view"))
         .id("lecture-leave")
         .on_click(press(on, Msg::Present(false)));

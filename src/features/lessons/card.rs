@@ -14,8 +14,7 @@
 
 use recraft_history::lesson::{Link, Says, with_node_names};
 use recraft_scene::view::target_of;
-use recraft_script::lesson::{pages_before, word_for_next};
-use recraft_script::library::Entry;
+use recraft_script::lesson::pages_before;
 use recraft_telling::words::lists::without_repeats;
 use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t};
@@ -26,42 +25,21 @@ use crate::features::introductions;
 use crate::features::moves::card as moves;
 use crate::features::presenter::hands::Hands;
 use crate::features::you::level;
+use crate::input::{Destination, Effect, Intent};
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::page::Page;
 use crate::page::library::scenario;
-use crate::page::opening::FORWARD;
-use crate::session::{Action, LessonCard, LessonStep, MoveCard, MoveKind, MoveStep};
+use crate::session::{Action, LessonCard, LessonStep, MoveCard, ReaderState};
 use crate::ui::caption::{Addition, Close, Heading, Progress};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::{Names, styled};
 use crate::ui::notice::way_home;
-use crate::ui::press::{act, icon_button, press};
-use crate::ui::rows::{Room, Rows, Ways, are_short};
+use crate::ui::press::{act, icon_button, intend, press};
+use crate::ui::rows::{Room, Rows, are_short};
 
 use super::course::{is_on_path, stop_of};
-
-/// What the button at the end of a lesson does.
-#[derive(Clone, Copy)]
-pub enum After<'a> {
-    Next(&'a Entry),
-    /// Open the map.
-    Map,
-    Scenarios,
-    /// Ask the next practice question.
-    Question,
-    /// Close the captions, so that the reader goes on with the run.
-    TryIt,
-    /// Start again, because an embedded scenario has nothing after it.
-    Again,
-}
-
-impl After<'_> {
-    /// On the path, the main button leads to the next stop, and a task is optional.
-    const fn is_on_path(self) -> bool {
-        matches!(self, Self::Next(_))
-    }
-}
+use super::ways::{try_it, ways};
 
 /// The task that follows a lesson.
 pub struct NowYou {
@@ -75,6 +53,9 @@ pub struct NowYou {
 #[derive(Clone, Copy)]
 pub struct Around<'a> {
     pub activity: &'a Activity,
+    pub state: ReaderState,
+    /// What the main button does.
+    pub forward: &'a Effect,
     /// Whether the end leads back to the user's own run.
     pub offers_own_run: bool,
     /// Whether the end offers to hand in the answers.
@@ -129,7 +110,7 @@ pub fn heading(card: &LessonCard, page: &Page) -> Heading {
 pub fn lesson(
     card: &LessonCard,
     heading: Html,
-    after: After<'_>,
+    after: &Destination,
     links: &[(Link, String)],
     addition: Addition,
     task: Option<NowYou>,
@@ -192,9 +173,9 @@ fn meanwhile(card: &LessonCard, activity: &Activity, now: &str) -> Option<Elemen
 }
 
 /// The buttons that lead out of the lesson.
-fn other_ways(card: &LessonCard, after: After<'_>, around: Around<'_>) -> Element {
+fn other_ways(card: &LessonCard, after: &Destination, around: Around<'_>) -> Element {
     let on = around.names.on;
-    let takes_answers = around.activity.takes_answers(card) && !matches!(after, After::Again);
+    let takes_answers = around.activity.takes_answers(card) && !matches!(after, Destination::Beginning);
     let hands_in = around.hands_in && card.is_over() && takes_answers;
     fragment()
         .child(around.way_back.map(|kept| {
@@ -205,8 +186,8 @@ fn other_ways(card: &LessonCard, after: After<'_>, around: Around<'_>) -> Elemen
                 .child(t!("Back to “{title}”", title = kept.run.title()))
         }))
         .child(
-            (card.is_over() && after.is_on_path() && around.activity.is_scenario())
-                .then(|| try_it("button", on)),
+            (card.is_over() && after.is_stop() && around.activity.is_scenario())
+                .then(|| try_it(button("button")).on_click(act(on, Action::Lesson(LessonStep::Close)))),
         )
         .child(hands_in.then(|| hand_in(on)))
         .child((around.offers_own_run && card.is_over()).then(|| way_home(on)))
@@ -244,12 +225,12 @@ fn see(links: &[(Link, String)], on: &Callback<Msg>) -> Html {
     el("ul").class("see").label(t!("See also")).children(links.iter().enumerate().map(one)).into()
 }
 
-fn now_you(task: NowYou, after: After<'_>, on: &Callback<Msg>, names: &NodeNames) -> Html {
+fn now_you(task: NowYou, after: &Destination, on: &Callback<Msg>, names: &NodeNames) -> Html {
     div("now-you")
         .child(p("caption-text").child(el("strong").child(t!("Now you: "))).child(styled(&task.text, names)))
         .child(
             button("button")
-                .class_if("primary", !after.is_on_path())
+                .class_if("primary", !after.is_stop())
                 .id("lesson-task")
                 .on_click(press(on, task.begin))
                 .child(t!("Start the task"))
@@ -258,7 +239,13 @@ fn now_you(task: NowYou, after: After<'_>, on: &Callback<Msg>, names: &NodeNames
         .into()
 }
 
-fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool, names: Names<'_>) -> Html {
+fn says(
+    card: &LessonCard,
+    activity: &Activity,
+    after: &Destination,
+    has_task: bool,
+    names: Names<'_>,
+) -> Html {
     if card.left {
         return fragment()
             .child(p("caption-text").child(t!("You are exploring on your own.")))
@@ -302,9 +289,9 @@ fn says(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
 }
 
 /// The title above the first caption of an embedded scenario. Elsewhere, the header has it.
-fn title<'a>(card: &'a LessonCard, after: After<'_>) -> Option<&'a String> {
+fn title<'a>(card: &'a LessonCard, after: &Destination) -> Option<&'a String> {
     Some(&card.lesson.title)
-        .filter(|title| card.place == 0 && matches!(after, After::Again) && !title.is_empty())
+        .filter(|title| card.place == 0 && matches!(after, Destination::Beginning) && !title.is_empty())
 }
 
 /// Tells screen readers what `showing` lights besides the names in the caption.
@@ -342,7 +329,13 @@ fn verdict(card: &LessonCard, right: &str, names: &NodeNames) -> Html {
     }
 }
 
-fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool, names: &NodeNames) -> Html {
+fn over(
+    card: &LessonCard,
+    activity: &Activity,
+    after: &Destination,
+    has_task: bool,
+    names: &NodeNames,
+) -> Html {
     let lesson = &card.lesson;
     let last = match lesson.script.beats.last().map(|beat| &beat.says) {
         Some(Says::Caption { text, .. } | Says::Answer { because: Some(text), .. }) => Some(text),
@@ -350,13 +343,13 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
     };
     let end = match last {
         // In another page, the author's last sentence stays.
-        Some(last) if matches!(after, After::Again) => p("caption-text").child(styled(last, names)),
+        Some(last) if matches!(after, Destination::Beginning) => p("caption-text").child(styled(last, names)),
         _ if lesson.script.beats.is_empty() => {
             p("caption-text").child(t!("This scenario has no captions. Press Play to run it."))
         }
         _ if lesson.script.is_level() => p("asks").child(t!("You have finished this level.")),
         // The chapter goes on, so this is no end for the reader.
-        _ if introductions::has(activity) && after.is_on_path() && !lesson.learned.is_empty() => fragment(),
+        _ if introductions::has(activity) && after.is_stop() && !lesson.learned.is_empty() => fragment(),
         _ if introductions::has(activity) => p("asks").child(t!("This is the end of the story.")),
         _ if activity.is_scenario() => p("asks").child(t!("This is the end of the scenario.")),
         _ => p("asks").child(t!("You have finished this lesson.")),
@@ -371,12 +364,13 @@ fn over(card: &LessonCard, activity: &Activity, after: After<'_>, has_task: bool
             )
         }))
         .child(
-            (!has_task && !lesson.script.is_level() && !matches!(after, After::Again | After::TryIt)).then(
-                || {
-                    p("aside")
-                        .child(t!("Now try it yourself: crash a node, cut the network, and go back in time."))
-                },
-            ),
+            (!has_task
+                && !lesson.script.is_level()
+                && !matches!(after, Destination::Beginning | Destination::FreeRun))
+            .then(|| {
+                p("aside")
+                    .child(t!("Now try it yourself: crash a node, cut the network, and go back in time."))
+            }),
         )
         .into()
 }
@@ -404,7 +398,7 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>, names: 
                     .attr("aria-keyshortcuts", card.key_of(place).map(String::from))
                     .truth("aria-pressed", card.chosen == Some(place))
                     .attr("disabled", is_right.is_some() || card.moving)
-                    .on_click(act(on, Action::Lesson(LessonStep::Choose(place))))
+                    .on_click(intend(on, Intent::Choose(place)))
                     .child(el("span").child(styled(text, names)))
                     .child((is_right == Some(true)).then(|| Icon::Check.draw()))
                     .child(key.map(|key| el("kbd").attr("aria-hidden", "true").child(key))),
@@ -418,118 +412,4 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>, names: 
         .label(t!("Answers"))
         .children(choices.iter().enumerate().map(one))
         .into()
-}
-
-/// The author's name for the button that goes on.
-fn own_word(card: &LessonCard) -> Option<&str> {
-    if let Some((_, button)) = card.side_road() {
-        return Some(button);
-    }
-    if card.left {
-        return None;
-    }
-    card.lesson.script.beats.get(card.place)?.button()
-}
-
-/// The name of the button that goes on.
-fn next_word(card: &LessonCard, has_gone_wrong: bool) -> &str {
-    if let Some(word) = own_word(card) {
-        return word;
-    }
-    if !card.ends_side_road() {
-        return word_for_next(&card.lesson, card.place);
-    }
-    if has_gone_wrong { t!("Go back, and do it right") } else { t!("Return to the story") }
-}
-
-/// The button with which the reader goes on with the run, without captions.
-fn try_it(class: &'static str, on: &Callback<Msg>) -> Element {
-    button(class)
-        .id("try-it")
-        .title(t!("Close the captions, and go on with this run"))
-        .on_click(act(on, Action::Lesson(LessonStep::Close)))
-        .child(t!("Try it yourself"))
-}
-
-/// The word on the main button, and its tip.
-fn main_words<'a>(card: &'a LessonCard, is_over: bool, around: Around<'_>) -> (&'a str, &'static str) {
-    let has_gone_wrong = around.names.session.world().checks().first_violation().is_some();
-    if card.left {
-        let is_scenario = around.activity.is_scenario();
-        let back = if is_scenario { t!("Back to the scenario") } else { t!("Back to the lesson") };
-        return (back, t!("Go back to where you stopped (Enter)"));
-    }
-    match around.your_move {
-        Some(shown) if shown.shows_solution && shown.runs => {
-            (t!("Skip"), t!("Skip to the end of this step (N)"))
-        }
-        Some(open) if open.kind == MoveKind::Guided => {
-            (own_word(card).unwrap_or(t!("Show me")), t!("Let the lab make this move (N)"))
-        }
-        Some(open) if open.can_show => (t!("Show me"), t!("Let the lab show a solution (N)")),
-        // The next command of the script has nothing to do with the attempt.
-        Some(_) => (own_word(card).unwrap_or(t!("Continue")), t!("Continue (N)")),
-        None if card.moving && !is_over => (t!("Skip"), t!("Skip to the end of this step (N)")),
-        None if card.answers_at_once() => (t!("See the answer"), t!("See which answer is right (R)")),
-        None if card.asks() => (t!("See what happens"), t!("Let the run show the answer (R)")),
-        None => (next_word(card, has_gone_wrong), t!("Continue (N)")),
-    }
-}
-
-fn ways(card: &LessonCard, after: After<'_>, has_task: bool, around: Around<'_>) -> Ways {
-    let Around { names: Names { session, on, .. }, your_move, .. } = around;
-    // Until the reader has made their move, the main button is not the best thing to press.
-    let waits_for_move = your_move.is_some_and(|open| open.can_show);
-    // In a figure, the last caption stays at the end. So “Next” would change nothing there.
-    let is_last_of_figure = matches!(after, After::Again) && card.has_nothing_more() && !waits_for_move;
-    let over = card.is_over() || is_last_of_figure;
-    let undecided = card.asks() && !card.choices().is_empty() && card.chosen.is_none();
-    let (word, title) = main_words(card, over, around);
-    let is_primary = !(undecided || waits_for_move || over && has_task && !after.is_on_path());
-    let way = || button("button way").class_if("primary", is_primary).id(FORWARD);
-    let next = act(on, Action::Lesson(LessonStep::Next));
-    // “Next question” comes by itself, and a late click on “Skip” in the same place would lose the explanation.
-    if matches!(after, After::Question) && card.moving {
-        let skip =
-            button("button quiet").id("lesson-skip").title(title).on_click(next).child(word.to_owned());
-        return Ways {
-            small: vec![skip],
-            main: Some(way().attr("aria-disabled", "true").child(t!("Next question"))),
-        };
-    }
-    let main = match after {
-        After::Question if !card.left && !card.asks() => way()
-            .title(t!("Next question (N)"))
-            .on_click(press(on, Msg::Lessons(LessonsMsg::Practise(None))))
-            .child(t!("Next question")),
-        _ if !over => way().title(title).on_click(next).child(with_node_names(word, session.names())),
-        After::Next(next) => way()
-            .title(t!("Continue (Enter)"))
-            .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(next.name().into()))))
-            .child(t!("Next: {lesson}", lesson = next.title())),
-        After::Scenarios => {
-            way().on_click(press(on, Msg::Open(Some(Dialog::Library)))).child(t!("More scenarios…"))
-        }
-        After::TryIt => try_it("button way primary", on),
-        After::Map | After::Question => {
-            way().on_click(press(on, Msg::Open(Some(Dialog::Course)))).child(t!("Open the map"))
-        }
-        After::Again => way().on_click(act(on, Action::Lesson(LessonStep::Again))).child(t!("Start again")),
-    };
-    let mut small = Vec::new();
-    if your_move.is_some_and(|open| open.can_undo) {
-        small.push(moves::small("move-undo", t!("Undo")).on_click(act(on, Action::Move(MoveStep::Undo))));
-    } else if !card.left {
-        // Outside the script, both buttons would lead back to it.
-        small.push(back(card, on));
-    }
-    small.extend(your_move.map(|open| moves::ways_of_lesson(open, on)).unwrap_or_default());
-    Ways { small, main: Some(main) }
-}
-
-fn back(card: &LessonCard, on: &Callback<Msg>) -> Element {
-    moves::small("lesson-back", t!("Back"))
-        .title(t!("Go back (B)"))
-        .attr("disabled", card.place == 0 && card.fork.is_none())
-        .on_click(act(on, Action::Lesson(LessonStep::Back)))
 }

@@ -5,13 +5,13 @@ pub mod course;
 pub mod drawing;
 pub mod ending;
 mod games;
-pub mod keys;
 pub mod map;
 pub mod onward;
 mod progress;
 mod report;
 pub mod room;
 mod standing;
+mod ways;
 mod wins;
 
 use std::rc::Rc;
@@ -62,8 +62,6 @@ pub struct Course {
     pub edition: Option<Edition>,
     /// The view to which the shown caption refers.
     view: Option<Tab>,
-    /// The shown beat, and when it appeared, in milliseconds.
-    shown: (usize, f64),
     /// What other scripts of the page have heard last.
     told: Option<Standing>,
 }
@@ -76,7 +74,6 @@ impl Course {
             games: Merged::stored(),
             wins: Merged::stored(),
             set_work: keep::SET_WORK.text(),
-            shown: (0, f64::NEG_INFINITY),
             ..Self::default()
         };
         course.read_progress();

@@ -11,7 +11,7 @@ use crate::msg::Tab;
 use crate::page::Page;
 use crate::page::library::Loading;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, LessonCard, LessonStep, YouStep};
+use crate::session::LessonCard;
 
 use super::Course;
 use super::course::{is_on_path, stop_of};
@@ -19,10 +19,6 @@ use super::ending::Ending;
 use super::games::Game;
 use super::standing::Standing;
 use super::wins::Win;
-
-/// For this long after the card has changed, clicks on an answer are ignored. They were meant for the Next
-/// button, which was there before.
-const HASTE_MS: f64 = 400.0;
 
 impl Course {
     /// Call this after the events of the activity.
@@ -33,13 +29,11 @@ impl Course {
         if card.as_ref().is_some_and(|card| card.fork.is_some()) {
             return;
         }
-        if let Some(card) = card.as_ref().filter(|card| !card.left) {
-            if self.shown.0 != card.place {
-                self.shown = (card.place, browser::now_ms());
-            }
-            if !self.only_looks_at_level(card, page) {
-                self.note(card.place, card.lesson.script.beats.len(), page);
-            }
+        if let Some(card) = &card
+            && !card.left
+            && !self.only_looks_at_level(card, page)
+        {
+            self.note(card.place, card.lesson.script.beats.len(), page);
         }
         if let Some(card) = &card
             && card.lesson.part == Some(Part::Levels)
@@ -160,11 +154,5 @@ impl Course {
                 page.places.collapsed = true;
             }
         }
-    }
-
-    /// Whether a click comes so soon after the card has changed that it was meant for the previous card.
-    pub fn is_stray_click(&self, action: &Action) -> bool {
-        matches!(action, Action::Lesson(LessonStep::Choose(_)) | Action::You(YouStep::Answer(_)))
-            && browser::now_ms() - self.shown.1 < HASTE_MS
     }
 }

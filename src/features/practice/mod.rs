@@ -208,16 +208,11 @@ impl Practice {
         Some(&quiz.work)
     }
 
-    /// Whether the run must wait for a choice. If so, a notice says it. In a quiz, one press too many would cost a point.
-    pub fn refuse_next_without_choice(&self, page: &mut Page) -> bool {
+    /// Whether the run must wait for a choice. In a quiz, one press too many would cost a point.
+    pub fn needs_choice(&self, page: &Page) -> bool {
         let asked = self.quiz.as_ref().zip(page.activity().question());
         let counts = asked.is_some_and(|(quiz, question)| quiz.waits_for(question));
-        let waits =
-            counts && page.session.lesson().is_some_and(|card| card.is_open() && card.chosen.is_none());
-        if waits {
-            page.complain(t!("This question counts. Choose an answer first."));
-        }
-        waits
+        counts && page.session.lesson().is_some_and(|card| card.is_open() && card.chosen.is_none())
     }
 
     /// The answers to the quiz.

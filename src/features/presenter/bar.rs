@@ -6,7 +6,7 @@ use recraft_sim::command::Command;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::browser::{self, text_of_field};
+use crate::browser::text_of_field;
 use crate::features::offers::model::running;
 use crate::msg::{Dialog, Msg, PresenterPanel, StartLogsMsg};
 use crate::page::Page;
@@ -16,7 +16,7 @@ use crate::ui::element::{Element, button, div, el};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, acting, add_moment_icon, icon_button, layout_button, press, send, unless};
 
-const BAR: &str = "hall";
+pub const BAR: &str = "hall";
 /// The id of the field for a write.
 pub const WRITE: &str = "hall-text";
 /// The bar has this many acts of a node. Their keys and the search have the others.
@@ -107,15 +107,5 @@ fn write_of(typed: &str) -> Msg {
     match parts.map(|(key, value)| (key.trim(), value.trim())).filter(|(key, _)| !key.is_empty()) {
         Some((key, value)) => Msg::Act(Action::Write { key: key.into(), value: value.into(), at: None }),
         None => Msg::Complain(t!("Write a key and a value, such as x = 3.").into()),
-    }
-}
-
-/// A remote control has keys for the next slide, the previous one, and a black screen. Outside a lesson, the first two move
-/// along the bar, and the third presses the button. Returns whether the key is one of them.
-pub fn handle_remote_key(key: &str) -> bool {
-    match key {
-        "pagedown" | "pageup" => browser::focus_next_button(BAR, key == "pagedown"),
-        "b" | "." => browser::press_focused_button(BAR),
-        _ => false,
     }
 }

@@ -7,7 +7,7 @@ use recraft_sim::turn::Answer;
 
 use crate::activity::Activity;
 use crate::features::you::verdict;
-use crate::session::{Choice, LessonCard, Selection, Session, YouCard};
+use crate::session::{Choice, Guide, LessonCard, ReaderState, Selection, Session, YouCard};
 
 /// The cue of the stage at this moment.
 pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {
@@ -17,7 +17,7 @@ pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {
     // The card of the session, not the one in the panels: the panels change only after the picture.
     let mut cue = match session.lesson() {
         Some(card) => of_lesson(&card, session),
-        None if session.is_task_by_hand() => of_task(session),
+        None if session.guide() == Guide::TaskByHand => of_task(session),
         None => return Cue::default(),
     };
     if matches!(theme, Theme::LightContrast | Theme::DarkContrast) {
@@ -47,7 +47,7 @@ fn of_lesson(card: &LessonCard, session: &Session) -> Cue {
     if card.lesson.script.marks == Marks::All {
         cue.dims = false;
     }
-    if session.is_trying() {
+    if matches!(session.reader_state(), ReaderState::Challenge { .. }) {
         // Any node can be pressed, so none steps back.
         cue = Cue { dims: false, named: Vec::new(), ..cue };
         if session.playback().is_moving() || session.presses().iter().any(|press| press.verb == Verb::Drop) {

@@ -4,6 +4,7 @@ use recraft_scene::geometry::Point;
 use recraft_sim::command::Command;
 use recraft_words::t;
 
+use crate::msg::Msg;
 use crate::page::Page;
 use crate::session::Action;
 
@@ -20,6 +21,6 @@ impl Stage {
         // The scissors draw only one line. The next drag moves the stage again.
         self.hand.cutting = false;
         self.motion.keep_line(ends, world.partition().is_none());
-        page.act(Action::Do(Command::Partition { groups }));
+        page.on.emit(Msg::Act(Action::Do(Command::Partition { groups })));
     }
 }

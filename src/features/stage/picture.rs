@@ -16,7 +16,7 @@ use crate::features::moves::targets;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::msg::StageMsg;
 use crate::page::Page;
-use crate::session::Session;
+use crate::session::{ReaderState, Session};
 
 use super::Stage;
 use super::covered::covered;
@@ -90,7 +90,7 @@ impl Stage {
             asks: page.activity().hides_the_answer(&page.session) || self.is_unanswered_slide(page),
             terms: self.shows_terms(page),
             is_puzzle: page.session.is_puzzle(),
-            has_headline: page.session.has_headline()
+            has_headline: !page.session.guide().has_card()
                 && !page.is_first_screen()
                 && page.embedded.as_ref().is_none_or(|embed| embed.shows("caption")),
             large: page.places.presenting,
@@ -99,7 +99,7 @@ impl Stage {
             told: page.session.told_violation(),
             ..View::live(width as f32, height as f32, time)
         };
-        if page.is_calm_story() {
+        if page.session.guide().is_story() {
             view = view.in_story(&page.session.presses());
         }
         if page.is_first_screen() {
@@ -223,7 +223,11 @@ impl Stage {
 
 /// In an attempt, messages need words only if the reader has to choose one.
 fn has_quiet_messages(session: &Session) -> bool {
-    (session.is_trying() || session.is_task_by_hand()) && !aims_at_messages(session)
+    let presses_freely = matches!(
+        session.reader_state(),
+        ReaderState::FirstScreen | ReaderState::Challenge { .. } | ReaderState::Task { is_by_hand: true, .. }
+    );
+    presses_freely && !aims_at_messages(session)
 }
 
 fn aims_at_messages(session: &Session) -> bool {

@@ -137,7 +137,7 @@ impl Stage {
             Gesture::Take(_) => return Some(Change::Nothing),
             _ => MoveStep::Miss,
         };
-        page.act(Action::Move(step));
+        page.on.emit(Msg::Act(Action::Move(step)));
         Some(Change::Run)
     }
 
@@ -247,6 +247,6 @@ fn catch(flight: FlightId, page: &mut Page) -> bool {
     catches
 }
 
-fn give(page: &mut Page, command: Command) {
-    page.act(Action::Do(command));
+fn give(page: &Page, command: Command) {
+    page.on.emit(Msg::Act(Action::Do(command)));
 }

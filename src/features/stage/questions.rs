@@ -28,9 +28,8 @@ impl Answers {
 /// Whether the board has a run that starts with given logs, and nothing guides the reader through it.
 pub fn is_slide(page: &Page) -> bool {
     let session = &page.session;
-    let is_guided = session.has_lesson() || session.has_task() || session.you().is_some();
     let has_board = page.embedded.is_none() && page.layout() != Layout::Ring;
-    has_board && !is_guided && !session.world().setup().stage.is_empty()
+    has_board && !session.guide().has_card() && !session.world().setup().stage.is_empty()
 }
 
 /// Whether nothing has happened on a slide yet, apart from crashes.

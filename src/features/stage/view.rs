@@ -21,7 +21,7 @@ use crate::features::stage::questions::is_slide;
 use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
 use crate::session::draft::Draft;
-use crate::session::{Action, Hold, Selection, Session};
+use crate::session::{Action, Guide, Hold, Selection, Session};
 use crate::ui::element::{Element, button, div, el, fragment, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, acting, carry_out, icon_button, press, send, unless, word_button};
@@ -261,7 +261,7 @@ pub fn tools(stage: &Stage, page: &Page) -> Html {
     let hand = &stage.hand;
     let on = &page.on;
     // The key X picks up the scissors anywhere, and then their button shows it.
-    let has_network_tools = hand.cutting || page.places.panels || !page.session.follows_script();
+    let has_network_tools = hand.cutting || page.places.panels || page.session.guide() != Guide::Script;
     toolbar(t!("Zoom and network tools"), hand, on)
         .child(if has_network_tools { Some(network_tools(hand, page)) } else { None })
         .child(page.embedded.is_none().then(|| {

@@ -17,13 +17,14 @@ use yew::prelude::*;
 
 use crate::activity::{Activity, Asker};
 use crate::features::moves::card as moves;
+use crate::input::Intent;
 use crate::msg::{Dialog, Msg, RulesMsg};
 use crate::session::{Action, MoveCard, TaskCard, TaskStep, Travel};
 use crate::ui::caption::{Close, Heading};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::{Names, styled};
-use crate::ui::press::{act, icon_button, press, unless};
+use crate::ui::press::{act, icon_button, intend, press, unless};
 use crate::ui::rows::{Room, Rows, Ways};
 
 /// What is around the card.
@@ -31,8 +32,8 @@ pub struct Around<'a> {
     pub activity: &'a Activity,
     /// `None` if the task needs forms.
     pub presses: Option<&'a MoveCard>,
-    /// Leads on in the course. `None` for a teacher's own task, and in a figure.
-    pub onward: Option<Msg>,
+    /// Whether the main button leads on in the course. It does not for a teacher's own task, and in a figure.
+    pub leads_on: bool,
     pub names: Names<'a>,
 }
 
@@ -119,7 +120,7 @@ fn what_to_do(card: &TaskCard, around: &Around<'_>) -> Element {
     let has_news = news.is_some();
     let row = fragment().child(div("result").id("task-news").role("status").child(news));
     if card.is_solved || card.shows_replay {
-        let hands_in = activity.student().is_none() && around.onward.is_some();
+        let hands_in = activity.student().is_none() && around.leads_on;
         return row.child(watch()).child(hands_in.then(|| link("task-hand-in", t!("Hand in…"), hand_in())));
     }
     let pips = card.actions_max.map(|limit| moves::pips(card.actions.len(), limit));
@@ -218,14 +219,14 @@ fn ways(card: &TaskCard, around: &Around<'_>) -> Ways {
         small.push(moves::run(presses, card.faults.first().map(String::as_str), on));
     }
     let main = button("button way").class_if("primary", is_done);
-    let main = match (&around.onward, around.activity.student()) {
+    let main = match (around.leads_on, around.activity.student()) {
         (_, Some(_)) => None,
         // It reveals nothing, because the task can be graded.
-        (Some(onward), None) => {
+        (true, None) => {
             let word = if is_done || card.has_solution { t!("Continue") } else { t!("Skip") };
-            Some(main.id("task-next").on_click(press(on, onward.clone())).child(word))
+            Some(main.id("task-next").on_click(intend(on, Intent::Forward)).child(word))
         }
-        (None, None) => Some(main.id("task-hand-in").on_click(press(on, hand_in())).child(t!("Hand in…"))),
+        (false, None) => Some(main.id("task-hand-in").on_click(press(on, hand_in())).child(t!("Hand in…"))),
     };
     Ways { small, main }
 }

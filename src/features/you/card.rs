@@ -8,7 +8,7 @@
 use std::mem::discriminant;
 
 use recraft_protocol::types::NodeId;
-use recraft_sim::turn::{Answer, Turn};
+use recraft_sim::turn::Turn;
 use recraft_telling::words::turn as words;
 use recraft_words::{NUMBERS, NodeNames, t};
 use yew::prelude::*;
@@ -16,14 +16,15 @@ use yew::prelude::*;
 use crate::browser::focused_id;
 use crate::features::moves::card::small;
 use crate::features::presenter::hands::Hands;
+use crate::input::{Effect, Intent};
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, HarmSearch, LessonCard, LessonStep, YouCard, YouStep};
+use crate::session::{Action, HarmSearch, LessonCard, YouCard, YouStep, key_at_turn};
 use crate::ui::caption::{Close, Heading};
 use crate::ui::element::{Element, button, div, el, fragment, p, section};
 use crate::ui::names::{Names, Words};
-use crate::ui::press::act;
+use crate::ui::press::{act, intend};
 use crate::ui::rows::{Room, Rows, Ways};
 
 use super::verdict::verdict;
@@ -44,6 +45,7 @@ pub fn card(
     level: Option<&LessonCard>,
     heading: Html,
     steps: Vec<Room>,
+    forward: &Effect,
     hands: &Hands,
     page: &Page,
 ) -> Element {
@@ -73,7 +75,7 @@ pub fn card(
     };
     let words = div("says").id(SAYS).attr("tabindex", "-1").attr("aria-live", "polite").child(says);
     let level = if page.session.has_chosen_node() { None } else { level };
-    let rows = Rows { steps, words, act, ways: ways(card, level, presenting, on) };
+    let rows = Rows { steps, words, act, ways: ways(card, level, forward, on) };
     section("lesson you")
         .id("you")
         .label(t!("You are a node"))
@@ -122,28 +124,17 @@ fn question(turn: &Turn, names: Names<'_>) -> Element {
         .child(names.paragraph(&Words::plain(words::question(turn, NUMBERS))).class("question"))
 }
 
-/// The key of an answer: the index that it names, or else its place.
-fn key_of(answers: &[Answer], place: usize) -> Option<char> {
-    // The last index is the largest. If it has several digits, all answers have their places as keys.
-    let indexes_are_keys = !matches!(answers.last(), Some(Answer::Keep(10..)));
-    let number = match *answers.get(place)? {
-        Answer::Keep(index) if indexes_are_keys => index as u32,
-        _ => place as u32 + 1,
-    };
-    char::from_digit(number, 10)
-}
-
 /// `counted` is the level for which the raised hands are shown.
 fn choices(turn: &Turn, counted: Option<&LessonCard>, hands: &Hands, names: Names<'_>) -> Element {
     let on = names.on;
     let answers = turn.answers();
     let mut list = el("ol").class("choices short").label(t!("Answers"));
     for (place, answer) in answers.iter().enumerate() {
-        let key = key_of(&answers, place).map(String::from);
+        let key = key_at_turn(&answers, place).map(String::from);
         let choice = button("choice")
             .attr("data-choice", place.to_string())
             .attr("aria-keyshortcuts", key.clone())
-            .on_click(act(on, Action::You(YouStep::Answer(place))))
+            .on_click(intend(on, Intent::Choose(place)))
             .child(el("span").child(words::label(turn, *answer, names.session.names())))
             .child(key.map(|key| el("kbd").attr("aria-hidden", "true").child(key)));
         list = list.child(el("li").child(choice).child(counted.map(|level| hands.beside(level, place, on))));
@@ -157,32 +148,21 @@ pub fn other_answer(answers: usize, on: &Callback<Msg>) -> Element {
     button("link aside-link").id("you-other").on_click(act(on, Action::You(YouStep::Other))).child(text)
 }
 
-/// The button that leads on.
-struct MainButton {
-    text: &'static str,
-    action: Action,
-}
-
-fn main_button(card: &YouCard, presenting: bool) -> Option<MainButton> {
-    let (text, step) = match card {
-        YouCard::Turn(_) => return None,
-        YouCard::Waiting { plays, .. } => {
-            let text = if *plays { t!("Pause") } else { t!("Play") };
-            return Some(MainButton { text, action: Action::TogglePlay });
+/// The name of the main button, which has this effect. A turn has none.
+fn main_word(card: &YouCard, forward: &Effect) -> Option<&'static str> {
+    match (card, forward) {
+        (YouCard::Turn(_), _) => None,
+        (YouCard::Waiting { plays: true, .. }, _) => Some(t!("Pause")),
+        (YouCard::Waiting { plays: false, .. }, _) => Some(t!("Play")),
+        (YouCard::Decided { .. }, Effect::Act(Action::You(YouStep::Other))) => {
+            Some(t!("Try the other answer"))
         }
-        YouCard::Decided { choice, .. } => match choice.search {
-            HarmSearch::Needless => (t!("Go on"), YouStep::GoOn),
-            // The room has had its vote.
-            _ if presenting && choice.turn.answers().len() == 2 => {
-                (t!("Try the other answer"), YouStep::Other)
-            }
-            _ => (t!("Decide again"), YouStep::Again),
-        },
-    };
-    Some(MainButton { text, action: Action::You(step) })
+        (YouCard::Decided { .. }, Effect::Act(Action::You(YouStep::Again))) => Some(t!("Decide again")),
+        (YouCard::Decided { .. }, _) => Some(t!("Go on")),
+    }
 }
 
-fn ways(card: &YouCard, level: Option<&LessonCard>, presenting: bool, on: &Callback<Msg>) -> Ways {
+fn ways(card: &YouCard, level: Option<&LessonCard>, forward: &Effect, on: &Callback<Msg>) -> Ways {
     let way =
         |id: &'static str, text: &'static str, step| small(id, text).on_click(act(on, Action::You(step)));
     let mut ways = Ways::default();
@@ -200,7 +180,7 @@ fn ways(card: &YouCard, level: Option<&LessonCard>, presenting: bool, on: &Callb
             ways.small.push(
                 small("lesson-back", t!("Back"))
                     .attr("disabled", level.place == 0)
-                    .on_click(act(on, Action::Lesson(LessonStep::Back))),
+                    .on_click(intend(on, Intent::Back)),
             );
             // It keeps its place while the question waits for its answer.
             ways.main = Some(button("button way").attr("disabled", true).child(t!("Next")));
@@ -209,31 +189,9 @@ fn ways(card: &YouCard, level: Option<&LessonCard>, presenting: bool, on: &Callb
             ways.small.push(way("you-stop", t!("Stop being this node"), YouStep::Stop));
         }
     }
-    if let Some(MainButton { text, action }) = main_button(card, presenting) {
-        ways.main = Some(button("button way primary").id(FORWARD).on_click(act(on, action)).child(text));
+    if let Some(text) = main_word(card, forward) {
+        ways.main =
+            Some(button("button way primary").id(FORWARD).on_click(intend(on, Intent::Forward)).child(text));
     }
     ways
-}
-
-/// Handles a key. Returns whether the card has used it.
-pub fn press(key: &str, card: &YouCard, page: &mut Page) -> bool {
-    let action = match (card, key) {
-        (YouCard::Turn(turn), key) if key.bytes().all(|byte| byte.is_ascii_digit()) => {
-            let answers = turn.answers();
-            let place = (0..answers.len())
-                .find(|&place| key_of(&answers, place).is_some_and(|own| key.starts_with(own)));
-            place.map(|place| Action::You(YouStep::Answer(place)))
-        }
-        // These keys lead from one turn to the next, so one press too many must not give the answer away.
-        (YouCard::Turn(_), "enter" | "n" | "r" | " ") => None,
-        (YouCard::Decided { .. }, "enter" | "n" | "r" | "pagedown") => {
-            main_button(card, page.places.presenting).map(|main| main.action)
-        }
-        (YouCard::Decided { .. }, "b" | "pageup") => Some(Action::You(YouStep::Again)),
-        _ => return false,
-    };
-    if let Some(action) = action {
-        page.act(action);
-    }
-    true
 }

@@ -1,5 +1,7 @@
 //! The keys that choose an answer to the question of a lesson.
 
+use recraft_sim::turn::Answer;
+
 use super::LessonCard;
 
 impl LessonCard {
@@ -26,14 +28,17 @@ impl LessonCard {
         let taken = numbers[..place].iter().filter(|number| number.is_none()).count();
         char::from_digit(free_keys.nth(taken)?, 10)
     }
+}
 
-    /// The answer that a key chooses, if there is one.
-    pub fn chosen_by(&self, key: &str) -> Option<usize> {
-        if !self.is_open() {
-            return None;
-        }
-        (0..self.choices().len()).find(|&place| self.key_of(place).is_some_and(|own| key.chars().eq([own])))
-    }
+/// The key of an answer at a turn: the index that it names, or else its place.
+pub fn key_at_turn(answers: &[Answer], place: usize) -> Option<char> {
+    // The last index is the largest. If it has several digits, all answers have their places as keys.
+    let indexes_are_keys = !matches!(answers.last(), Some(Answer::Keep(10..)));
+    let number = match *answers.get(place)? {
+        Answer::Keep(index) if indexes_are_keys => index as u32,
+        _ => place as u32 + 1,
+    };
+    char::from_digit(number, 10)
 }
 
 /// The number with which a text ends.

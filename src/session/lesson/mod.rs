@@ -40,6 +40,7 @@ use side_road::Home;
 
 pub use card::LessonCard;
 pub use challenges::Challenges;
+pub use keys::key_at_turn;
 pub(super) use reading::Reading;
 
 /// A lesson, and the reader's position in it.

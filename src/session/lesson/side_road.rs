@@ -6,7 +6,7 @@ use std::rc::Rc;
 use recraft_history::Moment;
 use recraft_history::lesson::{Cue, Lesson, Script};
 
-use crate::session::{Action, LessonStep, Session};
+use crate::session::Session;
 
 use super::{Challenges, LessonCard, LessonPlayer};
 
@@ -109,26 +109,18 @@ impl LessonCard {
 }
 
 impl Session {
-    /// The name of the scenario to which this action leads, if it leads onto a side road.
-    pub fn side_road_of(&self, action: &Action) -> Option<String> {
-        let goes_on = match action {
-            Action::Lesson(LessonStep::Next) => true,
-            Action::TogglePlay => !self.captions_pass(),
-            _ => false,
-        };
-        if !goes_on {
-            return None;
-        }
+    /// The name of the side road that begins at the present moment.
+    pub fn side_road_ahead(&self) -> Option<String> {
         let card = self.lesson()?;
         let (name, _) = card.side_road()?;
-        if card.moving || card.lesson.script.beats[card.place].at != self.history.moment() {
-            return None;
-        }
-        Some(name.to_owned())
+        let stands_there = !card.moving && card.lesson.script.beats[card.place].at == self.history.moment();
+        if stands_there || self.is_in_attempt() { Some(name.to_owned()) } else { None }
     }
 
     /// Goes on with this script. Returns `false` if it has no beat that is new.
     pub fn take_side_road(&mut self, side: &Script) -> bool {
+        // A side road begins at the caption.
+        self.leave_attempt();
         let Some(aside) = self.player.as_ref().and_then(|player| player.onto_side_road(side)) else {
             return false;
         };

@@ -34,9 +34,6 @@ pub struct MoveCard {
     pub runs: bool,
     /// Whether time has stopped because nothing changes any more.
     pub rests: bool,
-    pub can_undo: bool,
-    /// Whether the main button shows the move or the solution, instead of leading on.
-    pub can_show: bool,
     pub shows_solution: bool,
     /// Each miss lets the targets pulse again.
     pub misses: u32,
@@ -58,11 +55,11 @@ pub struct ChallengeCard {
 impl Session {
     pub fn move_card(&self) -> Option<MoveCard> {
         let open = self.open_move()?;
-        let (kind, can_show, challenge) = match &open {
-            Open::Guided(_) => (MoveKind::Guided, true, None),
-            Open::Challenge(toy) if toy.is_toy() => (MoveKind::Toy, false, None),
-            Open::Challenge(own) => (MoveKind::Challenge, self.can_show(own), self.challenge_card(own)),
-            Open::Task => (MoveKind::Task, false, None),
+        let (kind, challenge) = match &open {
+            Open::Guided(_) => (MoveKind::Guided, None),
+            Open::Challenge(toy) if toy.is_toy() => (MoveKind::Toy, None),
+            Open::Challenge(own) => (MoveKind::Challenge, self.challenge_card(own)),
+            Open::Task => (MoveKind::Task, None),
         };
         Some(MoveCard {
             kind,
@@ -71,8 +68,6 @@ impl Session {
             tool: self.tool(),
             runs: self.playback.is_moving(),
             rests: self.ending() == Some(&Ending::Rests),
-            can_undo: self.is_in_attempt(),
-            can_show,
             shows_solution: self.shows_solution(),
             misses: self.moves.misses,
             challenge,

@@ -3,35 +3,45 @@
 //! The last press only lets the script go on. So the run is the same in each order, and later captions stay true. Until then, a
 //! branch shows what the reader has pressed.
 
-use recraft_history::lesson::{Press, Says, Spot, Verb, YourMove};
+use recraft_history::lesson::{Press, Spot, Verb, YourMove};
 use recraft_protocol::types::NodeSet;
 use recraft_script::moves::cut_around;
 use recraft_sim::command::{Command, TimedCommand};
 
-use crate::session::{Action, LessonStep, Session, Travel};
+use crate::session::Session;
 
 use super::MoveStep;
 
-impl Session {
-    /// The presses that are not done yet.
-    pub(super) fn guided_presses(&self, all: Vec<Press>) -> Vec<Press> {
-        let open = all.into_iter().enumerate().filter(|(place, _)| !self.is_pressed(*place));
-        open.map(|(_, press)| press).collect()
+/// The presses of a guided move, and how far the reader has come.
+pub struct GuidedMove {
+    pub(super) presses: Vec<Press>,
+    /// The indexes of the presses that are done.
+    pressed: Vec<usize>,
+    everyone: NodeSet,
+}
+
+impl GuidedMove {
+    fn open_indexes(&self) -> impl Iterator<Item = usize> {
+        (0..self.presses.len()).filter(|index| !self.pressed.contains(index))
     }
 
-    fn is_pressed(&self, place: usize) -> bool {
-        self.is_in_attempt() && self.moves.attempt.pressed.contains(&place)
+    pub(super) fn open_presses(&self) -> Vec<Press> {
+        self.open_indexes().map(|index| self.presses[index].clone()).collect()
     }
 
-    /// The places of the open presses that a step of the reader makes.
-    fn places_of(&self, step: &MoveStep, all: &[Press]) -> Vec<usize> {
-        let mut open = (0..all.len()).filter(|place| !self.is_pressed(*place));
+    /// The indexes of the open presses that a step of the reader makes.
+    fn indexes_of(&self, step: &MoveStep) -> Vec<usize> {
+        let mut open = self.open_indexes();
         match step {
-            MoveStep::Press(spot) => open.find(|place| all[*place].spot == *spot).into_iter().collect(),
-            MoveStep::Give(command) => open.filter(|place| all[*place].command == *command).collect(),
+            MoveStep::Press(spot) => {
+                open.find(|index| self.presses[*index].spot == *spot).into_iter().collect()
+            }
+            MoveStep::Give(command) => {
+                open.filter(|index| self.presses[*index].command == *command).collect()
+            }
             MoveStep::Cut(side) => {
-                let apart = cut_nodes(all.iter());
-                if *side == apart || self.world().everyone().without(side) == apart {
+                let apart = cut_nodes(self.presses.iter());
+                if *side == apart || self.everyone.without(side) == apart {
                     open.collect()
                 } else {
                     Vec::new()
@@ -41,37 +51,28 @@ impl Session {
         }
     }
 
-    pub(super) fn as_guided_move(&self, all: &[Press], action: Action) -> Action {
-        let step = match action {
-            Action::Move(step) => step,
-            Action::Do(command) if all.iter().any(|press| press.command == command) => {
-                MoveStep::Give(command)
-            }
-            Action::TogglePlay if self.is_in_attempt() => return Action::Lesson(LessonStep::Next),
-            Action::Lesson(LessonStep::Back) | Action::Travel(Travel::Undo) if self.is_in_attempt() => {
-                MoveStep::Undo
-            }
-            other => return other,
-        };
-        let open = (0..all.len()).filter(|place| !self.is_pressed(*place)).count();
-        if self.places_of(&step, all).len() == open {
-            Action::Lesson(LessonStep::Next)
-        } else {
-            Action::Move(step)
-        }
+    pub(super) fn is_completed_by(&self, step: &MoveStep) -> bool {
+        self.indexes_of(step).len() == self.open_indexes().count()
+    }
+}
+
+impl Session {
+    pub(super) fn guided_move(&self, presses: Vec<Press>) -> GuidedMove {
+        let pressed = if self.is_in_attempt() { self.moves.attempt.pressed.clone() } else { Vec::new() };
+        GuidedMove { presses, pressed, everyone: self.world().everyone() }
     }
 
-    pub(super) fn step_guided(&mut self, step: &MoveStep, all: &[Press]) {
-        let mut pressed = if self.is_in_attempt() { self.moves.attempt.pressed.clone() } else { Vec::new() };
+    pub(super) fn step_guided(&mut self, step: &MoveStep, guided: &GuidedMove) {
+        let mut pressed = guided.pressed.clone();
         match step {
             MoveStep::Undo => _ = pressed.pop(),
             MoveStep::Press(_) | MoveStep::Give(_) | MoveStep::Cut(_) => {
-                let places = self.places_of(step, all);
-                if places.is_empty() {
+                let indexes = guided.indexes_of(step);
+                if indexes.is_empty() {
                     self.moves.misses += 1;
                     return;
                 }
-                pressed.extend(places);
+                pressed.extend(indexes);
             }
             _ => return,
         }
@@ -80,7 +81,8 @@ impl Session {
             return;
         }
         let at = self.history.moment();
-        let commands = self.commands_so_far(&pressed.iter().map(|place| &all[*place]).collect::<Vec<_>>());
+        let commands =
+            self.commands_so_far(&pressed.iter().map(|index| &guided.presses[*index]).collect::<Vec<_>>());
         let timed: Vec<_> =
             commands.into_iter().map(|command| TimedCommand { at_us: at.at_us, command }).collect();
         self.open_attempt_branch(at, &timed);
@@ -114,21 +116,6 @@ impl Session {
     pub(in crate::session) fn plays_guided_move(&self) -> bool {
         let your_move = self.player.as_ref().and_then(|player| player.beat()?.your_move());
         self.on_script() && self.playback.is_moving() && matches!(your_move, Some(YourMove::Guided(_)))
-    }
-
-    /// Whether the script gives this command at once after the shown caption. Then the reader stays in the story if they give it.
-    pub(super) fn is_next_in_script(&self, command: &Command) -> bool {
-        let Some(card) = self.lesson() else { return false };
-        if card.moving || card.side_road().is_some() {
-            return false;
-        }
-        let now = self.history.moment();
-        let is_at_once = self.history.next_command().is_some_and(|next| next.at_us == now.at_us);
-        let stands_there = card.lesson.script.beats.get(card.place).is_some_and(|beat| beat.at == now);
-        matches!(card.says(), Some(Says::Caption { .. }))
-            && stands_there
-            && is_at_once
-            && card.lesson.script.next_command(card.place) == Some(command)
     }
 }
 

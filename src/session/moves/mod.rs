@@ -9,6 +9,7 @@
 //! | `attempt` | the reader tries a challenge on a branch, which goes when the story goes on |
 //! | `task` | the same presses in a task, whose run is the reader's work |
 //! | `tools` | which presses the allowed actions give |
+//! | `rules` | which commands count as moves, as plain data for `crate::input` |
 //! | `clock` | time waits for the reader, runs, and rests |
 //! | `card` | what the page shows |
 
@@ -16,6 +17,7 @@ mod attempt;
 mod card;
 mod clock;
 mod guided;
+mod rules;
 mod task;
 mod tools;
 
@@ -29,11 +31,12 @@ use recraft_script::task::ActionKind;
 use recraft_sim::codec_of_record;
 use recraft_sim::command::{Command, TimedCommand};
 
-use super::{Action, LessonStep, Session, Travel};
+use super::{ReaderState, Session};
 
 use clock::Clock;
 
 pub use card::{MoveCard, MoveKind, Outcome};
+pub use rules::MoveRules;
 pub use tools::{Tool, buttons_max};
 
 /// What the reader does in a move.
@@ -128,9 +131,17 @@ impl Session {
         self.moves.attempt.branch == Some(self.history.branch().id())
     }
 
-    /// Whether a challenge is open.
-    pub fn is_trying(&self) -> bool {
-        matches!(self.open_move(), Some(Open::Challenge(_)))
+    /// `None` unless a guided move or a challenge is open.
+    pub(super) fn state_of_move(&self) -> Option<ReaderState> {
+        let has_begun = self.is_in_attempt();
+        match self.open_move()? {
+            Open::Guided(_) => Some(ReaderState::GuidedMove { has_begun }),
+            Open::Challenge(_) if self.moves.toy.is_some() => Some(ReaderState::FirstScreen),
+            Open::Challenge(challenge) => {
+                Some(ReaderState::Challenge { has_begun, can_show: self.can_show(&challenge) })
+            }
+            Open::Task => None,
+        }
     }
 
     /// Whether a press on the stage is a move, or else a miss. That is also so while the run plays on after a guided move.
@@ -145,7 +156,7 @@ impl Session {
     /// What the reader can press now.
     pub fn presses(&self) -> Vec<Press> {
         match self.open_move() {
-            Some(Open::Guided(presses)) => self.guided_presses(presses),
+            Some(Open::Guided(presses)) => self.guided_move(presses).open_presses(),
             Some(Open::Challenge(challenge)) => self.presses_in_challenge(&challenge),
             Some(Open::Task) => self.presses_in_task(),
             None => Vec::new(),
@@ -162,41 +173,13 @@ impl Session {
         }
     }
 
-    /// What the reader means by an action. While a move is open, keys and panels make moves, too.
-    pub fn as_move(&self, action: Action) -> Action {
-        let step = match (self.open_move(), action) {
-            (Some(Open::Guided(presses)), action) => return self.as_guided_move(&presses, action),
-            (Some(Open::Challenge(challenge)), Action::Do(command))
-                if challenge.task().allows(ActionKind::of(&command)) =>
-            {
-                MoveStep::Give(command)
-            }
-            (Some(Open::Challenge(challenge)), Action::Lesson(LessonStep::Next))
-                if self.can_show(&challenge) =>
-            {
-                MoveStep::ShowMe
-            }
-            (Some(Open::Challenge(_)), Action::Lesson(LessonStep::Back) | Action::Travel(Travel::Undo))
-                if self.is_in_attempt() =>
-            {
-                MoveStep::Undo
-            }
-            (Some(Open::Challenge(_)), Action::TogglePlay) if !self.captions_pass() => MoveStep::Run,
-            (None, Action::Do(command)) if self.is_next_in_script(&command) => {
-                return Action::Lesson(LessonStep::Next);
-            }
-            (_, action) => return action,
-        };
-        Action::Move(step)
-    }
-
     pub(super) fn step_move(&mut self, step: MoveStep) {
         let Some(open) = self.open_move() else { return };
         match (step, open) {
             (MoveStep::Miss, _) => self.moves.misses += 1,
             (MoveStep::Choose(tool), _) => self.moves.tool = Some(tool),
             (MoveStep::Wait, _) => self.moves.clock.wait(),
-            (step, Open::Guided(presses)) => self.step_guided(&step, &presses),
+            (step, Open::Guided(presses)) => self.step_guided(&step, &self.guided_move(presses)),
             (step, Open::Challenge(challenge)) => self.step_challenge(step, &challenge),
             (step, Open::Task) => self.step_in_task(step),
         }

@@ -9,13 +9,14 @@ use crate::features::lessons::card::hand_in;
 use crate::features::lessons::map::{self, apple};
 use crate::features::lessons::{Course, course};
 use crate::features::you::level::score;
+use crate::input::Intent;
 use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
 use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::picture::picture;
-use crate::ui::press::press;
+use crate::ui::press::{intend, press};
 
 use super::Ending;
 
@@ -44,7 +45,8 @@ pub fn ending(ending: &Ending, course: &Course, page: &Page) -> Element {
         row = row.child(hand_in(&page.on));
     }
     let ways = ways.child(row).child(p("dim").child(t!("Want more?")).child(signs().space).child(more));
-    let onward = map::continue_button(course, page)
+    let onward = map::named_after_next_stop(course, page)
+        .on_click(intend(&page.on, Intent::Forward))
         .class("primary")
         .id(FORWARD)
         .attr("aria-describedby", "ending-words");

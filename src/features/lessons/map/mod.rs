@@ -60,15 +60,17 @@ fn head(course: &Course, page: &Page) -> Element {
 
 /// The button that leads to what comes next.
 pub fn continue_button(course: &Course, page: &Page) -> Element {
+    named_after_next_stop(course, page).on_click(press(&page.on, Msg::Lessons(LessonsMsg::Continue)))
+}
+
+/// The same button without its listener.
+pub fn named_after_next_stop(course: &Course, page: &Page) -> Element {
     let text = match course.next_stop().and_then(|stop| course::entry(stop, &page.library)) {
         Some(next) if course.progress.has_begun() => t!("Continue: {title}", title = next.title()),
         Some(next) => t!("Start: {title}", title = next.title()),
         None => t!("Practise everything").to_owned(),
     };
-    button("button")
-        .on_click(press(&page.on, Msg::Lessons(LessonsMsg::Continue)))
-        .child(text)
-        .child(Icon::Forward.draw())
+    button("button").child(text).child(Icon::Forward.draw())
 }
 
 fn chapter_button(chapter: Chapter, course: &Course, theme: Theme, on: &Callback<Msg>) -> Element {

@@ -1,0 +1,70 @@
+//! The intent of each key. `app/keys.rs` has the shortcuts, which open and close the parts of the page.
+
+use recraft_history::Stop;
+
+use crate::session::{Guide, Travel};
+
+use super::{Cover, InputContext, Intent, Source};
+
+pub enum KeyMeaning {
+    Input(Intent, Source),
+    Shortcut,
+    Nothing,
+}
+
+/// `key` is the browser's name of the key, in lower case.
+pub fn meaning_of_key(key: &str, context: &InputContext) -> KeyMeaning {
+    if let Some(intent) = of_clicker(key, context) {
+        return KeyMeaning::Input(intent, Source::Clicker);
+    }
+    if let Some(lecture) = context.lecture {
+        let is_turn = matches!(context.state, crate::session::ReaderState::Turn { .. });
+        match key {
+            "r" | "b" if context.cover.is_some() => return KeyMeaning::Nothing,
+            "r" if is_turn => return KeyMeaning::Nothing,
+            "r" => return KeyMeaning::Input(Intent::Forward, Source::Button),
+            "b" if lecture.step.is_none() => {
+                return KeyMeaning::Input(Intent::Seek(Travel::Back(Stop::NamedStep)), Source::Key);
+            }
+            _ => {}
+        }
+    }
+    let intent = match key {
+        "enter" | "r" => Intent::Forward,
+        "n" => Intent::NextStep,
+        "b" => Intent::Back,
+        " " => Intent::Play,
+        "arrowright" | "." => Intent::Step,
+        "arrowleft" | "," => Intent::Seek(Travel::Back(Stop::Anything)),
+        "home" => Intent::Seek(Travel::Start),
+        "end" => Intent::Seek(Travel::Head),
+        "undo" => Intent::Seek(Travel::Undo),
+        "redo" => Intent::Seek(Travel::Redo),
+        _ => return of_answer(key, context),
+    };
+    KeyMeaning::Input(intent, Source::Key)
+}
+
+/// Clickers send different keys. Those that also have another meaning count only in front of a room.
+fn of_clicker(key: &str, context: &InputContext) -> Option<Intent> {
+    let is_lecture = context.lecture.is_some() && context.cover != Some(Cover::Dialog);
+    let has_lesson = matches!(context.state.guide(), Guide::Script | Guide::OpenLesson);
+    match key {
+        "pagedown" => Some(Intent::Forward),
+        "pageup" => Some(Intent::Back),
+        "arrowright" if is_lecture => Some(Intent::Forward),
+        "arrowleft" if is_lecture => Some(Intent::Back),
+        "." if context.is_bar_focused => Some(Intent::Blank),
+        "b" if context.is_bar_focused && !has_lesson => Some(Intent::Blank),
+        _ => None,
+    }
+}
+
+fn of_answer(key: &str, context: &InputContext) -> KeyMeaning {
+    let Ok(digit @ '0'..='9') = key.parse::<char>() else { return KeyMeaning::Shortcut };
+    match context.answer_keys.iter().position(|own| *own == Some(digit)) {
+        Some(index) => KeyMeaning::Input(Intent::Choose(index), Source::Key),
+        None if context.digits_are_answers => KeyMeaning::Nothing,
+        None => KeyMeaning::Shortcut,
+    }
+}
