@@ -13,6 +13,7 @@ mod embedding;
 mod english;
 mod events;
 mod frame;
+mod grading;
 mod header;
 mod input;
 mod keys;
@@ -173,7 +174,11 @@ impl Component for App {
 
 impl App {
     fn html(&self) -> Html {
-        fragment().child(self.layout()).child(lectures::sheet::note(&self.lectures)).into()
+        fragment()
+            .child(self.layout())
+            .child(lectures::sheet::note(&self.lectures))
+            .child(lectures::sheet::blank(&self.lectures, &self.page))
+            .into()
     }
 
     /// Does what needs the elements of the new page. While a run plays on a slow machine, Yew calls `rendered`
@@ -208,7 +213,12 @@ impl App {
 
     /// Handles a message. Returns whether the page must be rendered.
     fn handle(&mut self, msg: Msg) -> bool {
-        let changed = !matches!(msg, Msg::Frame(_)) && self.hear_events();
+        let mut changed = false;
+        if !matches!(msg, Msg::Frame(_)) {
+            changed = self.hear_events();
+            // The timeline and the views move the cursor, too.
+            self.update_grading(Source::Button);
+        }
         if self.page.is_first_screen() && doors::needs_sandbox(&msg) {
             self.leave_first_screen();
             self.pass_on(msg);

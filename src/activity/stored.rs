@@ -13,7 +13,7 @@ use crate::session::{LogSession, Saved, Session};
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 
 /// It must go up with each change of the code below, and of that of [`Saved`].
-const VERSION: u64 = 6;
+const VERSION: u64 = 7;
 
 impl Activities {
     /// The texts to store, from the best to the shortest: everything, what the user would miss, and only the stage.
@@ -62,6 +62,7 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
         2 | 4 => Saved::read_without_choice,
         3 => Saved::read_with_names_apart,
         5 => Saved::read_without_attempt,
+        6 => Saved::read_without_postponed,
         VERSION => Saved::read,
         _ => return None,
     };

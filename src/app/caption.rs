@@ -9,7 +9,7 @@ use crate::features::{practice, tasks, you};
 use crate::input::{Destination, InputContext, main_button};
 use crate::session::{LessonCard, TaskCard};
 use crate::ui::caption::Addition;
-use crate::ui::element::{Element, fragment};
+use crate::ui::element::{Element, fragment, p};
 use crate::ui::names::Names;
 use crate::ui::rows::Room;
 
@@ -117,6 +117,10 @@ impl App {
         let mut addition = you::level::below(&self.you, card, names.on)
             .or_else(|| practice::view::below(&self.practice, card, &self.page))
             .unwrap_or_default();
+        if let Some(note) = self.note_about_points(card) {
+            addition.text =
+                fragment().child(p("aside").id("not-counted").child(note)).child(addition.text).into();
+        }
         // Practice has no end, so each answer offers the way back to the path.
         if self.practice.is_of_chapter(activity) && !card.asks() {
             let onward = map::continue_button(&self.course, &self.page).id("leave-practice");

@@ -97,6 +97,10 @@ impl App {
         if let Some(log) = self.page.activities.log_mut() {
             return log.advance(real_ms);
         }
+        // The room must not miss anything.
+        if self.lectures.is_blank(&self.page) {
+            return false;
+        }
         let session = &mut self.page.session;
         let was_full = session.playback().is_full();
         let moved = session.advance(real_ms);

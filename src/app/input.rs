@@ -1,7 +1,5 @@
 //! Connects [`crate::input`] to the page: fills its context, and carries out its effects. Nothing here decides what a press means.
 
-use recraft_words::t;
-
 use crate::activity::Activity;
 use crate::browser::{self, Timeout};
 use crate::features::lecture::presentation::Shows;
@@ -11,7 +9,7 @@ use crate::input::{
     Cover, Destination, Effect, InputContext, Intent, REACTION_MS, SlideStep, Source, resolve,
 };
 use crate::msg::{Dialog, LessonsMsg, StartLogsMsg};
-use crate::session::{Action, LessonCard, LessonStep, MoveStep};
+use crate::session::{Action, LessonCard, LessonStep, MoveStep, question_counts};
 
 use super::App;
 
@@ -45,7 +43,12 @@ impl App {
         if matches!(intent, Intent::Move(MoveStep::Press(_))) {
             self.page.pressed_ms = Some(browser::now_ms());
         }
+        self.update_grading(source);
         let effect = resolve(intent, source, &self.input_context());
+        // The panel of a selected item would take room from the next picture.
+        if effect.leaves_caption() && self.hides_timeline() {
+            self.page.session.act(Action::Select(None));
+        }
         self.perform(effect);
     }
 
@@ -54,7 +57,6 @@ impl App {
         let slide = self.slide_step();
         InputContext {
             after: self.destination(),
-            needs_choice: self.practice.needs_choice(&self.page),
             cover: self.cover(),
             is_presenting: self.page.places.presenting,
             is_bar_focused: browser::has_focused_button(BAR),
@@ -68,6 +70,9 @@ impl App {
     }
 
     fn cover(&self) -> Option<Cover> {
+        if self.lectures.is_blank(&self.page) {
+            return Some(Cover::Blank);
+        }
         if self.page.places.dialog.is_some() || self.start_logs.is_editing() {
             return Some(Cover::Dialog);
         }
@@ -102,6 +107,7 @@ impl App {
             Activity::Practice(_) => Destination::Question,
             activity if is_figure && activity.is_scenario() => Destination::Beginning,
             Activity::Library(_) => Destination::Scenarios,
+            Activity::Written(_) if self.is_graded_lesson() => Destination::HandIn,
             Activity::Written(_) => Destination::FreeRun,
             _ => Destination::Map,
         })
@@ -122,11 +128,12 @@ impl App {
         let page = &mut self.page;
         match effect {
             Effect::Ignore => {}
-            Effect::AskForChoice => page.complain(t!("This question counts. Choose an answer first.")),
+            Effect::AskForChoice => page.complain(question_counts()),
             Effect::Act(Action::OpenOwnRun) => self.go_to_own_run(),
             Effect::Act(action) => page.act(action),
             Effect::TakeSideRoad(name) => page.take_side_road(&name),
             Effect::GoTo(destination) => self.go_to_destination(destination),
+            Effect::Blank(is_blank) => self.lectures.set_blank(is_blank, page),
             Effect::Uncover => {
                 page.places.open(None);
                 if self.start_logs.is_editing() {
@@ -156,6 +163,7 @@ impl App {
             Destination::Question => self.update_lessons(LessonsMsg::Practise(None)),
             Destination::Map => self.page.places.open(Some(Dialog::Course)),
             Destination::Scenarios => self.page.places.open(Some(Dialog::Library)),
+            Destination::HandIn => self.page.places.open(Some(Dialog::HandIn)),
             Destination::FreeRun => self.page.act(Action::Lesson(LessonStep::Close)),
             Destination::Beginning => self.page.act(Action::Lesson(LessonStep::Again)),
         }

@@ -2,6 +2,7 @@
 
 mod embedded;
 mod lecture;
+mod stage_notes;
 
 use std::rc::Rc;
 
@@ -33,12 +34,10 @@ use crate::features::stage::view::{draws_from, plain_stage, stage};
 use crate::features::start_logs::model::Draft;
 use crate::features::start_logs::view as start_logs;
 use crate::features::tasks::tools::{all_tools, tools};
-use crate::features::timeline::branches::later_note;
 use crate::features::timeline::transport;
 use crate::features::what_if::view::watched;
 use crate::msg::{Msg, PresenterPanel, Tab};
 use crate::page::device::Width;
-use crate::page::lesson_closed;
 use crate::session::{Action, Guide, MoveStep, ReaderState, Selection, TaskCard};
 use crate::ui::element::{Element, component, div, el, fragment, p};
 use crate::ui::memo::memo;
@@ -144,7 +143,7 @@ impl App {
         let above = fragment()
             .child(self.targets())
             .child(outline)
-            .child(self.page.notice.as_ref().map(|text| notice(text, false, on)));
+            .child(self.page.notice.as_ref().map(|text| notice(text, None, on)));
         let stage = plain_stage(&self.stage, &self.page, above.into());
         let page = div("app calm")
             .attr("inert", self.page.places.dialog.is_some())
@@ -172,7 +171,7 @@ impl App {
     }
 
     /// Whether the buttons of the card are enough to control time.
-    fn hides_timeline(&self) -> bool {
+    pub fn hides_timeline(&self) -> bool {
         let is_led_by_card = match self.guide() {
             Guide::Script => !self.page.session.captions_pass(),
             Guide::TaskByHand => true,
@@ -371,17 +370,8 @@ impl App {
     }
 
     pub fn stage(&self) -> Html {
-        let panels = &self.panels;
-        let above = fragment().child(self.targets()).child(self.outline()).child(
-            self.page.notice.as_ref().map(|text| notice(text, text == lesson_closed(), &self.page.on)),
-        );
-        // Both are in the same place.
-        let later = if self.page.notice.is_none() { panels.timeline.later.as_ref() } else { None };
-        stage(
-            &self.stage,
-            &self.page,
-            above.child(later.map(|later| later_note(later, &self.page.on))).into(),
-        )
+        let above = fragment().child(self.targets()).child(self.outline()).child(self.stage_notes());
+        stage(&self.stage, &self.page, above.into())
     }
 
     /// Replaces the inspector during a lesson while nothing is selected.

@@ -34,9 +34,23 @@ impl App {
         }
     }
 
+    fn is_opening(&self) -> bool {
+        let awaits_library = self.waits_for_library.is_some();
+        self.page.awaits_run
+            || awaits_library
+            || self.sharing.is_coming()
+            || self.page.activities.is_returning()
+    }
+
     pub fn add_to_lecture(&mut self) {
         if self.lectures.shows(&self.page).is_some_and(Shows::hides_the_stage) {
             return self.lectures.say(t!("This moment is in your lecture already.").into(), &self.page);
+        }
+        // Until then, the stage has a run that the lecturer has not asked for.
+        if self.is_opening() {
+            return self
+                .lectures
+                .say(t!("The page is still loading. Add this moment when you see it.").into(), &self.page);
         }
         let in_front = if self.page.places.dialog == Some(Dialog::WhatIf) {
             Some(InFront::Experiment { title: self.what_if.title(), link: self.what_if.link() })

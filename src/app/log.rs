@@ -69,7 +69,7 @@ impl App {
         let on = &self.page.on;
         let above = fragment()
             .child(self.outline())
-            .child(self.page.notice.as_ref().map(|text| notice(text, false, on)));
+            .child(self.page.notice.as_ref().map(|text| notice(text, None, on)));
         let stage = section("trace-stage")
             .label(t!("The cluster at this moment"))
             .child(div("stage-area").child(stage_to_watch(&self.stage, &self.page, above.into())))

@@ -9,6 +9,7 @@ mod lessons;
 mod moves;
 mod node_names;
 mod outline;
+mod points;
 mod sharing;
 mod tasks;
 mod time_travel;

@@ -27,7 +27,7 @@ const HUE: u16 = 250;
 const SIZE: f32 = 44.0;
 
 /// The keys of the page, with the most important ones first. The table of acts has the others.
-fn keys() -> [(&'static [&'static str], &'static str); 33] {
+fn keys() -> [(&'static [&'static str], &'static str); 34] {
     [
         (&["Space"], t!("Play or pause")),
         (&["→", "."], t!("Step to the next event")),
@@ -36,11 +36,8 @@ fn keys() -> [(&'static [&'static str], &'static str); 33] {
         (&["Ctrl Z", "Ctrl ⇧ Z"], t!("Undo or redo a command")),
         (&["N", "B"], t!("Go to the next or previous step, such as an election or a step of a split")),
         (&["N", "Enter"], t!("In a lesson: continue, or skip the part that is playing")),
-        (&["B"], t!("In a lesson: go back (press Page Up if B is one of the answers)")),
-        (
-            &["1 – 9", "A – C"],
-            t!("In a lesson, at a question: choose the answer with this key; R shows what happens"),
-        ),
+        (&["B"], t!("In a lesson: go back")),
+        (&["1 – 9"], t!("In a lesson, at a question: choose the answer with this key; R shows what happens")),
         (&["P"], t!("Presenter view: only the stage and large text")),
         (&["+", "−"], t!("Faster, slower")),
         (&["1 – 9"], t!("Select node n1 … n9")),
@@ -72,6 +69,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 33] {
             &["Page ↓", "Page ↑", "B"],
             t!("In the presenter view of a run: go along the bar, and press its button"),
         ),
+        (&["B", "."], t!("In a lecture: make the screen black, or show it again")),
         (&["K"], t!("Open the legend: what the symbols on the stage mean")),
         (&["V"], t!("Show or hide all panels")),
         (&["Ctrl K"], t!("Search for any action, view, scenario or lesson")),

@@ -17,6 +17,8 @@ pub struct InputContext {
     pub is_last_beat: bool,
     /// What follows the lesson or the task.
     pub after: Option<Destination>,
+    /// Whether the scenario has a task that follows its captions.
+    pub has_own_task: bool,
     /// Whether the shown question counts, and has no choice yet.
     pub needs_choice: bool,
     pub cover: Option<Cover>,
@@ -50,6 +52,8 @@ pub enum Destination {
     Question,
     /// The same run without captions.
     FreeRun,
+    /// The dialog with the code for the teacher.
+    HandIn,
     /// The first beat, because a figure has nothing after it.
     Beginning,
 }
@@ -63,6 +67,8 @@ impl Destination {
 /// What is in front of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cover {
+    /// The lecturer has made the screen black.
+    Blank,
     /// A dialog, or the editor of logs.
     Dialog,
     ImpossibleLogs {
@@ -131,7 +137,8 @@ impl InputContext {
             captions_pass: session.captions_pass(),
             is_last_beat: card.is_some_and(|card| card.has_nothing_more()),
             after: None,
-            needs_choice: false,
+            has_own_task: session.origin.task.is_some(),
+            needs_choice: session.needs_choice(),
             cover: None,
             is_presenting: false,
             is_bar_focused: false,

@@ -17,18 +17,6 @@ pub fn meaning_of_key(key: &str, context: &InputContext) -> KeyMeaning {
     if let Some(intent) = of_clicker(key, context) {
         return KeyMeaning::Input(intent, Source::Clicker);
     }
-    if let Some(lecture) = context.lecture {
-        let is_turn = matches!(context.state, crate::session::ReaderState::Turn { .. });
-        match key {
-            "r" | "b" if context.cover.is_some() => return KeyMeaning::Nothing,
-            "r" if is_turn => return KeyMeaning::Nothing,
-            "r" => return KeyMeaning::Input(Intent::Forward, Source::Button),
-            "b" if lecture.step.is_none() => {
-                return KeyMeaning::Input(Intent::Seek(Travel::Back(Stop::NamedStep)), Source::Key);
-            }
-            _ => {}
-        }
-    }
     let intent = match key {
         "enter" | "r" => Intent::Forward,
         "n" => Intent::NextStep,
@@ -50,6 +38,8 @@ fn of_clicker(key: &str, context: &InputContext) -> Option<Intent> {
     let is_lecture = context.lecture.is_some() && context.cover != Some(Cover::Dialog);
     let has_lesson = matches!(context.state.guide(), Guide::Script | Guide::OpenLesson);
     match key {
+        _ if context.cover == Some(Cover::Blank) => Some(Intent::Blank),
+        "." | "b" if context.lecture.is_some() => Some(Intent::Blank),
         "pagedown" => Some(Intent::Forward),
         "pageup" => Some(Intent::Back),
         "arrowright" if is_lecture => Some(Intent::Forward),

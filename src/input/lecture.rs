@@ -1,4 +1,4 @@
-//! The keys that lead through a lecture. They take the steps of an item, and then open the next one.
+//! The presses that lead through a lecture. They take the steps of an item, and then open the next one.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -6,24 +6,57 @@ use crate::session::ReaderState::{
     Answer, Caption, Challenge, Decided, End, FirstScreen, Free, GuidedMove, OffScript, Playing, Question,
     Task, Turn, Waiting,
 };
+use crate::session::{Action, LessonStep, Travel};
 
 use super::{Effect, InputContext, Intent, LectureContext, Source, table};
 
-/// `None` if the key means the same as outside a lecture.
+/// `None` if the press means the same as outside a lecture.
 pub(super) fn resolve(intent: &Intent, source: Source, context: &InputContext) -> Option<Effect> {
     let lecture = context.lecture?;
     match intent {
+        // The buttons of a card keep the meaning that their names have.
+        Intent::Forward | Intent::Back if source == Source::Button => None,
         Intent::Forward | Intent::NextStep => Some(forward(source, lecture, context)),
         Intent::Back => Some(back(source, lecture, context)),
-        Intent::Play
-        | Intent::Step
+        Intent::Play => play(source, lecture, context),
+        Intent::Seek(Travel::Head) => go_to_step(lecture.range.last.max(lecture.range.first), lecture),
+        Intent::Seek(Travel::Start) => go_to_step(lecture.range.first, lecture),
+        Intent::Step
         | Intent::Seek(_)
         | Intent::Choose(_)
+        | Intent::Skip
         | Intent::Move(_)
         | Intent::Do(_)
         | Intent::Blank
         | Intent::Plain(_) => None,
     }
+}
+
+/// Where Play leads to the next beat, it also ends the item at its last step.
+fn play(source: Source, lecture: LectureContext, context: &InputContext) -> Option<Effect> {
+    match context.state {
+        Caption | Answer | GuidedMove { .. } | End { has_captions: true } => {
+            Some(forward(source, lecture, context))
+        }
+        Free
+        | FirstScreen
+        | Question
+        | Playing
+        | Challenge { .. }
+        | OffScript
+        | End { .. }
+        | Task { .. }
+        | Waiting
+        | Turn { .. }
+        | Decided { .. } => None,
+    }
+}
+
+const fn go_to_step(step: usize, lecture: LectureContext) -> Option<Effect> {
+    if lecture.step.is_none() || lecture.is_on_side_road {
+        return None;
+    }
+    Some(Effect::Act(Action::Lesson(LessonStep::To(step.saturating_sub(1)))))
 }
 
 /// An item never ends before an answer, a move or a side road.

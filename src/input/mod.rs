@@ -44,6 +44,8 @@ pub enum Intent {
     Seek(Travel),
     /// Choose the answer with this index.
     Choose(usize),
+    /// Go on without a choice, after the page has said that the question counts.
+    Skip,
     Move(MoveStep),
     Do(Command),
     /// The third key of a clicker.
@@ -96,6 +98,8 @@ pub enum Effect {
     /// Go on with the scenario that has this name.
     TakeSideRoad(String),
     GoTo(Destination),
+    /// Make the screen black, or show it again.
+    Blank(bool),
     /// Close the dialog or the editor of logs.
     Uncover,
     ShowSlide(SlideStep),
@@ -112,4 +116,17 @@ pub enum Effect {
         onward: bool,
     },
     PressInBar,
+}
+
+impl Effect {
+    /// Whether it leads on or back in a story.
+    pub const fn leaves_caption(&self) -> bool {
+        match self {
+            Self::Act(Action::Lesson(step)) => {
+                matches!(step, LessonStep::Next | LessonStep::Back | LessonStep::Skip)
+            }
+            Self::Act(Action::TogglePlay | Action::Move(MoveStep::ShowMe)) | Self::TakeSideRoad(_) => true,
+            _ => false,
+        }
+    }
 }

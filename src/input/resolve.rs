@@ -10,6 +10,12 @@ pub const REACTION_MS: f64 = 500.0;
 const HASTE_MS: f64 = 400.0;
 
 pub fn resolve(intent: Intent, source: Source, context: &InputContext) -> Effect {
+    if context.cover == Some(Cover::Blank) {
+        return Effect::Blank(false);
+    }
+    if intent == Intent::Blank && context.lecture.is_some() {
+        return Effect::Blank(true);
+    }
     let is_key = matches!(source, Source::Key | Source::Clicker);
     if is_key && let Some(cover) = context.cover {
         return at_cover(&intent, source, cover, context);
@@ -17,7 +23,7 @@ pub fn resolve(intent: Intent, source: Source, context: &InputContext) -> Effect
     if is_too_early(&intent, source, context) {
         return Effect::Ignore;
     }
-    if is_key && let Some(effect) = lecture::resolve(&intent, source, context) {
+    if let Some(effect) = lecture::resolve(&intent, source, context) {
         return effect;
     }
     match intent {
@@ -28,6 +34,7 @@ pub fn resolve(intent: Intent, source: Source, context: &InputContext) -> Effect
         Intent::Step => table::step(source, context),
         Intent::Seek(travel) => table::seek(travel, source, context),
         Intent::Choose(index) => table::choose(index, context),
+        Intent::Skip => table::skip(context),
         Intent::Move(step) => table::make_move(step, context),
         Intent::Do(command) => table::give(command, source, context),
         Intent::Blank => Effect::PressInBar,
@@ -61,7 +68,7 @@ fn at_cover(intent: &Intent, source: Source, cover: Cover, context: &InputContex
     match cover {
         // Whatever the lecturer has opened with the mouse, the clicker must not be stuck behind it.
         Cover::Dialog if is_lecture && is_clicker => Effect::Uncover,
-        Cover::Dialog => Effect::Ignore,
+        Cover::Dialog | Cover::Blank => Effect::Ignore,
         Cover::ImpossibleLogs { .. } if !is_lecture && !is_clicker => Effect::Ignore,
         Cover::ImpossibleLogs { is_explained, .. } if !is_lecture || is_explained != onward => {
             Effect::ExplainLogs(onward)

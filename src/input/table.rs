@@ -10,7 +10,7 @@ use crate::session::ReaderState::{
     Answer, Caption, Challenge, Decided, End, FirstScreen, Free, GuidedMove, OffScript, Playing, Question,
     Task, Turn, Waiting,
 };
-use crate::session::{Action, LessonStep, MoveStep, Travel, YouStep};
+use crate::session::{Action, LessonStep, MoveStep, TaskStep, Travel, YouStep};
 
 use super::{Destination, Effect, InputContext, Source};
 
@@ -23,8 +23,7 @@ pub(super) fn forward(source: Source, context: &InputContext) -> Effect {
     if source.is_program() {
         return if source == Source::Deck { next_in_script(context) } else { next_beat(context) };
     }
-    let ends_figure =
-        context.is_last_beat && context.after == Some(Destination::Beginning) && source == Source::Button;
+    let ends_figure = context.is_last_beat && context.after == Some(Destination::Beginning);
     match context.state {
         // These keys lead from one turn to the next, so one press too many must not give the answer away.
         Turn { .. } if source == Source::Key => Effect::Ignore,
@@ -44,12 +43,12 @@ pub(super) fn forward(source: Source, context: &InputContext) -> Effect {
                 next_beat(context)
             }
         }
-        End { .. } if source == Source::Button => leave(context),
-        End { .. } => match context.after {
-            Some(Destination::Question | Destination::Path | Destination::Stop { .. }) => leave(context),
-            _ => Effect::Ignore,
-        },
-        Task { .. } if source == Source::Key => Effect::Ignore,
+        // The main button would drop the task, which has a button of its own.
+        End { .. } if context.has_own_task && source != Source::Button => {
+            Effect::Act(Action::Task(TaskStep::Begin))
+        }
+        End { .. } => leave(context),
+        Task { is_solved: false, .. } if source == Source::Key => Effect::Ignore,
         Task { .. } => leave(context),
         Decided { is_right: true, .. } => Effect::Act(Action::You(YouStep::GoOn)),
         // The room has had its vote.
@@ -64,7 +63,9 @@ pub(super) fn forward(source: Source, context: &InputContext) -> Effect {
 
 pub(super) fn next_step(source: Source, context: &InputContext) -> Effect {
     match context.state {
-        Free | FirstScreen | OffScript | Task { .. } | Waiting => Effect::Act(Action::NEXT_STEP),
+        Free | FirstScreen | OffScript | End { has_captions: false } | Task { .. } | Waiting => {
+            Effect::Act(Action::NEXT_STEP)
+        }
         Caption
         | Question
         | Answer
@@ -111,6 +112,7 @@ pub(super) fn play(source: Source, context: &InputContext) -> Effect {
     let run = Effect::Act(Action::Move(MoveStep::Run));
     match context.state {
         Turn { .. } if source == Source::Key => Effect::Ignore,
+        Question | Turn { .. } if context.needs_choice => Effect::AskForChoice,
         GuidedMove { has_begun: true } if is_reader => next_beat(context),
         FirstScreen | Challenge { .. } if is_reader && !context.captions_pass => run,
         Task { takes_presses: true, .. } if source == Source::Key => run,
@@ -136,8 +138,9 @@ pub(super) fn play(source: Source, context: &InputContext) -> Effect {
     }
 }
 
-pub(super) const fn step(_source: Source, context: &InputContext) -> Effect {
+pub(super) const fn step(source: Source, context: &InputContext) -> Effect {
     match context.state {
+        Turn { is_level: true } if !source.is_program() => wait_at_turn(context),
         Free
         | FirstScreen
         | Caption
@@ -157,7 +160,9 @@ pub(super) const fn step(_source: Source, context: &InputContext) -> Effect {
 
 pub(super) fn seek(travel: Travel, source: Source, context: &InputContext) -> Effect {
     let is_reader = !source.is_program();
+    let is_step = matches!(travel, Travel::Back(_) | Travel::On(_) | Travel::Undo | Travel::Redo);
     match context.state {
+        Turn { is_level: true } if is_reader && is_step => wait_at_turn(context),
         GuidedMove { has_begun: true } | Challenge { has_begun: true, .. }
             if is_reader && travel == Travel::Undo =>
         {
@@ -195,6 +200,28 @@ pub(super) const fn choose(index: usize, context: &InputContext) -> Effect {
         | End { .. }
         | Task { .. }
         | Waiting
+        | Decided { .. } => Effect::Ignore,
+    }
+}
+
+pub(super) const fn skip(context: &InputContext) -> Effect {
+    match context.state {
+        Question | Turn { is_level: true } if context.needs_choice => {
+            Effect::Act(Action::Lesson(LessonStep::Skip))
+        }
+        Free
+        | FirstScreen
+        | Caption
+        | Question
+        | Answer
+        | Playing
+        | GuidedMove { .. }
+        | Challenge { .. }
+        | OffScript
+        | End { .. }
+        | Task { .. }
+        | Waiting
+        | Turn { .. }
         | Decided { .. } => Effect::Ignore,
     }
 }
@@ -255,6 +282,11 @@ fn next_beat(context: &InputContext) -> Effect {
         Some(name) => Effect::TakeSideRoad(name.clone()),
         None => Effect::Act(Action::Lesson(LessonStep::Next)),
     }
+}
+
+/// A turn exists only at its own moment, so a step in time would replace it with an ordinary question.
+const fn wait_at_turn(context: &InputContext) -> Effect {
+    if context.needs_choice { Effect::AskForChoice } else { Effect::Ignore }
 }
 
 fn leave(context: &InputContext) -> Effect {

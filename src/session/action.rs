@@ -63,6 +63,8 @@ pub enum LessonStep {
     Back,
     /// Answer the question with the choice at this position.
     Choose(usize),
+    /// Go on without a choice, although the question counts.
+    Skip,
     /// Go back to the first beat.
     Again,
     /// Go back to the first beat, and play to the next one.

@@ -41,7 +41,7 @@ mod you;
 pub use action::{Action, Editor, LessonStep, Selection, TaskStep, Travel, YouStep};
 pub use event::Event;
 pub use hold::Hold;
-pub use lesson::{Challenges, LessonCard, key_at_turn};
+pub use lesson::{Challenges, Grading, LessonCard, QuestionStatus, key_at_turn, question_counts};
 pub use log::LogSession;
 pub use moves::{MoveCard, MoveKind, MoveRules, MoveStep, Outcome, Tool, buttons_max};
 pub use node_state::{NodeChanges, Part, time_fact};

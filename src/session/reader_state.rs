@@ -36,6 +36,7 @@ pub enum ReaderState {
         is_by_hand: bool,
         /// Whether the reader can make a move now.
         takes_presses: bool,
+        is_solved: bool,
     },
     /// The reader is a node in a free run, and has nothing to decide.
     Waiting,
@@ -102,10 +103,11 @@ impl Guide {
 
 impl Session {
     pub fn reader_state(&self) -> ReaderState {
-        if self.has_task() {
+        if let Some(task) = &self.task {
             return ReaderState::Task {
                 is_by_hand: self.is_task_by_hand(),
                 takes_presses: self.takes_presses(),
+                is_solved: task.verdict.is_solved(),
             };
         }
         let is_level = !self.has_chosen_node();

@@ -46,6 +46,8 @@ pub struct Saved {
     choice: Option<SavedChoice>,
     /// What the user has done in the move of the shown caption.
     attempt: Attempt,
+    /// The beats of the questions that the run has passed, but that still count.
+    postponed: Vec<usize>,
 }
 
 codec_of_record!(Saved {
@@ -66,6 +68,7 @@ codec_of_record!(Saved {
     you,
     choice,
     attempt,
+    postponed,
 });
 
 impl Saved {
@@ -89,6 +92,7 @@ impl Saved {
             you: None,
             choice: None,
             attempt: Attempt::default(),
+            postponed: Vec::new(),
         })
     }
 
@@ -103,6 +107,13 @@ impl Saved {
     pub fn read_without_attempt(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut saved = Self::read_without_choice(from)?;
         saved.choice = Codec::read(from)?;
+        Ok(saved)
+    }
+
+    /// Reads what the sixth version has: everything but the postponed questions.
+    pub fn read_without_postponed(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let mut saved = Self::read_without_attempt(from)?;
+        saved.attempt = Codec::read(from)?;
         Ok(saved)
     }
 
@@ -140,6 +151,7 @@ impl Saved {
             task: None,
             choice: None,
             attempt: Attempt::default(),
+            postponed: Vec::new(),
             ..self
         }
     }
@@ -168,6 +180,10 @@ impl Session {
             you: self.you.chosen,
             choice: self.save_choice(),
             attempt: self.attempt_to_save(),
+            postponed: home
+                .or(player)
+                .map(|player| Vec::from_iter(player.postponed.clone()))
+                .unwrap_or_default(),
         }
     }
 
@@ -196,6 +212,9 @@ impl Session {
         if let (Some(task), Some(trying)) = (&mut self.task, &saved.task) {
             task.trying = trying.clone();
             task.use_edition(saved.history.setup().edition);
+        }
+        if let Some(player) = &mut self.player {
+            player.postponed = saved.postponed.iter().copied().collect();
         }
         let player = self.player.take().zip(saved.lesson.clone()).map(|(player, reading)| player.at(reading));
         self.player = match saved.side_road.clone() {

@@ -169,6 +169,7 @@ impl Session {
                 }
                 let otherwise = nothing_before(stop, self.names());
                 self.go(to, || otherwise);
+                self.go_back_to_turn();
             }
             Travel::On(stop) => self.go_on(stop),
             Travel::Undo => {

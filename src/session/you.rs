@@ -169,6 +169,16 @@ impl Session {
         self.world().next_turn(node)
     }
 
+    /// Goes back to a turn of the level if the cursor is between it and its answer. Only its own moment shows its question.
+    pub(super) fn go_back_to_turn(&mut self) {
+        self.show_beat_at_cursor();
+        if let Some(beat) = self.turn_beat(0)
+            && beat.at < self.history.moment()
+        {
+            self.history.seek(beat.at);
+        }
+    }
+
     pub(super) fn save_choice(&self) -> Option<SavedChoice> {
         let &Choice { answer, asked, answered, has_steps, .. } = self.you.latest.as_ref()?;
         Some(SavedChoice { answer, asked, answered, has_steps })

@@ -13,13 +13,13 @@ use super::press::{act, icon_button, press};
 /// The id of the button that opens the user's own run again.
 pub const HOME: &str = "come-home";
 
-/// `home` says whether it has a button that opens the user's own run again.
-pub fn notice(text: &AttrValue, home: bool, on: &Callback<Msg>) -> Html {
+/// `way_out` is a button that deals with the matter.
+pub fn notice(text: &AttrValue, way_out: Option<Html>, on: &Callback<Msg>) -> Html {
     div("notice")
         .id("notice")
         .role("alert")
         .child(el("p").child(text))
-        .child(home.then(|| way_home(on)))
+        .child(way_out)
         .child(icon_button(Icon::Close, t!("Dismiss"), t!("Dismiss")).on_click(press(on, Msg::Dismiss)))
         .into()
 }

@@ -305,6 +305,7 @@ impl App {
 
     fn go_to(&mut self, us: u64) {
         if us != self.page.session.world().now_us() {
+            self.update_grading(Source::Host);
             self.page.session.reach(us);
             self.page.frames.request();
         }

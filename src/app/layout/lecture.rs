@@ -26,7 +26,7 @@ impl App {
             Shows::Refused(why) => sheet::refused(moment, why),
             Shows::Chart => for_the_room(&self.what_if, &self.page.on),
         };
-        let notice = self.page.notice.as_ref().map(|text| notice(text, false, &self.page.on));
+        let notice = self.page.notice.as_ref().map(|text| notice(text, None, &self.page.on));
         Some(self.page_of(div("work lecture-page").child(content).child(notice)))
     }
 

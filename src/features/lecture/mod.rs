@@ -50,6 +50,8 @@ pub struct Lectures {
     problem: Option<String>,
     /// `None` unless the lecture is being presented, or waits for the presenter view to come back.
     pub presentation: Option<Presentation>,
+    /// The visit that was on the stage when the lecturer made the screen black.
+    blank_visit: Option<u32>,
     /// Whether the dialog shows the text in place of the list.
     shows_text: bool,
     /// Whether the new heading must be selected when the field is there, so that typing replaces it.

@@ -7,6 +7,7 @@ use crate::page::Page;
 
 use super::Lectures;
 use super::list::LectureItem;
+use super::sheet::{BAR, BLANK};
 use super::target::Target;
 
 pub struct Presentation {
@@ -103,6 +104,21 @@ impl Presentation {
 }
 
 impl Lectures {
+    /// Whether the screen is black. It comes back by itself if something else opens.
+    pub fn is_blank(&self, page: &Page) -> bool {
+        self.is_presented(page) && self.blank_visit == Some(page.activities.now().number)
+    }
+
+    pub fn set_blank(&mut self, is_blank: bool, page: &mut Page) {
+        if is_blank {
+            self.blank_visit = Some(page.activities.now().number);
+            page.places.focus(BLANK);
+        } else {
+            self.blank_visit = None;
+            page.places.focus(if page.places.dialog.is_some() { "sheet-close" } else { BAR });
+        }
+    }
+
     /// The moment at which the lecturer is.
     pub fn moment(&self) -> Option<&LectureItem> {
         self.moments().get(self.presentation.as_ref()?.place)

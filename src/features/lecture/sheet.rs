@@ -21,6 +21,7 @@ use super::presentation::Shows;
 
 pub const BAR: &str = "lecture-bar";
 pub const SHEET: &str = "lecture-sheet";
+pub const BLANK: &str = "blank-screen";
 pub const NEXT: &str = "lecture-next";
 pub const BACK: &str = "lecture-back";
 
@@ -110,6 +111,20 @@ pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
             .child(span("hidden-visually").role("status").child(heard))
             .child(back)
             .child(next),
+    )
+}
+
+/// The black screen, with which the lecturer turns the room's attention away from the picture.
+pub fn blank(lectures: &Lectures, page: &Page) -> Option<Element> {
+    if !lectures.is_blank(page) {
+        return None;
+    }
+    let show_again = press(&page.on, Msg::Input(Intent::Blank, Source::Button));
+    Some(
+        button("blank-screen")
+            .id(BLANK)
+            .label(t!("The screen is black. Show the lecture again"))
+            .on_click(show_again),
     )
 }
 

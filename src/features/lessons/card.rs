@@ -39,7 +39,7 @@ use crate::ui::press::{act, icon_button, intend, press};
 use crate::ui::rows::{Room, Rows, are_short};
 
 use super::course::{is_on_path, stop_of};
-use super::ways::{try_it, ways};
+use super::ways::{named_hand_in, try_it, ways};
 
 /// The task that follows a lesson.
 pub struct NowYou {
@@ -175,7 +175,9 @@ fn meanwhile(card: &LessonCard, activity: &Activity, now: &str) -> Option<Elemen
 /// The buttons that lead out of the lesson.
 fn other_ways(card: &LessonCard, after: &Destination, around: Around<'_>) -> Element {
     let on = around.names.on;
-    let takes_answers = around.activity.takes_answers(card) && !matches!(after, Destination::Beginning);
+    let takes_answers =
+        around.activity.takes_answers(card) && !matches!(after, Destination::Beginning | Destination::HandIn);
+    let offers_free_run = (after.is_stop() && around.activity.is_scenario()) || *after == Destination::HandIn;
     let hands_in = around.hands_in && card.is_over() && takes_answers;
     fragment()
         .child(around.way_back.map(|kept| {
@@ -186,7 +188,7 @@ fn other_ways(card: &LessonCard, after: &Destination, around: Around<'_>) -> Ele
                 .child(t!("Back to “{title}”", title = kept.run.title()))
         }))
         .child(
-            (card.is_over() && after.is_stop() && around.activity.is_scenario())
+            (card.is_over() && offers_free_run)
                 .then(|| try_it(button("button")).on_click(act(on, Action::Lesson(LessonStep::Close)))),
         )
         .child(hands_in.then(|| hand_in(on)))
@@ -194,11 +196,7 @@ fn other_ways(card: &LessonCard, after: &Destination, around: Around<'_>) -> Ele
 }
 
 pub fn hand_in(on: &Callback<Msg>) -> Element {
-    button("button")
-        .id("lesson-hand-in")
-        .title(t!("Get a code with your answers for your teacher"))
-        .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
-        .child(t!("Hand in…"))
+    named_hand_in(button("button")).on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
 }
 
 /// How many pages come before the shown one, and how many there are. Those of side roads count, too.
@@ -366,7 +364,7 @@ fn over(
         .child(
             (!has_task
                 && !lesson.script.is_level()
-                && !matches!(after, Destination::Beginning | Destination::FreeRun))
+                && !matches!(after, Destination::Beginning | Destination::FreeRun | Destination::HandIn))
             .then(|| {
                 p("aside")
                     .child(t!("Now try it yourself: crash a node, cut the network, and go back in time."))

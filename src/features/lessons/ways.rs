@@ -69,6 +69,7 @@ fn forward(button: Element, card: &LessonCard, around: Around<'_>) -> Element {
         Destination::Map => button.child(t!("Open the map")),
         Destination::Scenarios => button.child(t!("More scenarios…")),
         Destination::Question => button.title(t!("Next question (N)")).child(t!("Next question")),
+        Destination::HandIn => named_hand_in(button),
         Destination::FreeRun => try_it(button),
         Destination::Beginning => button.child(t!("Start again")),
     }
@@ -77,6 +78,13 @@ fn forward(button: Element, card: &LessonCard, around: Around<'_>) -> Element {
 /// Names the button with which the reader goes on with the run, without captions.
 pub fn try_it(button: Element) -> Element {
     button.id("try-it").title(t!("Close the captions, and go on with this run")).child(t!("Try it yourself"))
+}
+
+pub fn named_hand_in(button: Element) -> Element {
+    button
+        .id("lesson-hand-in")
+        .title(t!("Get a code with your answers for your teacher"))
+        .child(t!("Hand in…"))
 }
 
 /// The word on the main button, and its tip.

@@ -82,7 +82,7 @@ fn notice_without_stage(shown: &LogSession, page: &Page) -> Option<Html> {
     if shown.shows_events() {
         return None;
     }
-    Some(notice(page.notice.as_ref()?, false, &page.on))
+    Some(notice(page.notice.as_ref()?, None, &page.on))
 }
 
 /// What the words of a log for people mean. Other formats have no words.

@@ -208,11 +208,9 @@ impl Practice {
         Some(&quiz.work)
     }
 
-    /// Whether the run must wait for a choice. In a quiz, one press too many would cost a point.
-    pub fn needs_choice(&self, page: &Page) -> bool {
-        let asked = self.quiz.as_ref().zip(page.activity().question());
-        let counts = asked.is_some_and(|(quiz, question)| quiz.waits_for(question));
-        counts && page.session.lesson().is_some_and(|card| card.is_open() && card.chosen.is_none())
+    /// Whether the answer to the question on the stage would count in a quiz.
+    pub fn awaits_answer(&self, activity: &Activity) -> bool {
+        self.quiz.as_ref().zip(activity.question()).is_some_and(|(quiz, question)| quiz.waits_for(question))
     }
 
     /// The answers to the quiz.

@@ -24,6 +24,7 @@ use crate::ui::element::{Element, button, component, div, el, p};
 use crate::ui::press::press;
 use crate::ui::words::file_part;
 
+use super::answer_notes;
 use super::work::{Works, on_stage};
 
 /// With more actions than this, the dialog shows only their number.
@@ -40,6 +41,8 @@ pub struct HandIn {
     /// `None` if the work is no task.
     counts_as_solved: Option<bool>,
     work: Option<Work>,
+    /// Which answers the work lacks.
+    warnings: Vec<String>,
     /// What the student did in the run that the code contains.
     done: Vec<String>,
     /// What the teacher's link asks for, besides the name.
@@ -142,6 +145,8 @@ impl HandIn {
         self.work = on_stage(page.activity(), &page.session)
             .map(|work| self.works.with_earlier(work))
             .or_else(|| quiz.cloned());
+        self.warnings =
+            self.work.as_ref().map(|work| answer_notes::warnings(work, &page.session)).unwrap_or_default();
         let begins = page.session.task_begins().map_or(0, |begins| begins.given);
         let played = self.work.as_ref().and_then(|work| work.played.as_ref());
         let commands = played.map_or(&[][..], |played| &played.run.commands).iter().skip(begins);
@@ -232,6 +237,7 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
     div("hand-in")
         .child(p("lead").child(&state.title))
         .child(contents(state, on))
+        .child((!state.warnings.is_empty()).then(|| p("note warn").id("hand-in-missing").child(state.warnings.join(signs().space))))
         .child((state.counts_as_solved == Some(false)).then(|| {
             p("note warn").child(t!(
                 "You have not reached the goal yet. You can hand in this attempt, or close this and continue."
@@ -311,6 +317,7 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
     });
     div("stack")
         .child(actions.map(|actions| p("").id("hand-in-actions").child(actions)))
+        .child(state.work.as_ref().and_then(answer_notes::rule).map(|rule| p("").child(rule)))
         .child(not_you)
         .child(sure)
 }

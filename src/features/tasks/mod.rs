@@ -1,6 +1,7 @@
 //! Tasks: the panel beside the stage, and the controls for it. The session knows how far the user has come: see
 //! `crate::session::task`.
 
+pub mod answer_notes;
 pub mod card;
 pub mod hand_in;
 pub mod handed_in;

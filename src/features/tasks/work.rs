@@ -17,13 +17,18 @@ pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
     if let Some(Solution { run, end }) = session.attempt() {
         return Some(Work { of, played: Some(SubmittedRun { run, at: end }), ..Work::default() });
     }
+    let answers = session.answers().into_iter().map(|chosen| answer_of(chosen, session)).collect();
+    Some(Work { of, answers, ..Work::default() })
+}
+
+/// A choice in the lesson on the stage, as a hand-in has it.
+pub fn answer_of(chosen: Option<usize>, session: &Session) -> Answer {
     let edition = session.edition();
-    let answer = |chosen: Option<usize>| match chosen.map(|place| place as u32) {
+    match chosen.map(|place| place as u32) {
         None => Answer::Nothing,
         Some(choice) if session.you().is_some() => Answer::Decided { seed: session.seed(), choice, edition },
         Some(choice) => Answer::Choice { choice, edition },
-    };
-    Some(Work { of, answers: session.answers().into_iter().map(answer).collect(), ..Work::default() })
+    }
 }
 
 /// All work of the user, with the latest at the end. The name is the one that the student typed last.

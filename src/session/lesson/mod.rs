@@ -11,6 +11,7 @@
 //! | --- | --- |
 //! | `steps` | Next, Back and the other steps of the reader |
 //! | `reading` | the reader's place and answers, and which answers count |
+//! | `grading` | the run waits at a question that counts |
 //! | `pace` | how fast the run plays between two beats |
 //! | `side_road` | a caption that leads through another scenario |
 //! | `challenges` | the challenge of each beat. [`moves`](super::moves) plays them |
@@ -19,12 +20,14 @@
 
 mod card;
 mod challenges;
+mod grading;
 mod keys;
 mod pace;
 mod reading;
 mod side_road;
 mod steps;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use recraft_history::lesson::{Beat, Cue, Lesson, Says};
@@ -40,6 +43,7 @@ use side_road::Home;
 
 pub use card::LessonCard;
 pub use challenges::Challenges;
+pub use grading::{Grading, QuestionStatus, question_counts};
 pub use keys::key_at_turn;
 pub(super) use reading::Reading;
 
@@ -50,6 +54,9 @@ pub struct LessonPlayer {
     /// The cue of each place. Each frame needs one, and to make one reads all captions.
     cues: Rc<[Cue]>,
     pub(super) reading: Reading,
+    grading: Grading,
+    /// The beats of the questions that were passed while grading was suspended, and that still have no answer.
+    pub(super) postponed: BTreeSet<usize>,
     /// Where the reader was at the last [`Event::BeatReached`](super::Event::BeatReached).
     reported: Option<Position>,
     /// `None` unless the run is playing to the next beat.
@@ -70,6 +77,8 @@ impl LessonPlayer {
             challenges: Challenges::of(&lesson),
             lesson,
             reading: Reading::new(branch, place),
+            grading: Grading::Off,
+            postponed: BTreeSet::new(),
             reported: None,
             stretch: None,
             replay_rests_ms: None,
@@ -201,6 +210,7 @@ impl Session {
 
     /// Shows the beat at the cursor, if the cursor is on the script.
     pub(super) fn show_beat_at_cursor(&mut self) {
+        self.stop_at_question();
         let on_script = self.on_script();
         let is_moving = self.playback.is_moving();
         if let Some(player) = &mut self.player {

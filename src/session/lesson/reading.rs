@@ -11,7 +11,7 @@ use recraft_sim::codec_of_record;
 use crate::session::Session;
 use crate::session::event::{Event, Outbox};
 
-use super::{LessonPlayer, is_question};
+use super::{Grading, LessonPlayer, is_question};
 
 /// Places are numbers of beats. `answered` and `reached` never go back.
 #[derive(Clone, Debug, PartialEq)]
@@ -53,7 +53,7 @@ impl LessonPlayer {
         }
         let reading = &mut self.reading;
         reading.answers.insert(reading.place, choice);
-        if reading.answered <= reading.place {
+        if reading.answered <= reading.place || self.postponed.contains(&reading.place) {
             reading.first.insert(reading.place, choice);
         }
         outbox.push(Event::Chosen);
@@ -62,7 +62,7 @@ impl LessonPlayer {
     /// The run plays on from the shown beat. It begins to show the answer, so a choice must not change any more.
     pub(super) fn leave_beat(&mut self, outbox: &mut Outbox) {
         let place = self.reading.place;
-        if self.reading.first.get(&place).is_some() {
+        if self.reading.first.get(&place).is_some() || self.grading == Grading::Suspended {
             self.count_answers_before(place + 1, outbox);
         }
     }
@@ -79,11 +79,34 @@ impl LessonPlayer {
         }
     }
 
+    /// Gives up the shown question.
+    pub(super) fn skip(&mut self, outbox: &mut Outbox) {
+        self.count_answers_before(self.reading.place + 1, outbox);
+    }
+
+    pub(super) fn needs_choice(&self, beat: usize) -> bool {
+        beat >= self.reading.answered && self.reading.first.get(&beat).is_none()
+    }
+
+    pub(super) fn is_skipped(&self, beat: usize) -> bool {
+        beat < self.reading.answered
+            && self.reading.first.get(&beat).is_none()
+            && !self.postponed.contains(&beat)
+    }
+
     fn count_answers_before(&mut self, end: usize, outbox: &mut Outbox) {
         let reading = &mut self.reading;
-        for (place, beat) in self.lesson.script.beats.iter().enumerate().take(end).skip(reading.answered) {
-            if is_question(beat) {
-                outbox.push(Event::Answered { chosen: reading.first.get(&place).copied() });
+        for (place, beat) in self.lesson.script.beats.iter().enumerate().take(end) {
+            let is_postponed = self.postponed.contains(&place);
+            if !is_question(beat) || (place < reading.answered && !is_postponed) {
+                continue;
+            }
+            let chosen = reading.first.get(&place).copied();
+            if chosen.is_none() && (is_postponed || self.grading == Grading::Suspended) {
+                self.postponed.insert(place);
+            } else {
+                self.postponed.remove(&place);
+                outbox.push(Event::Answered { chosen });
             }
         }
         reading.answered = reading.answered.max(end);
@@ -145,7 +168,7 @@ impl Session {
         let mut answers = Vec::new();
         for (place, beat) in player.lesson.script.beats.iter().enumerate() {
             if is_question(beat) {
-                let counts = place < player.reading.answered;
+                let counts = place < player.reading.answered && !player.postponed.contains(&place);
                 answers.push(if counts { player.reading.first.get(&place).copied() } else { None });
             }
         }

@@ -28,6 +28,10 @@ impl Session {
             LessonStep::Next if player.is_rewinding() => self.skip_rewinding(),
             LessonStep::Next if is_moving => self.hurry(),
             LessonStep::Next => self.play_to_next_beat(),
+            LessonStep::Skip => {
+                player.skip(&mut self.outbox);
+                self.play_to_next_beat();
+            }
             LessonStep::Back if player.begins_side_road(is_moving) => self.go_home(),
             LessonStep::Back => {
                 // On the way to the next beat, the shown one is still the one behind.

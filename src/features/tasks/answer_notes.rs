@@ -1,0 +1,59 @@
+//! Tells a student which answers their hand-in lacks.
+
+use recraft_share::hand_in::{Answer, Work};
+use recraft_words::{t, tn};
+
+use crate::session::Session;
+
+/// The warnings of the hand-in dialog about this work, which is a quiz or the lesson of the session.
+pub fn warnings(work: &Work, session: &Session) -> Vec<String> {
+    let mut skipped = 0;
+    let mut open = 0;
+    for question in session.questions() {
+        if work.answers.get(question.index) != Some(&Answer::Nothing) {
+            continue;
+        }
+        if question.is_skipped {
+            skipped += 1;
+        } else {
+            open += 1;
+        }
+    }
+    let mut warnings = Vec::from_iter(skipped_in_lesson(skipped));
+    if open > 0 {
+        warnings.push(tn!(
+            open,
+            "You have not answered {count} question yet.",
+            "You have not answered {count} questions yet."
+        ));
+    }
+    let skipped_in_quiz = work.practised.iter().filter(|practised| practised.answer.is_none()).count();
+    if skipped_in_quiz > 0 {
+        warnings.push(tn!(
+            skipped_in_quiz,
+            "You skipped {count} question, so it gives no point.",
+            "You skipped {count} questions, so they give no points."
+        ));
+    }
+    warnings
+}
+
+/// `None` if no question was skipped.
+pub fn skipped_in_lesson(count: usize) -> Option<String> {
+    if count == 0 {
+        return None;
+    }
+    Some(tn!(
+        count,
+        "You skipped {count} question, so it gives no point. To answer it, finish the lesson and open it again.",
+        "You skipped {count} questions, so they give no points. To answer them, finish the lesson and open it again."
+    ))
+}
+
+/// `None` for a task.
+pub fn rule(work: &Work) -> Option<&'static str> {
+    if work.answers.is_empty() && work.practised.is_empty() {
+        return None;
+    }
+    Some(t!("Only your first answer to each question counts."))
+}
