@@ -190,7 +190,9 @@ export class StoryFilm {
   }
 
   /** @param {MouseEvent} event */
-  #click({ target }) {
+  #click({ target, detail }) {
+    // After the first click of a double click, the button under the pointer has another meaning.
+    if (detail === 2) return;
     if (!(target instanceof Element)) return;
     const button = target.closest("button");
     const stage = target.closest(".stage-area");

@@ -191,8 +191,8 @@ export class FilmPlayer {
     const change = make("button", "change", words.change);
     change.lang = this.film.languageTag;
     this.#back.textContent = words.back;
-    this.#back.addEventListener("click", () => this.#goBack());
-    this.#next.addEventListener("click", () => this.#goOn());
+    onSingleClick(this.#back, () => this.#goBack());
+    onSingleClick(this.#next, () => this.#goOn());
     change.addEventListener("click", () => this.#askForChange());
     const card = make("div", "card", rows, make("div", "ways", this.#back, this.#next, change));
     card.style.minHeight = `min(100% - ${this.film.height}px, 100% - 160px)`;
@@ -253,7 +253,7 @@ export class FilmPlayer {
     const buttonOf = (target) => {
       const { sign, area } = target;
       const button = area ? targetButton(target) : make("button", "", sign.text);
-      button.addEventListener("click", ({ timeStamp }) => {
+      onSingleClick(button, ({ timeStamp }) => {
         this.#pressedAt = timeStamp;
         open.delete(target);
         button.ariaDisabled = "true";
@@ -323,4 +323,15 @@ export class FilmPlayer {
     if (key === "n") this.#goOn();
     else this.#goBack();
   }
+}
+
+/**
+ * Listens to clicks, except the second one of a double click: by then, the button has another meaning.
+ * @param {HTMLElement} button
+ * @param {(event: MouseEvent) => void} listener
+ */
+function onSingleClick(button, listener) {
+  button.addEventListener("click", (event) => {
+    if (event.detail !== 2) listener(event);
+  });
 }

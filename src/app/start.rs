@@ -109,6 +109,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         is_new: Default::default(),
         focus: browser::FocusKeeper::new(),
         _composition: browser::protect_composition(),
+        _double_clicks: browser::guard_double_clicks(),
         _keys: listen_to_keys(on),
         _other_tabs: keep::on_other_tab({
             let on = on.clone();

@@ -12,6 +12,7 @@ mod clipboard;
 mod composition;
 mod compression;
 mod dom;
+mod double_click;
 mod fetch;
 mod files;
 mod focus;
@@ -49,6 +50,7 @@ pub use dom::{
     set_title, set_variable, show, show_choice, show_within, take_choice, take_place_of_film,
     take_time_of_film, text_of_field, title, value_of,
 };
+pub use double_click::guard_double_clicks;
 pub use files::{Given, on_drop, take_files};
 pub use focus::FocusKeeper;
 pub use hand_ins::unpack_hand_ins;

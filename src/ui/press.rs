@@ -32,22 +32,10 @@ pub fn intend(on: &Callback<Msg>, intent: Intent) -> Callback<MouseEvent> {
 
 /// The button of an act.
 pub fn act_button(act: &Act, on: &Callback<Msg>) -> Element {
-    acting_once(button("button").id(act.id).child(&act.name), act, on)
+    acting(button("button").id(act.id).child(&act.name), act, on).once()
 }
 
-/// Lets a button carry out an act. It ignores the second click of a double click: after the first one, the button may have a
-/// new meaning, and the second one would undo the first.
-pub fn acting_once(made: Element, act: &Act, on: &Callback<Msg>) -> Element {
-    let on = on.clone();
-    let msg = sent_by(act);
-    explained(made, act).on_click(move |event: MouseEvent| {
-        if crate::browser::click_count(&event) < 2 {
-            on.emit(msg.clone());
-        }
-    })
-}
-
-/// Lets a button carry out an act, also several times in quick succession.
+/// Lets a button carry out an act.
 pub fn acting(made: Element, act: &Act, on: &Callback<Msg>) -> Element {
     explained(made, act).on_click(press(on, sent_by(act)))
 }

@@ -36,7 +36,7 @@ const MAIN: [&str; 17] = [
 /// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
 /// layout. By default, only these run in Firefox, because tests take twice as long there. `--browser firefox`
 /// runs all of them.
-const DEPEND_ON_THE_BROWSER: [&str; 16] = [
+const DEPEND_ON_THE_BROWSER: [&str; 17] = [
     "before_the_program::",
     "begin::",
     "embed::",
@@ -48,6 +48,7 @@ const DEPEND_ON_THE_BROWSER: [&str; 16] = [
     "loading::",
     "marks::",
     "offline::",
+    "presses::",
     "same_run::",
     "share::",
     "smoke::",

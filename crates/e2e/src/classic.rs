@@ -136,6 +136,10 @@ impl Classic {
                 )
             }
             "input.performActions" => post("actions", json!({ "actions": parameters["actions"] })),
+            "input.releaseActions" => {
+                let path = format!("{}/session/{id}/actions", self.driver);
+                self.ask(|| self.agent.delete(path).call())
+            }
             "input.setFiles" => {
                 let files = parameters["files"].as_array().into_iter().flatten().map(text);
                 let path = format!("element/{}/value", text(&parameters["element"]["sharedId"]));

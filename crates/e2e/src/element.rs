@@ -49,6 +49,11 @@ impl<'page> Element<'page> {
         self.page.click_at(x, y)
     }
 
+    pub fn double_click(&self) -> Outcome {
+        let [x, y] = self.script(POINT_TO_CLICK, &Value::Null)?;
+        self.page.double_click_at(x, y)
+    }
+
     /// Focuses it, and types a text.
     pub fn type_text(&self, text: &str) -> Outcome {
         self.focus()?;

@@ -46,6 +46,12 @@ impl Page {
         self.point("mouse", &[moved(x, y, 0), down(), up()])
     }
 
+    /// Clicks a point twice, as quickly as people do.
+    pub fn double_click_at(&self, x: f64, y: f64) -> Outcome {
+        let pause = json!({ "type": "pause", "duration": 80 });
+        self.point("mouse", &[moved(x, y, 0), down(), up(), pause, down(), up()])
+    }
+
     /// Taps a point of the window with a finger.
     pub fn tap_at(&self, x: f64, y: f64) -> Outcome {
         self.point("touch", &[moved(x, y, 0), down(), up()])
@@ -78,6 +84,8 @@ impl Page {
     }
 
     fn point(&self, kind: &str, actions: &[Value]) -> Outcome {
+        // A test is faster than a person. Without this, the driver would join two separate clicks to a double click.
+        self.command_here("input.releaseActions", json!({}))?;
         self.act(&json!({
             "type": "pointer", "id": kind, "parameters": { "pointerType": kind }, "actions": actions,
         }))

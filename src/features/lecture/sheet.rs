@@ -87,7 +87,7 @@ pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
         .child(span("count").child(t!("{number} of {count}", number = place + 1, count)))
         .child(span("word").child(styled(title, NUMBERS)));
     let way = |id: &'static str, tip: &'static str, intent| {
-        button("button").id(id).title(tip).on_click(press(on, Msg::Input(intent, Source::Clicker)))
+        button("button").id(id).once().title(tip).on_click(press(on, Msg::Input(intent, Source::Clicker)))
     };
     let back =
         way(BACK, t!("Go back (Page Up)"), Intent::Back).child(Icon::Backward.draw()).child(t!("Back"));

@@ -149,6 +149,7 @@ fn row(place: usize, moment: &LectureItem, lectures: &Lectures, page: &Page) -> 
         .child(
             icon_button(Icon::Close, remove.clone(), remove)
                 .id(format!("moment-remove-{place}"))
+                .once()
                 .on_click(press(on, message(LectureMsg::Remove(place)))),
         )
 }

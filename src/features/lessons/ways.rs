@@ -51,12 +51,12 @@ fn back(card: &LessonCard, state: ReaderState, on: &Callback<Msg>) -> Option<Ele
             .title(t!("Go back (B)"))
             .attr("disabled", card.place == 0 && card.fork.is_none()),
     };
-    Some(button.on_click(intend(on, Intent::Back)))
+    Some(button.once().on_click(intend(on, Intent::Back)))
 }
 
 /// Lets a button go forward, and names it.
 fn forward(button: Element, card: &LessonCard, around: Around<'_>) -> Element {
-    let button = button.on_click(intend(around.names.on, Intent::Forward));
+    let button = button.once().on_click(intend(around.names.on, Intent::Forward));
     let Effect::GoTo(destination) = around.forward else {
         let (word, tip) = words_in_lesson(card, around);
         return button.title(tip).child(with_node_names(word, around.names.session.names()));

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::msg::Msg;
 use crate::session::acts::Act;
 use crate::ui::element::{button, div, span};
-use crate::ui::press::{acting_once, press};
+use crate::ui::press::{acting, press};
 
 use super::model::{Offers, Words};
 
@@ -18,7 +18,7 @@ pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -
     };
     let one = |id: &'static str, act: &Act, words: &Words| {
         let (long, short) = (span("long").child(&words.long), span("short").child(&words.short));
-        acting_once(button("button offer").id(id).child(long).child(short), act, on)
+        acting(button("button offer").id(id).child(long).child(short), act, on).once()
     };
     let split = |act: &Act| one("offer-split", act, &Words::of(act)).class_if("adventure", offers.has_data);
     row.child(one("offer-write", &offers.write, &Words::of(&offers.write)))

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::page::Page;
 use crate::session::Selection;
 use crate::ui::element::{button, div};
-use crate::ui::press::acting_once;
+use crate::ui::press::acting;
 
 /// The acts that need no explanation, and that fit beside each other on a phone.
 const ACTS: [&str; 2] = ["crash", "isolate"];
@@ -29,7 +29,7 @@ pub(super) fn node_tools(tools: &NodeRef, node: NodeId, page: &Page) -> Html {
     let acts = ACTS.iter().filter_map(|id| page.session.act_on(Some(Selection::Node(node)), id));
     let buttons = acts.map(|act| {
         let made = button("button quiet").key(act.id).id(format!("tool-{}", act.id)).child(act.name.clone());
-        acting_once(made, &act, &page.on)
+        acting(made, &act, &page.on).once()
     });
     div("tools node-tools")
         .node_ref(tools.clone())

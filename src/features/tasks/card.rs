@@ -213,7 +213,9 @@ fn ways(card: &TaskCard, around: &Around<'_>) -> Ways {
     let mut small =
         vec![unless(moves::small("task-undo", t!("Undo")), why_not, Action::Travel(Travel::Undo), on)];
     if !is_done && !card.hints.is_empty() {
-        small.push(moves::small("task-hint", t!("Hint")).on_click(act(on, Action::Task(TaskStep::Hint))));
+        small.push(
+            moves::small("task-hint", t!("Hint")).once().on_click(act(on, Action::Task(TaskStep::Hint))),
+        );
     }
     if !is_done && let Some(presses) = around.presses {
         small.push(moves::run(presses, card.faults.first().map(String::as_str), on));
@@ -224,7 +226,7 @@ fn ways(card: &TaskCard, around: &Around<'_>) -> Ways {
         // It reveals nothing, because the task can be graded.
         (true, None) => {
             let word = if is_done || card.has_solution { t!("Continue") } else { t!("Skip") };
-            Some(main.id("task-next").on_click(intend(on, Intent::Forward)).child(word))
+            Some(main.id("task-next").once().on_click(intend(on, Intent::Forward)).child(word))
         }
         (false, None) => Some(main.id("task-hand-in").on_click(press(on, hand_in())).child(t!("Hand in…"))),
     };

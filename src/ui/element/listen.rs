@@ -18,6 +18,11 @@ impl Element {
         self.listen(Rc::new(onclick::Wrapper::new(told.into())))
     }
 
+    /// Makes a button ignore the second click of a double click, although its name stays the same.
+    pub fn once(self) -> Self {
+        self.attr("data-once", true)
+    }
+
     /// Called when the element opens or closes.
     pub fn on_toggle(self, told: impl Into<Callback<Event>>) -> Self {
         self.listen(Rc::new(ontoggle::Wrapper::new(told.into())))

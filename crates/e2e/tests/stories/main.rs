@@ -42,6 +42,7 @@ mod offline;
 mod outage;
 mod paths;
 mod practice;
+mod presses;
 mod rules;
 mod same_run;
 mod sandbox;
