@@ -263,7 +263,7 @@ impl App {
             Msg::Key(press) => self.press(&press),
             Msg::Resized => self.measure(),
             Msg::Print(prints) => self.print(prints),
-            Msg::Start { preset, seed } => page.start(preset, seed),
+            Msg::Start { preset, seed } => self.start_run(preset, seed),
             Msg::SaveDiagram => self.diagram.save(page),
             Msg::PresenterPanel(view) => page.places.presenter_panel = view,
             Msg::Show(tab) => page.places.show(tab),

@@ -134,6 +134,14 @@ impl Page {
         }
     }
 
+    /// Lets the run play, unless the reader asks for reduced motion. A notice stays.
+    pub fn let_time_run(&mut self) {
+        if !self.device.is_still() && !self.session.playback().is_playing() {
+            self.session.act(Action::TogglePlay);
+            self.frames.request();
+        }
+    }
+
     pub fn pass_on_complaint(&mut self) {
         self.notice = self.complaint().map(|text| AttrValue::from(text.to_string()));
     }

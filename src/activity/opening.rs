@@ -126,9 +126,6 @@ impl Opening {
             }
             Self::Sandbox => {
                 session = before.alone();
-                if before.playback().is_moving() {
-                    session.act(Action::TogglePlay);
-                }
                 (Activity::Free, None)
             }
             Self::Preset { preset, seed } => {

@@ -69,7 +69,7 @@ pub fn doors(room: Room, on: &Callback<Msg>) -> Element {
 /// Whether a message needs a part of the page that the first screen does not have.
 pub fn needs_sandbox(msg: &Msg) -> bool {
     match msg {
-        Msg::Act(action) => !matches!(action, Action::OpenOwnRun | Action::Move(_)),
+        Msg::Act(action) => !matches!(action, Action::OpenOwnRun | Action::Move(_) | Action::TogglePlay),
         Msg::Open(Some(dialog)) | Msg::OpenAt(dialog, _) => dialog.is_about_run(),
         Msg::Show(_)
         | Msg::Panels(_)
@@ -86,7 +86,7 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
 }
 
 impl App {
-    /// The visitor has pressed Sandbox. A story or a task leaves its run there, at the same moment.
+    /// The visitor has pressed Sandbox. A story or a task leaves its run there, and time goes on from the same moment.
     pub fn enter_sandbox(&mut self) {
         return_to_sandbox(true);
         self.waits_for_library = None;
@@ -97,12 +97,14 @@ impl App {
         let has_card = self.page.session.has_task() || self.page.session.has_lesson();
         if has_card && !self.is_in_puzzle() {
             self.page.take_run_to_sandbox();
+            self.page.let_time_run();
         } else if self.page.activities.own_run().is_some() {
             self.go_to_own_run();
         } else if self.page.is_first_screen() {
             self.leave_first_screen();
         } else {
             self.page.start(Preset::default(), None);
+            self.page.let_time_run();
         }
     }
 
@@ -114,7 +116,16 @@ impl App {
         self.enter_sandbox();
         self.page.session.leave_script();
         self.page.session.act(Action::SetAutoSpeed);
-        self.page.session.act(Action::TogglePlay);
+        self.page.let_time_run();
+    }
+
+    /// Starts a new run. It plays at once if the one before it was playing.
+    pub fn start_run(&mut self, preset: Preset, seed: Option<u64>) {
+        let was_playing = self.page.session.playback().is_playing();
+        self.page.start(preset, seed);
+        if was_playing {
+            self.page.let_time_run();
+        }
     }
 
     fn is_in_puzzle(&self) -> bool {
@@ -123,7 +134,11 @@ impl App {
 
     /// Goes on with the run of the first screen in the Sandbox.
     pub fn leave_first_screen(&mut self) {
+        let is_paused = self.first_screen.is_paused_by_reader(&self.page.session);
         self.page.open(Opening::Sandbox);
+        if !is_paused {
+            self.page.let_time_run();
+        }
         self.refresh();
     }
 }

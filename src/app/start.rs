@@ -126,6 +126,10 @@ pub fn app(on: &Callback<Msg>) -> App {
         Some(visit) => app.restore(visit),
         None if is_plain && let Some(place) = browser::take_place_of_film() => app.continue_film(place),
         None if is_plain && !doors::returns_to_sandbox() => app.open_first_screen(),
+        None if is_plain => {
+            app.page.let_time_run();
+            app.open_address(&start);
+        }
         None => app.open_address(&start),
     }
     if stored.is_none() {

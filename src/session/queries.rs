@@ -66,6 +66,15 @@ impl Session {
         self.world().partition().is_some() || self.world().cut_links().next().is_some()
     }
 
+    /// Whether the user has just given a command in a pause, so that nothing follows from it yet.
+    pub fn waits_for_play(&self) -> bool {
+        let now = self.history.moment();
+        let is_own = now.given > self.origin.commands || self.history.branches().count() > 1;
+        let is_new = self.history.is_at_head()
+            && self.history.last_command().is_some_and(|last| last.at_us == now.at_us);
+        is_own && is_new && !self.playback.is_moving()
+    }
+
     pub fn headline(&self) -> Now {
         Now::diagnosed(self.world(), &self.record.diagnosis, self.selected_cluster())
     }

@@ -28,6 +28,11 @@ impl FirstScreen {
         }
     }
 
+    /// Whether the reader has stopped time. The toy also stops by itself, when it rests or is covered.
+    pub fn is_paused_by_reader(&self, session: &Session) -> bool {
+        !self.waits_for_dialog && session.move_card().is_some_and(|toy| !toy.runs && !toy.rests)
+    }
+
     pub fn hear_dialog(&mut self, event: DialogEvent, page: &mut Page) {
         if !page.is_first_screen() {
             return;
