@@ -197,6 +197,11 @@ impl Activity {
             || (self.question().is_some() && session.lesson().is_some_and(|card| card.is_open()))
     }
 
+    /// Whether it is the lesson or the scenario of the library with this name.
+    pub fn has_name(&self, name: &str) -> bool {
+        matches!(self, Self::Course(own) | Self::Library(own) if own == name)
+    }
+
     pub fn name_in_course(&self) -> Option<&str> {
         if let Self::Course(name) = self { Some(name) } else { None }
     }

@@ -100,6 +100,11 @@ impl Activities {
         self.kept.iter().find(|kept| kept.visit.number == number)
     }
 
+    /// The latest kept visit of the lesson or the scenario with this name.
+    pub fn latest_of(&self, name: &str) -> Option<&Kept> {
+        self.kept.iter().rfind(|kept| kept.visit.activity.has_name(name))
+    }
+
     /// All runs that the user would miss. The one that has left the stage last is the first.
     pub fn runs(&self) -> impl Iterator<Item = &Kept> {
         self.kept.iter().rev().filter(|kept| kept.has_work && self.setting == Setting::Page)

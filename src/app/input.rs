@@ -9,6 +9,7 @@ use crate::input::{
     Cover, Destination, Effect, InputContext, Intent, REACTION_MS, SlideStep, Source, resolve,
 };
 use crate::msg::{Dialog, LessonsMsg, StartLogsMsg};
+use crate::page::opening::FORWARD;
 use crate::session::{Action, LessonCard, LessonStep, MoveStep, question_counts};
 
 use super::App;
@@ -130,6 +131,11 @@ impl App {
             Effect::Ignore => {}
             Effect::AskForChoice => page.complain(question_counts()),
             Effect::Act(Action::OpenOwnRun) => self.go_to_own_run(),
+            Effect::Act(skip @ Action::Lesson(LessonStep::Skip)) => {
+                page.act(skip);
+                // The pressed button has gone with its notice.
+                page.places.focus(FORWARD);
+            }
             Effect::Act(action) => page.act(action),
             Effect::TakeSideRoad(name) => page.take_side_road(&name),
             Effect::GoTo(destination) => self.go_to_destination(destination),

@@ -1,6 +1,7 @@
 //! Tests the session together with what the features show of it.
 
 mod actions;
+mod challenges;
 mod cue;
 mod endings;
 mod input_table;
@@ -10,6 +11,7 @@ mod moves;
 mod node_names;
 mod outline;
 mod points;
+mod sandbox;
 mod sharing;
 mod tasks;
 mod time_travel;

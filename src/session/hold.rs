@@ -7,7 +7,7 @@
 use recraft_history::{Kinds, StopReason};
 use recraft_sim::command::Command;
 
-use super::{Session, YouCard};
+use super::{ReaderState, Session};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hold {
@@ -30,7 +30,10 @@ impl Session {
     /// The same, unless a lesson or the harm of an answer holds it: their card goes on, so nothing looks broken.
     pub fn hold_to_explain(&self) -> Option<Hold> {
         let hold = self.hold()?;
-        if self.has_more_beats() || matches!(self.you_card(), Some(YouCard::Decided { .. })) {
+        if self.has_more_beats()
+            || self.is_in_attempt()
+            || matches!(self.reader_state(), ReaderState::Decided { .. })
+        {
             return None;
         }
         Some(hold)

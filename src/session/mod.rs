@@ -43,7 +43,7 @@ pub use event::Event;
 pub use hold::Hold;
 pub use lesson::{Challenges, Grading, LessonCard, QuestionStatus, key_at_turn, question_counts};
 pub use log::LogSession;
-pub use moves::{MoveCard, MoveKind, MoveRules, MoveStep, Outcome, Tool, buttons_max};
+pub use moves::{ChallengeCard, MoveCard, MoveKind, MoveRules, MoveStep, Outcome, Rewind, Tool, buttons_max};
 pub use node_state::{NodeChanges, Part, time_fact};
 pub use past::LookAt;
 pub use playback::Playback;

@@ -132,6 +132,11 @@ impl Saved {
         self.title.as_deref().unwrap_or_else(|| title(self.preset()))
     }
 
+    /// Whether the reader was in the middle of a move.
+    pub const fn has_attempt(&self) -> bool {
+        self.attempt.has_begun()
+    }
+
     pub const fn history(&self) -> &SavedHistory {
         &self.history
     }

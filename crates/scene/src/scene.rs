@@ -83,8 +83,12 @@ pub enum Mark {
     Loose(Loose),
     /// With reduced motion: a ring around data that has just changed, with its middle and its radius.
     Changed(Point, f32),
-    /// The switch of a rule that is off, with its middle and the size of the text beside it.
-    Switch(Point, f32),
+    /// The switch of a rule, with its middle and the size of the text beside it.
+    Switch {
+        at: Point,
+        size: f32,
+        is_on: bool,
+    },
     /// In an animation: the arrow of a reader's mouse, with its tip here.
     Mouse(Point),
 }

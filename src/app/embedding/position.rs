@@ -10,7 +10,7 @@ use crate::features::lessons::card::pages;
 use crate::input::{Intent, Source};
 use crate::page::Page;
 use crate::page::library::Loading;
-use crate::session::{LessonCard, Outcome};
+use crate::session::LessonCard;
 
 /// The most presses from one position to the next: one returns to the script, one goes on, and the others shorten the way.
 const PRESSES_MAX: usize = 6;
@@ -113,8 +113,7 @@ fn is_past_challenge(card: &LessonCard, page: &Page) -> bool {
         return true;
     }
     let Some(open) = page.session.move_card() else { return false };
-    let outcome = open.challenge.and_then(|challenge| challenge.outcome);
-    open.shows_solution || matches!(outcome, Some(Outcome::Won { .. }))
+    open.shows_solution || open.challenge.is_some_and(|challenge| challenge.is_solved())
 }
 
 /// Whether the run is playing to a beat, or to the end of a solution.

@@ -96,7 +96,8 @@ impl Lab {
         }
     }
 
-    /// Gives one input: a key, `#id` for a click, or `host:…` for a request. Returns `false` if there is no such button.
+    /// Gives one input: a key, `#id` for a click, `host:…` for a request, `wait`, `reload` or `reduce-motion`.
+    /// Returns `false` if there is no such button.
     pub fn give(&mut self, input: &str) -> bool {
         if let Some(id) = input.strip_prefix('#') {
             return self.click(id);
@@ -107,6 +108,7 @@ impl Lab {
         }
         match input {
             "wait" => {}
+            "reduce-motion" => BROWSER.with_borrow_mut(|browser| browser.reduces_motion = true),
             "reload" => {
                 self.send(Msg::Leave);
                 *self = Self::start();

@@ -83,7 +83,7 @@ fn can_show(session: &Session) -> bool {
 }
 
 fn is_won(session: &Session) -> bool {
-    matches!(outcome(session), Some(Outcome::Won { .. }))
+    matches!(outcome(session), Some(Outcome::Won))
 }
 
 fn hint(session: &Session) -> String {
@@ -207,7 +207,7 @@ fn an_attempt_that_only_rests_goes_on_with_the_next_press() {
 }
 
 #[test]
-fn the_split_keeps_the_cut_and_the_and_and_gives_a_hint_for_each_loss() {
+fn the_split_keeps_the_cut_and_the_and_and_gives_a_hint_only_for_a_wrong_cut() {
     let mut session = at(SPLIT, 4);
     press(&mut session, &[4, 6, 5]);
     watch(&mut session);
@@ -218,7 +218,7 @@ fn the_split_keeps_the_cut_and_the_and_and_gives_a_hint_for_each_loss() {
     press(&mut session, &[3]);
     watch(&mut session);
     assert!(matches!(outcome(&session), Some(Outcome::NotWon(text)) if text.contains("fails at the")));
-    assert!(hint(&session).contains("any four votes elect n6"));
+    assert!(hint(&session).starts_with("The side of n1"), "this cut is a part of the solution");
 
     step(&mut session, MoveStep::Press(Spot::And));
     step(&mut session, MoveStep::Press(Spot::And));

@@ -28,6 +28,7 @@ use crate::keep::{self, Merged};
 use crate::msg::{Chapter, Dialog, Tab};
 use crate::page::Page;
 use crate::page::library::unknown;
+use crate::page::opening::FORWARD;
 use crate::session::{Action, LessonStep};
 
 use course::chapter_of;
@@ -141,6 +142,9 @@ impl Course {
 
     /// Starts the stop or the task with this name, at the beat where the reader stopped. `works` has their answers.
     pub fn begin(&mut self, name: &str, page: &mut Page, works: &[Work]) {
+        if self.continue_attempt(name, page) {
+            return;
+        }
         if STORIES.contains(&name) {
             let place = self.progress.place(name);
             if page.open_library(name) && place > 0 && page.embedded.is_none() {
@@ -174,6 +178,28 @@ impl Course {
                 _ => None,
             };
             page.session.recall_answers(&work.answers.iter().map(choice).collect::<Vec<_>>());
+        }
+    }
+
+    /// Returns to the move in which the reader has left an unfinished stop. Returns whether there is one.
+    fn continue_attempt(&self, name: &str, page: &mut Page) -> bool {
+        if page.embedded.is_some() || self.progress.place(name) == 0 {
+            return false;
+        }
+        if page.activity().has_name(name) {
+            let has_attempt = page.session.is_in_attempt();
+            if has_attempt {
+                page.places.open(None);
+                page.places.focus(FORWARD);
+            }
+            return has_attempt;
+        }
+        match page.activities.latest_of(name) {
+            Some(kept) if kept.run.has_attempt() => {
+                page.go_back(kept.visit.number);
+                true
+            }
+            _ => false,
         }
     }
 

@@ -2,11 +2,12 @@
 
 use recraft_history::lesson::{Spot, Verb};
 use recraft_script::moves::{Instruction, label};
+use recraft_words::punctuation::{signs, with_full_stop};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::msg::Msg;
-use crate::session::{Action, MoveCard, MoveKind, MoveStep, Outcome, TaskGoal, Tool};
+use crate::session::{Action, ChallengeCard, MoveCard, MoveKind, MoveStep, Outcome, Rewind, TaskGoal, Tool};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::{Names, Words, styled};
@@ -22,11 +23,16 @@ const PIPS_MAX: u32 = 12;
 pub fn words(card: &MoveCard, caption: Html, names: Names<'_>) -> Element {
     let Some(challenge) = &card.challenge else { return fragment().child(caption) };
     let goal = goal(&challenge.goal, names);
-    match (&challenge.outcome, &challenge.hint) {
-        (Some(Outcome::Won { learned: Some(learned) }), _) => {
+    match (&challenge.learned, &challenge.hint) {
+        // The caption and the lesson of the win are about the wrong rule.
+        _ if challenge.has_rule_on => {
+            let text = t!("The rule is on now, and the lab replays the same attack.");
+            fragment().child(p("caption-text").child(text)).child(goal)
+        }
+        (Some(learned), _) if challenge.is_solved() => {
             fragment().child(names.paragraph(&Words::linked(learned))).child(goal)
         }
-        (None | Some(Outcome::NotWon(_)), Some(text)) if !card.shows_solution => {
+        (_, Some(text)) if !challenge.is_solved() && !card.shows_solution => {
             fragment().child(caption).child(hint(names.paragraph(&Words::linked(text))))
         }
         _ => fragment().child(caption).child(goal),
@@ -50,29 +56,57 @@ pub fn hint(text: Element) -> Element {
 
 /// Row 2 of a move in a lesson. Screen readers need its status region before the result is there.
 pub fn act_of_lesson(card: Option<&MoveCard>, names: Names<'_>) -> Element {
-    let outcome = card.and_then(|card| card.challenge.as_ref()?.outcome.as_ref());
-    let result = match (card, outcome) {
-        (Some(card), Some(Outcome::Won { .. })) => {
-            Some(good(if card.shows_solution { t!("This is the solution") } else { t!("Solved") }))
+    let status = div("result").id("move-result").role("status");
+    let Some(card) = card else { return fragment().child(status) };
+    let result = result(card, names);
+    let has_result = result.is_some();
+    let row = fragment().child(status.child(result));
+    let challenge = card.challenge.as_ref();
+    if challenge.is_some_and(ChallengeCard::is_solved) {
+        let again = act(names.on, Action::Move(MoveStep::WatchAgain));
+        return row
+            .child(button("link aside-link").id("move-again").on_click(again).child(t!("Watch it again")));
+    }
+    if card.shows_solution && !has_result {
+        return row.child(p("how quiet").child(t!("The lab shows a solution.")));
+    }
+    let actions_left = match challenge {
+        Some(ChallengeCard { starts_again: false, actions, actions_max: Some(limit), .. }) => {
+            Some(pips(*actions, *limit))
         }
-        (_, Some(Outcome::NotWon(text))) => Some(not_yet(names.paragraph(&Words::linked(text)))),
         _ => None,
     };
-    let status = div("result").id("move-result").role("status").child(result);
-    let Some(card) = card else { return fragment().child(status) };
-    let row = fragment().child(status);
-    match outcome {
-        Some(Outcome::Won { .. }) => {
-            let again = act(names.on, Action::Move(MoveStep::WatchAgain));
-            row.child(button("link aside-link").id("move-again").on_click(again).child(t!("Watch it again")))
+    let instruction = if has_result { None } else { how(card, names) };
+    row.child(instruction).child(actions_left).child(tools_and_buttons(card, names))
+}
+
+/// How the attempt has ended. Until then, what the latest press has taken back.
+fn result(card: &MoveCard, names: Names<'_>) -> Option<Element> {
+    let undone = t!("Time has gone back, so your later actions are undone.");
+    let Some(ChallengeCard { outcome: Some(outcome), has_rule_on, starts_again, .. }) = &card.challenge
+    else {
+        let text = match card.rewind? {
+            Rewind::NewAttempt => t!("New attempt: time has gone back."),
+            Rewind::ActionsUndone => undone,
+        };
+        return Some(not_yet(p("").child(text)));
+    };
+    Some(match outcome {
+        Outcome::Won if *has_rule_on => not_yet(p("").child(t!("The attack still works."))),
+        Outcome::NotWon(_) if *has_rule_on => good(t!("The attack fails")),
+        Outcome::Won if card.shows_solution => good(t!("This is the solution")),
+        Outcome::Won => good(t!("Solved")),
+        Outcome::NotWon(text) if *starts_again => {
+            not_yet(names.paragraph(&Words::linked(&with_new_attempt(text))))
         }
-        Some(Outcome::NotWon(_)) => row.child(tools_and_buttons(card, names)),
-        None if card.shows_solution => row.child(p("how quiet").child(t!("The lab shows a solution."))),
-        None => {
-            let pips = card.challenge.as_ref().and_then(|own| Some(pips(own.actions, own.actions_max?)));
-            row.child(how(card, names)).child(pips).child(tools_and_buttons(card, names))
-        }
-    }
+        Outcome::NotWon(_) if card.rewind == Some(Rewind::ActionsUndone) => not_yet(p("").child(undone)),
+        Outcome::NotWon(text) => not_yet(names.paragraph(&Words::linked(text))),
+    })
+}
+
+/// The result of an attempt that cannot go on.
+pub fn with_new_attempt(result: &str) -> String {
+    [&with_full_stop(result), t!("Your next press starts a new attempt.")].join(signs().space)
 }
 
 pub fn good(text: &'static str) -> Element {
@@ -147,10 +181,10 @@ pub fn small(id: &'static str, word: &'static str) -> Element {
 
 /// Hint and Run, for a move in a lesson. They keep their places while they cannot be used.
 pub fn ways_of_lesson(card: &MoveCard, on: &Callback<Msg>) -> Vec<Element> {
-    let is_won = card.challenge.as_ref().is_some_and(|own| matches!(own.outcome, Some(Outcome::Won { .. })));
+    let is_won = card.challenge.as_ref().is_some_and(ChallengeCard::is_solved);
     let mut ways = Vec::new();
     if card.challenge.as_ref().is_some_and(|own| own.has_hints) && !is_won {
-        ways.push(small("move-hint", t!("Hint")).on_click(act(on, Action::Move(MoveStep::Hint))));
+        ways.push(small("move-hint", t!("Hint")).once().on_click(act(on, Action::Move(MoveStep::Hint))));
     }
     if card.kind != MoveKind::Guided && !is_won {
         ways.push(run(card, None, on));

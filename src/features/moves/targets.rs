@@ -24,6 +24,7 @@ fn id_of(spot: Spot) -> Option<String> {
         Spot::Manager => "move-manager".into(),
         Spot::Cut(_) => "move-cut".into(),
         Spot::And => "move-and".into(),
+        Spot::Rule => "move-rule".into(),
         Spot::Button => return None,
     })
 }
@@ -48,8 +49,10 @@ pub fn targets(card: &MoveCard, page: &Page) -> Element {
         button("target")
             .class_if("round", is_round)
             .class_if("of-message", matches!(press.spot, Spot::Message(_)))
+            .class_if("of-rule", press.spot == Spot::Rule)
             .key(id.clone())
             .id(id)
+            .once()
             .label(label.clone())
             .title(label)
             .on_click(pressing(&page.on, MoveStep::Press(press.spot)))

@@ -13,7 +13,7 @@ use recraft_sim::world::World;
 use crate::session::Session;
 
 use super::tools::{Reach, side_of, with_node_switched};
-use super::{Attempt, MoveStep, Moves};
+use super::{Attempt, MoveStep, Moves, Rewind};
 
 impl Session {
     /// Makes the run on the stage a toy without captions. It must be at the start of this challenge.
@@ -35,7 +35,12 @@ impl Session {
     pub(super) fn can_show(&self, challenge: &Challenge) -> bool {
         let has_solution = challenge.solution().is_ok_and(|actions| !actions.is_empty());
         let has_seen_it = self.shows_solution() && self.ending().is_some();
-        has_solution && !challenge.is_toy() && !has_seen_it && self.ending() != Some(&Ending::Won)
+        has_solution && !challenge.is_toy() && !has_seen_it && !self.has_won(challenge)
+    }
+
+    /// Whether the attempt has reached the goal, or is being replayed with the rule on.
+    pub(super) fn has_won(&self, challenge: &Challenge) -> bool {
+        self.ending() == Some(&Ending::Won) || self.has_rule_on(challenge)
     }
 
     pub(super) fn shows_solution(&self) -> bool {
@@ -49,7 +54,7 @@ impl Session {
     }
 
     /// Whether the next press begins a new attempt. One that only rests goes on, as long as it has actions left.
-    fn starts_again(&self, challenge: &Challenge) -> bool {
+    pub(super) fn starts_again(&self, challenge: &Challenge) -> bool {
         let only_watched = self.actions().is_empty() && !challenge.is_toy();
         match self.ending() {
             Some(Ending::Never(_) | Ending::TimeIsUp) => true,
@@ -75,7 +80,10 @@ impl Session {
     }
 
     pub(super) fn presses_in_challenge(&self, challenge: &Challenge) -> Vec<Press> {
-        if self.shows_solution() || self.ending() == Some(&Ending::Won) {
+        if self.has_won(challenge) {
+            return Vec::from_iter(self.press_of_rule_switch(challenge));
+        }
+        if self.shows_solution() {
             return Vec::new();
         }
         let Basis { actions, .. } = self.basis(challenge);
@@ -104,9 +112,13 @@ impl Session {
 
     pub(super) fn step_challenge(&mut self, step: MoveStep, challenge: &Challenge) {
         match step {
+            // Another action would silently switch the rule off again.
+            MoveStep::Cut(_) | MoveStep::Give(_) if self.has_rule_on(challenge) => self.moves.misses += 1,
             MoveStep::Press(spot) => {
                 let Some(press) = self.press_at(spot) else { return };
-                if let (Verb::CutOff | Verb::Reconnect, Spot::Node(node)) = (press.verb, spot) {
+                if spot == Spot::Rule {
+                    self.switch_rule(challenge);
+                } else if let (Verb::CutOff | Verb::Reconnect, Spot::Node(node)) = (press.verb, spot) {
                     let Basis { actions, .. } = self.basis(challenge);
                     let side = place_of_cut(&actions).map(|place| side_of(&actions[place].command));
                     self.cut_in_challenge(with_node_switched(side, node), challenge);
@@ -175,9 +187,12 @@ impl Session {
     /// Makes a cut, or changes the present one from its moment. A side without nodes takes it back.
     fn cut_in_challenge(&mut self, side: NodeSet, challenge: &Challenge) {
         let Basis { mut actions, mut at_us } = self.basis(challenge);
-        if let Some(place) = place_of_cut(&actions) {
-            at_us = actions[place].at_us;
-            actions.truncate(place);
+        let mut of_same_moment = Vec::new();
+        if let Some(index) = place_of_cut(&actions) {
+            at_us = actions[index].at_us;
+            of_same_moment = actions.split_off(index + 1);
+            of_same_moment.retain(|timed| timed.at_us == at_us);
+            actions.truncate(index);
         }
         if !side.is_empty() && side != challenge.world().everyone() {
             let is_healed = actions.iter().any(|timed| timed.command == Command::Heal);
@@ -188,6 +203,7 @@ impl Session {
             };
             actions.push(TimedCommand { at_us, command });
         }
+        actions.extend(of_same_moment);
         self.try_actions(challenge, actions, at_us);
     }
 
@@ -198,13 +214,33 @@ impl Session {
             return;
         }
         let has_acted = !actions.is_empty();
+        let rewind = self.rewind_for(challenge, &actions);
+        // Quick presses belong together, so the note about the first one stays.
+        let is_same_moment = self.actions().last().is_some_and(|last| last.at_us == self.world().now_us());
+        let earlier = if is_same_moment { self.moves.rewind } else { None };
         self.replay(challenge, actions, at_us);
+        self.moves.rewind = rewind.or(earlier);
         // A toy has no goal for which presses must share a moment.
         if challenge.is_toy() {
             self.run_to_end();
         } else if has_acted {
             self.moves.clock.start_soon();
         }
+    }
+
+    /// What the reader loses if these actions replace those of the attempt.
+    fn rewind_for(&self, challenge: &Challenge, actions: &[TimedCommand]) -> Option<Rewind> {
+        if self.starts_again(challenge) {
+            return Some(Rewind::NewAttempt);
+        }
+        let cut = place_of_cut(self.actions());
+        for (index, timed) in self.actions().iter().enumerate() {
+            let is_changed_on_purpose = Some(index) == cut || is_rule(timed);
+            if !is_changed_on_purpose && !actions.contains(timed) {
+                return Some(Rewind::ActionsUndone);
+            }
+        }
+        None
     }
 
     fn run_challenge(&mut self, challenge: &Challenge) {
@@ -224,6 +260,10 @@ impl Session {
     }
 
     fn undo_in_challenge(&mut self, challenge: &Challenge) {
+        if self.has_rule_on(challenge) {
+            self.switch_rule(challenge);
+            return self.skip_to_end();
+        }
         let mut actions = self.actions().to_vec();
         match actions.pop() {
             Some(last) if !actions.is_empty() && !self.shows_solution() => {
@@ -236,6 +276,7 @@ impl Session {
     /// Puts the attempt with these actions on the stage, paused at this time.
     fn replay(&mut self, challenge: &Challenge, actions: Vec<TimedCommand>, at_us: u64) {
         let AttemptRun { commands, outlook } = challenge.play(&actions);
+        self.moves.rewind = None;
         self.open_attempt_branch(challenge.begins(), &commands);
         if !self.is_in_attempt() {
             return;
@@ -254,7 +295,7 @@ impl Session {
         if attempt.branch.is_some() || attempt.hint > 0 { attempt.clone() } else { Attempt::default() }
     }
 
-    /// The outlook is not stored, because its texts have a language.
+    /// Takes a saved attempt, and finds its end again. The outlook is not stored, because its texts have a language.
     pub(in crate::session) fn restore_attempt(&mut self, attempt: Attempt) {
         // Without its captions, the branch of an attempt is an ordinary one.
         let has_move = self.has_lesson() || self.moves.toy.is_some();
@@ -263,23 +304,30 @@ impl Session {
         if let Some(super::Open::Challenge(challenge)) = self.open_move()
             && self.is_in_attempt()
         {
-            self.expect(challenge.play(&self.moves.attempt.actions).outlook);
+            let actions = &self.moves.attempt.actions;
+            let run = if self.has_rule_on(&challenge) {
+                challenge.play_with_rules_on(actions).1
+            } else {
+                challenge.play(actions)
+            };
+            self.expect(run.outlook);
         }
     }
 
-    /// An attempt that ends without a win shows the next hint.
+    /// Shows the next hint after an attempt that is certainly wrong.
     pub(super) fn notice_end_of_attempt(&mut self) {
         if !self.is_in_attempt() || self.moves.attempt.has_ended {
             return;
         }
-        let (Some(ending), Some(super::Open::Challenge(challenge))) = (self.ending(), self.open_move())
-        else {
+        let (Some(_), Some(super::Open::Challenge(challenge))) = (self.ending(), self.open_move()) else {
             return;
         };
-        let is_won = *ending == Ending::Won;
+        // With fewer presses than the solution, the reader may be on the right way.
+        let needed = count_presses(challenge.solution().unwrap_or_default(), &challenge);
+        let is_wrong = self.starts_again(&challenge) && count_presses(self.actions(), &challenge) >= needed;
         let attempt = &mut self.moves.attempt;
         attempt.has_ended = true;
-        if !is_won {
+        if is_wrong {
             attempt.hint = (attempt.hint + 1).min(challenge.task().hints.len());
         }
     }
@@ -288,6 +336,11 @@ impl Session {
 struct Basis {
     actions: Vec<TimedCommand>,
     at_us: u64,
+}
+
+/// How many presses these actions need. A cut needs one for each node on its smaller side.
+fn count_presses(actions: &[TimedCommand], challenge: &Challenge) -> usize {
+    actions.iter().map(|timed| presses(&timed.command, challenge.world()).len()).sum()
 }
 
 const fn is_rule(timed: &TimedCommand) -> bool {

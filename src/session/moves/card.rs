@@ -1,12 +1,13 @@
 //! What the page shows of the open move.
 
 use recraft_history::lesson::{MoveCue, Press, Verb};
+use recraft_protocol::mistakes::Mistakes;
 use recraft_script::moves::{Challenge, Ending};
 use recraft_words::t;
 
 use crate::session::{Session, TaskGoal};
 
-use super::{Open, Tool};
+use super::{Open, Rewind, Tool};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MoveKind {
@@ -20,7 +21,7 @@ pub enum MoveKind {
 /// How an attempt has ended. Its texts have the numbers of nodes, and can have links.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    Won { learned: Option<String> },
+    Won,
     NotWon(String),
 }
 
@@ -37,6 +38,7 @@ pub struct MoveCard {
     pub shows_solution: bool,
     /// Each miss lets the targets pulse again.
     pub misses: u32,
+    pub rewind: Option<Rewind>,
     /// `None` unless it is a challenge with a goal. A task has a card of its own.
     pub challenge: Option<ChallengeCard>,
 }
@@ -50,6 +52,18 @@ pub struct ChallengeCard {
     pub actions: usize,
     pub actions_max: Option<u32>,
     pub outcome: Option<Outcome>,
+    /// Whether the next press begins a new attempt.
+    pub starts_again: bool,
+    /// Whether the stage replays a winning attack with the rule on.
+    pub has_rule_on: bool,
+    /// What a win shows.
+    pub learned: Option<String>,
+}
+
+impl ChallengeCard {
+    pub const fn is_solved(&self) -> bool {
+        self.has_rule_on || matches!(self.outcome, Some(Outcome::Won))
+    }
 }
 
 impl Session {
@@ -70,6 +84,7 @@ impl Session {
             rests: self.ending() == Some(&Ending::Rests),
             shows_solution: self.shows_solution(),
             misses: self.moves.misses,
+            rewind: self.moves.rewind,
             challenge,
         })
     }
@@ -80,19 +95,22 @@ impl Session {
         let reached = times_us.iter().filter(|at_us| **at_us <= self.world().now_us()).count();
         let goal = task.goals.get(reached).or(task.goals.last())?;
         let outcome = self.ending().map(|ending| match ending {
-            Ending::Won => Outcome::Won { learned: challenge.learned().map(str::to_owned) },
+            Ending::Won => Outcome::Won,
             Ending::Never(text) => Outcome::NotWon(text.clone()),
             Ending::TimeIsUp | Ending::Rests => Outcome::NotWon(
-                goal.otherwise.clone().unwrap_or_else(|| t!("The goal is not reached.").into()),
+                goal.otherwise.clone().unwrap_or_else(|| t!("The goal is not reached yet.").into()),
             ),
         });
         Some(ChallengeCard {
-            goal: TaskGoal { text: goal.text.clone(), reached: matches!(outcome, Some(Outcome::Won { .. })) },
+            goal: TaskGoal { text: goal.text.clone(), reached: matches!(outcome, Some(Outcome::Won)) },
             hint: self.moves.attempt.hint.checked_sub(1).and_then(|place| task.hints.get(place)).cloned(),
             has_hints: !task.hints.is_empty(),
             actions: self.actions().len(),
             actions_max: task.actions_max,
             outcome,
+            starts_again: self.starts_again(challenge),
+            has_rule_on: self.has_rule_on(challenge),
+            learned: challenge.learned().map(str::to_owned),
         })
     }
 
@@ -109,9 +127,14 @@ impl Session {
                     .iter()
                     .flat_map(|timed| recraft_script::moves::presses(&timed.command, challenge.world()));
                 let switches_rule = all.any(|press| press.verb == Verb::SwitchRule);
+                let fixed_mistakes = if self.has_rule_on(&challenge) {
+                    self.mistakes_of_attempt(&challenge)
+                } else {
+                    Mistakes::default()
+                };
                 let time_waits = waits && !challenge.is_toy();
                 let requests = MoveCue::requests_among(&presses);
-                MoveCue { guided: Vec::new(), requests, time_waits, switches_rule }
+                MoveCue { guided: Vec::new(), requests, time_waits, switches_rule, fixed_mistakes }
             }
             Open::Task => MoveCue { time_waits: waits, ..MoveCue::default() },
         })

@@ -7,6 +7,7 @@
 //! | --- | --- |
 //! | `guided` | the reader gives the next commands of the script |
 //! | `attempt` | the reader tries a challenge on a branch, which goes when the story goes on |
+//! | `rule_switch` | after a win, the same attack against the correct rule |
 //! | `task` | the same presses in a task, whose run is the reader's work |
 //! | `tools` | which presses the allowed actions give |
 //! | `rules` | which commands count as moves, as plain data for `crate::input` |
@@ -17,6 +18,7 @@ mod attempt;
 mod card;
 mod clock;
 mod guided;
+mod rule_switch;
 mod rules;
 mod task;
 mod tools;
@@ -35,7 +37,7 @@ use super::{ReaderState, Session};
 
 use clock::Clock;
 
-pub use card::{MoveCard, MoveKind, Outcome};
+pub use card::{ChallengeCard, MoveCard, MoveKind, Outcome};
 pub use rules::MoveRules;
 pub use tools::{Tool, buttons_max};
 
@@ -72,6 +74,15 @@ pub(super) struct Moves {
     tool: Option<Tool>,
     /// How often the reader has pressed something else than a target.
     misses: u32,
+    rewind: Option<Rewind>,
+}
+
+/// Why the latest press has taken back earlier ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rewind {
+    NewAttempt,
+    /// It has changed a cut or a rule from an earlier moment on.
+    ActionsUndone,
 }
 
 /// What the reader has done at one caption.
@@ -94,6 +105,12 @@ pub(super) struct Attempt {
 }
 
 codec_of_record!(Attempt { place, branch, pressed, actions, is_solution, has_ended, hint });
+
+impl Attempt {
+    pub(super) const fn has_begun(&self) -> bool {
+        self.branch.is_some()
+    }
+}
 
 /// The move that is open.
 enum Open {
@@ -219,6 +236,7 @@ impl Session {
         let Attempt { place, branch, hint, .. } = std::mem::take(&mut self.moves.attempt);
         self.moves.attempt = Attempt { place, hint, ..Attempt::default() };
         self.moves.clock = Clock::default();
+        self.moves.rewind = None;
         self.come_back();
         if let Some(branch) = branch {
             self.history.remove(branch);

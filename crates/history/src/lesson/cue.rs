@@ -1,5 +1,6 @@
 //! What a step of a lesson asks of the picture: which things are lit, and which kinds of marks are there.
 
+use recraft_protocol::mistakes::Mistakes;
 use recraft_sim::codec_of_choice;
 
 use super::{Beat, Piece, Press, RingTurn, Says, Script, Shown, Spot};
@@ -124,6 +125,8 @@ pub struct MoveCue {
     pub time_waits: bool,
     /// Whether the reader can switch a rule off, whose note then needs room.
     pub switches_rule: bool,
+    /// The mistakes that the reader has taken back after a win. The notes about their rules stay, and say that these are on.
+    pub fixed_mistakes: Mistakes,
 }
 
 impl MoveCue {

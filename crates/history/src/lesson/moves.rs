@@ -55,6 +55,8 @@ pub enum Spot {
     And,
     /// A button below the picture.
     Button,
+    /// The switch beside the note about a rule that is off.
+    Rule,
 }
 
 codec_of_record!(Press { verb, spot, command });
@@ -67,6 +69,7 @@ codec_of_choice!(Spot {
     4 => Cut(node),
     5 => And,
     6 => Button,
+    7 => Rule,
 });
 codec_of_choice!(Verb {
     0 => Crash,

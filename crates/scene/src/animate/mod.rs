@@ -262,7 +262,7 @@ fn identity(mark: &Mark) -> (String, Point) {
         Mark::Refusal(words) => ("refusal".to_owned(), words.at),
         Mark::Region(..) => ("region".to_owned(), Point::default()),
         Mark::Words(words) => (format!("words {}", words.text), words.at),
-        Mark::Seam(_) | Mark::Cut(_) | Mark::Trace(_) | Mark::Halo(_) | Mark::Switch(..) => {
+        Mark::Seam(_) | Mark::Cut(_) | Mark::Trace(_) | Mark::Halo(_) | Mark::Switch { .. } => {
             (format!("{:?}", discriminant(mark)), Point::default())
         }
     }

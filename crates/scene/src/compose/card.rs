@@ -33,7 +33,7 @@ pub fn card(world: &World, cue: &Cue, theme: Theme, words: &CardWords<'_>) -> Sc
         View { width: wide, height: PICTURE_HIGH, theme, labels: Labels::Few, tidy: true, ..View::default() };
     let source = RunSource::new(world, None, &view, cue, None);
     let mut subject = source.subject();
-    subject.missing_rules.clear();
+    subject.switched_rules.clear();
     if subject.conflict.is_none() && world.checks().first_violation().is_some() {
         subject.conflict = source.disagreement();
         // The checks name witnesses, which a card cannot explain.

@@ -33,13 +33,15 @@ pub(super) fn changed_rules(subject: &Subject, view: &View, placer: &mut Placer)
         placer.offer(Rank::Reserved, [Mark::Words(words(&text, size, y, Ink::Text))]);
         y -= NOTE;
     }
-    for &rule in &subject.missing_rules {
-        let title = t!("Rule off:");
+    let is_on = subject.are_rules_on;
+    let title = if is_on { t!("Rule on:") } else { t!("Rule off:") };
+    let ink = if is_on { Ink::Text } else { Ink::Alarm };
+    for &rule in &subject.switched_rules {
         let name = if view.is_puzzle { t!("Which one?") } else { rule };
         let note = |title_y: f32, name_x: f32| {
             vec![
-                Mark::Switch(pt(1.8 * size, title_y), size),
-                Mark::Words(Words { bold: true, ..words(title, 3.3 * size, title_y, Ink::Alarm) }),
+                Mark::Switch { at: pt(1.8 * size, title_y), size, is_on },
+                Mark::Words(Words { bold: true, ..words(title, 3.3 * size, title_y, ink) }),
                 Mark::Words(words(name, name_x, y, Ink::Text)),
             ]
         };

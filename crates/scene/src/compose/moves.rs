@@ -33,7 +33,7 @@ pub(super) fn glow(scene: &mut Scene) {
             continue;
         }
         let shape = |gap: f32| match press.spot {
-            Spot::Client(_) | Spot::Manager | Spot::And => HaloShape::Frame(area.grown(gap)),
+            Spot::Client(_) | Spot::Manager | Spot::And | Spot::Rule => HaloShape::Frame(area.grown(gap)),
             _ => HaloShape::Circle { at: area.centre(), radius: area.w / 2.0 + gap },
         };
         halos.push(Mark::Halo(Halo {
@@ -88,6 +88,7 @@ impl Scene {
             }
             Spot::Manager => self.manager().map(|manager| manager.frame),
             Spot::And => self.ballots().find_map(Ballots::and_area).or_else(|| self.switch_area()),
+            Spot::Rule => self.switch_area(),
             Spot::Button => None,
         }
     }
@@ -108,7 +109,7 @@ impl Scene {
     /// The switch beside the note about a rule that is off.
     fn switch_area(&self) -> Option<Rect> {
         self.marks.iter().find_map(|mark| match mark {
-            Mark::Switch(at, size) => Some(Rect::centred(*at, 2.4 * size, 1.4 * size)),
+            Mark::Switch { at, size, .. } => Some(Rect::centred(*at, 2.4 * size, 1.4 * size)),
             _ => None,
         })
     }

@@ -310,7 +310,7 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Harm(harm) => harm::harm(harm, brush),
         Mark::Loose(loose) => things::loose(loose, brush),
         Mark::Changed(at, radius) => brush.ring(*at, *radius, Stroke::new(Ink::Text, 2.5)),
-        Mark::Switch(at, size) => words::switch(*at, *size, brush),
+        Mark::Switch { at, size, is_on } => words::switch(*at, *size, *is_on, brush),
         Mark::Mouse(tip) => mouse::mouse(*tip, brush),
     }
 }

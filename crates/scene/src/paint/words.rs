@@ -52,14 +52,16 @@ pub(super) fn pointer(pointer: &Pointer, brush: &mut dyn Brush) {
     words(&pointer.words, brush);
 }
 
-/// A red switch that is off.
-pub(super) fn switch(at: Point, size: f32, brush: &mut dyn Brush) {
+/// The switch of a rule. It is red while it is off.
+pub(super) fn switch(at: Point, size: f32, is_on: bool, brush: &mut dyn Brush) {
+    let ink = if is_on { Ink::Text } else { Ink::Alarm };
     let half = pt(1.1 * size, 0.6 * size);
-    let stroke = Stroke::new(Ink::Alarm, (0.14 * size).max(2.0));
+    let stroke = Stroke::new(ink, (0.14 * size).max(2.0));
     let body = Rect::new(at.x - half.x, at.y - half.y, 2.0 * half.x, 2.0 * half.y);
     brush.plate(body, half.y, Ink::Stage, 1.0);
     brush.stroke(stroke);
-    brush.disc(pt(body.x + half.y, at.y), 0.32 * size, Ink::Alarm, 1.0);
+    let knob_x = if is_on { body.right() - half.y } else { body.x + half.y };
+    brush.disc(pt(knob_x, at.y), 0.32 * size, ink, 1.0);
 }
 
 /// A refusal is no harm, so it is yellow and not red.

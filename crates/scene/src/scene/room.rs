@@ -31,7 +31,7 @@ impl Mark {
             Self::Broken(broken) => vec![Rect::centred(broken.at, 1.1 * broken.size, 1.05 * broken.size)],
             Self::Harm(harm) => vec![harm.frame],
             Self::Loose(loose) => vec![Rect::square(loose.at, 0.5 * loose.size)],
-            Self::Switch(at, size) => vec![Rect::centred(*at, 2.4 * size, 1.4 * size)],
+            Self::Switch { at, size, .. } => vec![Rect::centred(*at, 2.4 * size, 1.4 * size)],
             _ => Vec::new(),
         }
     }

@@ -68,7 +68,7 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         | Mark::Title(_)
         | Mark::Words(_)
         | Mark::Region(..)
-        | Mark::Switch(..)
+        | Mark::Switch { .. }
         | Mark::Mouse(_)
         | Mark::Loose(_)
         | Mark::Changed(..)

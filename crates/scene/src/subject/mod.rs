@@ -82,7 +82,9 @@ pub(crate) struct Subject<'a> {
     /// The names of the rules that the user has rewritten. `None` if the protocol has its own rules.
     pub changed_rules: Option<Vec<&'static str>>,
     /// The names of the first rules that a deliberate mistake switches off.
-    pub missing_rules: Vec<&'static str>,
+    pub switched_rules: Vec<&'static str>,
+    /// Whether the reader has switched these rules on again.
+    pub are_rules_on: bool,
     /// The logs as rows, if the view asks for them.
     pub board: Option<Board<'a>>,
     /// The node that the reader is, if the picture shows only what it knows.
@@ -502,7 +504,7 @@ impl<'a> Subject<'a> {
     pub(crate) fn rule_notes(&self) -> usize {
         // The note that a press can bring has its room before, so that no node moves.
         let switches_rule = self.cue.your_move.as_ref().is_some_and(|your_move| your_move.switches_rule);
-        self.missing_rules.len().max(switches_rule.into()) + usize::from(self.changed_rules.is_some())
+        self.switched_rules.len().max(switches_rule.into()) + usize::from(self.changed_rules.is_some())
     }
 
     /// Whether clusters have titles. Plain Raft gets one as soon as it plans a split.

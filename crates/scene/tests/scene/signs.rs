@@ -19,7 +19,7 @@ fn a_deliberate_mistake_has_a_red_switch_and_its_quorum() {
     stage.command(Command::Timeout { node: NodeId(1) });
     let picture = stage.picture();
     assert_eq!(crate::ballots::sentences(&picture), ["1 vote, needs 2"]);
-    assert!(picture.marks.iter().any(|mark| matches!(mark, Mark::Switch(..))));
+    assert!(picture.marks.iter().any(|mark| matches!(mark, Mark::Switch { .. })));
     assert!(picture.words().any(|words| words.text.contains("more than half")));
 }
 

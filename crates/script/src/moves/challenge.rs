@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
-use recraft_sim::command::TimedCommand;
+use recraft_protocol::mistakes::Mistakes;
+use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
 use recraft_words::t;
@@ -42,6 +43,11 @@ pub struct AttemptRun {
 }
 
 impl Challenge {
+    fn new(scenario: Rc<Scenario>, lines: ChallengeLines, start: Start) -> Self {
+        let judge = Judge::of_challenge(lines.task.clone(), &start);
+        Self { scenario, lines, start, judge, solution: OnceCell::new() }
+    }
+
     /// Plays a scenario up to each of its challenges.
     #[must_use]
     pub fn all(scenario: Scenario) -> Vec<Self> {
@@ -55,9 +61,7 @@ impl Challenge {
             player.step();
             if let Some(lines) = step.challenge() {
                 let lines = with_names(lines.clone(), &player);
-                let start = player.start();
-                let judge = Judge::of_challenge(lines.task.clone(), &start);
-                all.push(Self { scenario: scenario.clone(), lines, start, judge, solution: OnceCell::new() });
+                all.push(Self::new(scenario.clone(), lines, player.start()));
             }
         }
         all
@@ -129,6 +133,38 @@ impl Challenge {
         AttemptRun { commands, outlook }
     }
 
+    /// The deliberate mistakes that the commands of an attempt with these actions switch on.
+    pub fn mistakes(&self, actions: &[TimedCommand]) -> Mistakes {
+        last_mistakes(self.run().commands.iter().chain(actions))
+    }
+
+    /// Plays an attempt as it would go without its deliberate mistakes. The commands of the result begin at the returned moment.
+    ///
+    /// This can be before the caption, because a mistake can already have changed the state that the reader finds there.
+    pub fn play_with_rules_on(&self, actions: &[TimedCommand]) -> (Moment, AttemptRun) {
+        let mut start = self.start.clone();
+        let mut fork = self.begins();
+        for (given, timed) in start.run.commands.iter_mut().enumerate().rev() {
+            let Command::SetSettings { settings } = &mut timed.command else { continue };
+            if settings.mistakes.is_empty() {
+                break;
+            }
+            settings.mistakes = Mistakes::default();
+            fork = Moment { at_us: timed.at_us, given };
+        }
+        start.world = start.run.world_at(self.begins());
+        let mut actions = actions.to_vec();
+        for timed in &mut actions {
+            if let Command::SetSettings { settings } = &mut timed.command {
+                settings.mistakes = Mistakes::default();
+            }
+        }
+        let fixed = Self::new(self.scenario.clone(), self.lines.clone(), start);
+        let mut attempt = fixed.play(&actions);
+        attempt.commands.splice(0..0, fixed.run().commands[fork.given..].iter().cloned());
+        (fork, attempt)
+    }
+
     /// The actions, and the commands that the lines `meanwhile` give between them.
     fn with_own_steps(&self, actions: &[TimedCommand]) -> Vec<TimedCommand> {
         let begins = self.begins();
@@ -169,6 +205,16 @@ impl Challenge {
         }
         Ok(actions)
     }
+}
+
+/// The deliberate mistakes that are switched on after these commands.
+pub fn last_mistakes<'a>(commands: impl DoubleEndedIterator<Item = &'a TimedCommand>) -> Mistakes {
+    for timed in commands.rev() {
+        if let Command::SetSettings { settings } = &timed.command {
+            return settings.mistakes;
+        }
+    }
+    Mistakes::default()
 }
 
 fn with_names(mut lines: ChallengeLines, player: &Player<'_>) -> ChallengeLines {

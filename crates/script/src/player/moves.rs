@@ -80,7 +80,7 @@ impl<'a> Player<'a> {
                 Spot::Message(_) => Some(Shown::Kind(Kind::Messages)),
                 Spot::Manager => Some(Shown::Kind(Kind::Manager)),
                 Spot::And => Some(Shown::Kind(Kind::Votes)),
-                Spot::Button => None,
+                Spot::Button | Spot::Rule => None,
             };
             let timers = if press.verb == Verb::EndTimer { Some(Shown::Kind(Kind::Timers)) } else { None };
             for shown in shown.into_iter().chain(timers) {

@@ -71,6 +71,11 @@ impl<'a> RunSource<'a> {
 
     pub(crate) fn subject(&self) -> Subject<'_> {
         let Self { world, view, facts, knowledge, cue } = self;
+        let mut mistakes = world.settings().mistakes;
+        let are_rules_on = mistakes.is_empty();
+        if are_rules_on && let Some(your_move) = &cue.your_move {
+            mistakes = your_move.fixed_mistakes;
+        }
         let mut subject = Subject {
             now_us: facts.now_us,
             nodes: nodes::all(facts, cue),
@@ -95,7 +100,8 @@ impl<'a> RunSource<'a> {
             harm: if knowledge.is_none() { harm(facts) } else { Vec::new() },
             environment: Some(world.environment()),
             changed_rules: world.changed_rules().map(|rules| rules.rules().map(Rule::name).collect()),
-            missing_rules: world.settings().mistakes.iter().take(RULES_MAX).map(missing_rule).collect(),
+            switched_rules: mistakes.iter().take(RULES_MAX).map(missing_rule).collect(),
+            are_rules_on,
             board: self.board(),
             viewpoint: knowledge.as_ref().map(|knowledge| viewpoint(knowledge, facts)),
             reader: None,

@@ -1,0 +1,120 @@
+//! Challenges on the whole page: what an attempt keeps, when a hint comes, and the switch of a wrong rule.
+
+use recraft_protocol::types::NodeId;
+
+use super::lab::Lab;
+
+const START: &str = "recraft scenario 1\nseed 3\nnodes 5\nuntil n1 leads\nuntil everything is settled\n";
+const RULES: &str =
+    "allow partition, crash\nat most 3 actions\ngoal \"They cannot save\" when c1 cannot commit for 500ms\n";
+const CUT_CRASH_CUT: &str = "#move-n2 #tool-crash #move-n3 #tool-cutoff #move-n4";
+
+fn own_challenge() -> Lab {
+    Lab::with_scenario(&format!(
+        "{START}your move \"Stop them.\"\n{RULES}solution\npartition n2 n4\ncrash n3\nend\nsay \"Done.\""
+    ))
+}
+
+fn open(story: &str, step: usize) -> Lab {
+    Lab::open(&format!("?scenario={story}&step={step}"))
+}
+
+fn last_challenge(story: &str) -> Lab {
+    let beat = open(story, 1).session().lesson().unwrap().challenges.last_place().unwrap();
+    open(story, beat + 1)
+}
+
+fn is_up(lab: &Lab, node: u32) -> bool {
+    lab.session().world().server(NodeId(node)).unwrap().is_up()
+}
+
+#[test]
+fn the_same_presses_solve_a_challenge_and_a_task() {
+    let task = || Lab::with_scenario(&format!("{START}task \"Stop them.\"\n{RULES}"));
+    for open in [own_challenge as fn() -> Lab, task] {
+        let mut lab = open();
+        lab.run(&format!("reduce-motion {CUT_CRASH_CUT} #move-run"));
+        assert_eq!(lab.text("move-result") + &lab.text("task-news"), "Solved");
+    }
+}
+
+#[test]
+fn a_changed_cut_says_that_it_undoes_later_actions() {
+    let mut lab = own_challenge();
+    lab.run(&format!("{CUT_CRASH_CUT}!"));
+    assert!(is_up(&lab, 3));
+    assert_eq!(lab.text("move-result"), "Time has gone back, so your later actions are undone.");
+    lab.wait();
+    assert!(
+        lab.text("move-result").contains("undone"),
+        "a reader who looked at the picture can still read it"
+    );
+}
+
+#[test]
+fn only_a_wrong_attempt_brings_a_hint() {
+    for (story, step, press) in
+        [("chapter-1", 10, "#move-n2"), ("chapter-1", 24, "#move-n1"), ("chapter-3", 22, "#move-n4")]
+    {
+        let mut lab = open(story, step);
+        lab.run(press);
+        assert_ne!(lab.text("move-result"), "");
+        assert_eq!(lab.text("hint"), "", "{story}, step {step}");
+    }
+    let mut lab = last_challenge("chapter-2");
+    lab.run("#move-n3");
+    assert!(lab.text("hint").starts_with("Hint: A new leader"));
+}
+
+#[test]
+fn a_new_attempt_is_announced_before_and_after_its_first_press() {
+    let mut lab = last_challenge("watch-a-merge");
+    lab.run("#move-n5");
+    assert!(lab.text("move-result").ends_with("Your next press starts a new attempt."));
+    lab.run("#move-n4!");
+    assert!(is_up(&lab, 5));
+    assert_eq!(lab.text("move-result"), "New attempt: time has gone back.");
+}
+
+#[test]
+fn the_switch_replays_each_winning_attack_with_the_rule_on() {
+    for story in ["chapter-1", "chapter-2", "chapter-3", "chapter-4", "watch-a-split"] {
+        let mut lab = last_challenge(story);
+        assert!(!lab.give("#move-rule"), "{story} is not won yet");
+        lab.run("#lesson-next");
+        let won = lab.session().world().state_hash();
+        for inputs in ["#move-rule", "reload", "#move-again"] {
+            lab.run(inputs);
+            let world = lab.session().world();
+            assert_eq!(lab.text("move-result"), "The attack fails", "{story} after {inputs}");
+            assert!(
+                world.settings().mistakes.is_empty() && world.checks().first_violation().is_none(),
+                "{story}"
+            );
+        }
+        for inputs in ["#move-rule", "#move-rule #move-undo"] {
+            lab.run(inputs);
+            assert_eq!(lab.session().world().state_hash(), won, "{story} after {inputs}");
+        }
+        lab.run("#move-rule #lesson-next");
+        assert_eq!(lab.session().history().branches().count(), 1, "{story} goes on as it is written");
+    }
+}
+
+#[test]
+fn continue_on_the_map_keeps_an_attempt() {
+    for detour in ["", "#sandbox-button"] {
+        let mut lab = open("chapter-1", 10);
+        lab.run(&format!("#move-n2 {detour} #lessons-button #continue"));
+        assert!(lab.app.page.places.dialog.is_none() && lab.session().is_in_attempt() && !is_up(&lab, 2));
+    }
+}
+
+#[test]
+fn half_a_guided_move_brings_no_note_about_the_hold() {
+    let mut lab = open("chapter-2", 3);
+    let target = lab.controls().into_keys().find(|id| id.starts_with("move-m")).unwrap();
+    lab.run(&format!("#{target}"));
+    assert!(lab.session().is_in_attempt() && lab.session().hold().is_some());
+    assert_eq!(lab.session().hold_to_explain(), None);
+}
