@@ -3,7 +3,7 @@
 use recraft_share::hand_in::Answer;
 use recraft_words::t;
 
-use crate::features::tasks::answer_notes::skipped_in_lesson;
+use crate::features::tasks::answer_notes::missing_answers;
 use crate::features::tasks::work::answer_of;
 use crate::input::Source;
 use crate::session::{Grading, LessonCard, QuestionStatus, ReaderState};
@@ -55,7 +55,7 @@ impl App {
         }
     }
 
-    /// Says why the shown answer does not count. At the end of a lesson, it says how many questions were skipped.
+    /// Says why the shown answer does not count. At the end of a lesson, it says how many answers are missing.
     pub fn note_about_points(&self, card: &LessonCard) -> Option<String> {
         if self.page.places.presenting || card.fork.is_some() {
             return None;
@@ -66,10 +66,7 @@ impl App {
             }
             ReaderState::Answer => self.why_uncounted_in_quiz(card).map(str::to_owned),
             ReaderState::End { .. } if self.is_graded_lesson() => {
-                let questions = self.page.session.questions().into_iter();
-                skipped_in_lesson(
-                    questions.filter(|question| self.stored_answer(*question).is_none()).count(),
-                )
+                missing_answers(&self.hand_in.work_on_stage(&self.page)?, &self.page.session)
             }
             _ => None,
         }

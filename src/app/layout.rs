@@ -389,10 +389,20 @@ impl App {
         memo(transport::transport, self.transport_props())
     }
 
+    /// Whether the page says that a command waits for Play. A crash on a slide is only a part of its question.
+    fn waits_for_play(&self) -> bool {
+        let controls_time = matches!(self.panels.state, ReaderState::Free | ReaderState::OffScript);
+        controls_time
+            && self.page.is_whole_page()
+            && !is_fresh_slide(&self.page)
+            && self.page.session.waits_for_play()
+    }
+
     pub fn transport_props(&self) -> transport::Props {
         let is_bare = self.page.embedded.as_ref().is_some_and(|options| options.bare);
         transport::Props {
             playback: self.panels.playback.clone(),
+            waits_for_play: self.waits_for_play(),
             full: self.page.places.panels || (self.page.embedded.is_some() && !is_bare),
             // A bare lab has no bar, so its link to the whole lab is in this row.
             lab: is_bare.then(|| self.embedding.whole.clone()),

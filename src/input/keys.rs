@@ -44,8 +44,8 @@ fn of_clicker(key: &str, context: &InputContext) -> Option<Intent> {
         "pageup" => Some(Intent::Back),
         "arrowright" if is_lecture => Some(Intent::Forward),
         "arrowleft" if is_lecture => Some(Intent::Back),
-        "." if context.is_bar_focused => Some(Intent::Blank),
-        "b" if context.is_bar_focused && !has_lesson => Some(Intent::Blank),
+        "." if context.is_bar_focused => Some(Intent::PressInBar),
+        "b" if context.is_bar_focused && !has_lesson => Some(Intent::PressInBar),
         _ => None,
     }
 }

@@ -28,6 +28,7 @@ pub(super) fn resolve(intent: &Intent, source: Source, context: &InputContext) -
         | Intent::Move(_)
         | Intent::Do(_)
         | Intent::Blank
+        | Intent::PressInBar
         | Intent::Plain(_) => None,
     }
 }

@@ -48,8 +48,10 @@ pub enum Intent {
     Skip,
     Move(MoveStep),
     Do(Command),
-    /// The third key of a clicker.
+    /// Make the screen black, or show it again.
     Blank,
+    /// Press the focused button of the presenter's bar.
+    PressInBar,
     /// An action that means the same in each state.
     Plain(Action),
 }

@@ -13,9 +13,6 @@ pub fn resolve(intent: Intent, source: Source, context: &InputContext) -> Effect
     if context.cover == Some(Cover::Blank) {
         return Effect::Blank(false);
     }
-    if intent == Intent::Blank && context.lecture.is_some() {
-        return Effect::Blank(true);
-    }
     let is_key = matches!(source, Source::Key | Source::Clicker);
     if is_key && let Some(cover) = context.cover {
         return at_cover(&intent, source, cover, context);
@@ -37,7 +34,8 @@ pub fn resolve(intent: Intent, source: Source, context: &InputContext) -> Effect
         Intent::Skip => table::skip(context),
         Intent::Move(step) => table::make_move(step, context),
         Intent::Do(command) => table::give(command, source, context),
-        Intent::Blank => Effect::PressInBar,
+        Intent::Blank => Effect::Blank(true),
+        Intent::PressInBar => Effect::PressInBar,
         Intent::Plain(action) => Effect::Act(action),
     }
 }
@@ -62,6 +60,7 @@ fn at_cover(intent: &Intent, source: Source, cover: Cover, context: &InputContex
     let onward = match intent {
         Intent::Forward | Intent::NextStep | Intent::Play => true,
         Intent::Back => false,
+        Intent::Blank => return Effect::Blank(true),
         _ => return Effect::Ignore,
     };
     let other_item = if onward { Effect::NextItem } else { Effect::PreviousItem };

@@ -47,7 +47,7 @@ impl Page {
         self.session.has_task() && has_view && has_column
     }
 
-    const fn is_whole_page(&self) -> bool {
+    pub const fn is_whole_page(&self) -> bool {
         self.embedded.is_none() && !self.places.presenting
     }
 

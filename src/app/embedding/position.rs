@@ -113,7 +113,7 @@ fn is_past_challenge(card: &LessonCard, page: &Page) -> bool {
         return true;
     }
     let Some(open) = page.session.move_card() else { return false };
-    open.shows_solution || open.challenge.is_some_and(|challenge| challenge.is_solved())
+    open.shows_solution || open.challenge.is_some_and(|challenge| challenge.is_solved)
 }
 
 /// Whether the run is playing to a beat, or to the end of a solution.

@@ -70,7 +70,7 @@ fn only_a_wrong_attempt_brings_a_hint() {
 fn a_new_attempt_is_announced_before_and_after_its_first_press() {
     let mut lab = last_challenge("watch-a-merge");
     lab.run("#move-n5");
-    assert!(lab.text("move-result").ends_with("Your next press starts a new attempt."));
+    assert!(lab.text("lesson-says").ends_with("Your next press starts a new attempt."));
     lab.run("#move-n4!");
     assert!(is_up(&lab, 5));
     assert_eq!(lab.text("move-result"), "New attempt: time has gone back.");
@@ -99,6 +99,20 @@ fn the_switch_replays_each_winning_attack_with_the_rule_on() {
         lab.run("#move-rule #lesson-next");
         assert_eq!(lab.session().history().branches().count(), 1, "{story} goes on as it is written");
     }
+}
+
+#[test]
+fn the_switch_works_for_a_mistake_in_the_setup_and_stays_during_its_replays() {
+    let mut lab = Lab::with_scenario(
+        "recraft scenario 1\nset mistake majority-off-by-one\nnodes 5\nn1 times out\nuntil everything is settled\n\
+         your move \"Let two nodes save.\"\nallow partition\nmeanwhile\nset heartbeat 40ms\nk1 puts apple = red at n1\n\
+         goal \"Saved\" when key apple = red in n1\nsolution\npartition n1 n2\nend",
+    );
+    lab.run("#move-n1! #move-n2 #move-rule");
+    assert_eq!(lab.text("move-result"), "The attack fails");
+    lab.run("#move-rule!");
+    assert_eq!(lab.text("lesson-next"), "Continue");
+    assert!(!lab.give("#move-n1") && lab.give("#move-rule"));
 }
 
 #[test]

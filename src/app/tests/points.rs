@@ -119,6 +119,26 @@ fn random_input_costs_no_point_in_a_lesson() {
 }
 
 #[test]
+fn random_input_costs_no_point_after_a_link_to_a_later_step() {
+    let open = || {
+        let mut lab = Lab::open(&format!("{LESSON}&step=8"));
+        lab.run("#lessons-button #lesson-02-leader-election");
+        lab
+    };
+    check(open, 4);
+    check(|| Lab::open(&format!("{LESSON}&step=8")), 4);
+}
+
+#[test]
+fn a_question_that_a_presenter_has_passed_still_waits_for_the_student() {
+    let mut lab = Lab::open(LESSON);
+    lab.run("p End n n p");
+    assert_eq!(lab.text("not-counted"), "You have not answered 4 questions yet.");
+    lab.run("Home End n");
+    assert_eq!(lab.session().lesson().unwrap().place, 3);
+}
+
+#[test]
 fn random_input_costs_no_point_in_an_embedded_lesson() {
     check(|| Lab::open(&format!("embed{LESSON}")), 4);
 }

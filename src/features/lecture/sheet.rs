@@ -87,12 +87,14 @@ pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
         .child(span("count").child(t!("{number} of {count}", number = place + 1, count)))
         .child(span("word").child(styled(title, NUMBERS)));
     let way = |id: &'static str, tip: &'static str, intent| {
-        button("button").id(id).once().title(tip).on_click(press(on, Msg::Input(intent, Source::Clicker)))
+        button("button").id(id).title(tip).on_click(press(on, Msg::Input(intent, Source::Clicker)))
     };
     let back =
         way(BACK, t!("Go back (Page Up)"), Intent::Back).child(Icon::Backward.draw()).child(t!("Back"));
-    let next =
-        way(NEXT, t!("Continue (Page Down)"), Intent::Forward).child(t!("Next")).child(Icon::Forward.draw());
+    let next = way(NEXT, t!("Continue (Page Down)"), Intent::Forward)
+        .once()
+        .child(t!("Next"))
+        .child(Icon::Forward.draw());
     let leave = icon_button(Icon::Shrink, t!("End presenter view"), t!("End presenter view"))
         .id("lecture-leave")
         .on_click(press(on, Msg::Present(false)));

@@ -170,14 +170,13 @@ impl Course {
         let seed = seed.unwrap_or_else(|| seed_of_game(&entry, std::iter::repeat_with(browser::fresh_seed)));
         let place = self.progress.place(name);
         page.open(Opening::of_course(&entry, edition, seed, place));
-        if place > 0
-            && let Some(work) = works.iter().find(|work| work.of == name)
-        {
+        if place > 0 {
+            let answers = works.iter().find(|work| work.of == name).map_or(&[][..], |work| &work.answers);
             let choice = |answer: &Answer| match *answer {
                 Answer::Choice { choice, edition: own } if own == edition => Some(choice as usize),
                 _ => None,
             };
-            page.session.recall_answers(&work.answers.iter().map(choice).collect::<Vec<_>>());
+            page.session.recall_answers(&answers.iter().map(choice).collect::<Vec<_>>());
         }
     }
 

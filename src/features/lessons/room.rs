@@ -5,7 +5,6 @@ use recraft_script::moves::Challenge;
 use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
 
-use crate::features::moves::card::with_new_attempt;
 use crate::page::library::scenario;
 use crate::session::{Challenges, LessonCard, buttons_max};
 use crate::ui::rows::Room;
@@ -82,7 +81,6 @@ fn of_challenge(challenge: &Challenge, caption: &Room) -> Vec<Room> {
     let mut lost = caption.clone();
     lost.aside = longest(hint.iter().chain([&goal])).cloned().unwrap_or_default();
     lost.lines[0] = shown(longest(otherwise.chain(task.never.iter().map(|never| &never.text))));
-    lost.lines[0] = with_new_attempt(&lost.lines[0]);
     lost.buttons = buttons_max(task, challenge.solution().unwrap_or_default(), challenge.world());
     let won = challenge.learned().map(|learned| Room {
         words: read_links(learned).0,

@@ -51,7 +51,7 @@ fn back(card: &LessonCard, state: ReaderState, on: &Callback<Msg>) -> Option<Ele
             .title(t!("Go back (B)"))
             .attr("disabled", card.place == 0 && card.fork.is_none()),
     };
-    Some(button.once().on_click(intend(on, Intent::Back)))
+    Some(button.on_click(intend(on, Intent::Back)))
 }
 
 /// Lets a button go forward, and names it.

@@ -2,7 +2,6 @@
 
 use recraft_history::lesson::{Spot, Verb};
 use recraft_script::moves::{Instruction, label};
-use recraft_words::punctuation::{signs, with_full_stop};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -29,11 +28,15 @@ pub fn words(card: &MoveCard, caption: Html, names: Names<'_>) -> Element {
             let text = t!("The rule is on now, and the lab replays the same attack.");
             fragment().child(p("caption-text").child(text)).child(goal)
         }
-        (Some(learned), _) if challenge.is_solved() => {
+        (Some(learned), _) if challenge.is_solved => {
             fragment().child(names.paragraph(&Words::linked(learned))).child(goal)
         }
-        (_, Some(text)) if !challenge.is_solved() && !card.shows_solution => {
+        (_, Some(text)) if !challenge.is_solved && !card.shows_solution => {
             fragment().child(caption).child(hint(names.paragraph(&Words::linked(text))))
+        }
+        // A line of its own would make the picture smaller at each step.
+        _ if challenge.starts_again && !card.presses.is_empty() => {
+            fragment().child(caption).child(p("aside").child(t!("Your next press starts a new attempt.")))
         }
         _ => fragment().child(caption).child(goal),
     }
@@ -62,7 +65,7 @@ pub fn act_of_lesson(card: Option<&MoveCard>, names: Names<'_>) -> Element {
     let has_result = result.is_some();
     let row = fragment().child(status.child(result));
     let challenge = card.challenge.as_ref();
-    if challenge.is_some_and(ChallengeCard::is_solved) {
+    if challenge.is_some_and(|challenge| challenge.is_solved) {
         let again = act(names.on, Action::Move(MoveStep::WatchAgain));
         return row
             .child(button("link aside-link").id("move-again").on_click(again).child(t!("Watch it again")));
@@ -83,8 +86,10 @@ pub fn act_of_lesson(card: Option<&MoveCard>, names: Names<'_>) -> Element {
 /// How the attempt has ended. Until then, what the latest press has taken back.
 fn result(card: &MoveCard, names: Names<'_>) -> Option<Element> {
     let undone = t!("Time has gone back, so your later actions are undone.");
-    let Some(ChallengeCard { outcome: Some(outcome), has_rule_on, starts_again, .. }) = &card.challenge
-    else {
+    let Some(ChallengeCard { outcome: Some(outcome), has_rule_on, .. }) = &card.challenge else {
+        if card.challenge.as_ref().is_some_and(|challenge| challenge.is_solved) {
+            return None;
+        }
         let text = match card.rewind? {
             Rewind::NewAttempt => t!("New attempt: time has gone back."),
             Rewind::ActionsUndone => undone,
@@ -96,17 +101,9 @@ fn result(card: &MoveCard, names: Names<'_>) -> Option<Element> {
         Outcome::NotWon(_) if *has_rule_on => good(t!("The attack fails")),
         Outcome::Won if card.shows_solution => good(t!("This is the solution")),
         Outcome::Won => good(t!("Solved")),
-        Outcome::NotWon(text) if *starts_again => {
-            not_yet(names.paragraph(&Words::linked(&with_new_attempt(text))))
-        }
         Outcome::NotWon(_) if card.rewind == Some(Rewind::ActionsUndone) => not_yet(p("").child(undone)),
         Outcome::NotWon(text) => not_yet(names.paragraph(&Words::linked(text))),
     })
-}
-
-/// The result of an attempt that cannot go on.
-pub fn with_new_attempt(result: &str) -> String {
-    [&with_full_stop(result), t!("Your next press starts a new attempt.")].join(signs().space)
 }
 
 pub fn good(text: &'static str) -> Element {
@@ -181,7 +178,7 @@ pub fn small(id: &'static str, word: &'static str) -> Element {
 
 /// Hint and Run, for a move in a lesson. They keep their places while they cannot be used.
 pub fn ways_of_lesson(card: &MoveCard, on: &Callback<Msg>) -> Vec<Element> {
-    let is_won = card.challenge.as_ref().is_some_and(ChallengeCard::is_solved);
+    let is_won = card.challenge.as_ref().is_some_and(|challenge| challenge.is_solved);
     let mut ways = Vec::new();
     if card.challenge.as_ref().is_some_and(|own| own.has_hints) && !is_won {
         ways.push(small("move-hint", t!("Hint")).once().on_click(act(on, Action::Move(MoveStep::Hint))));

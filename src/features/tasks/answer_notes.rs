@@ -1,12 +1,13 @@
 //! Tells a student which answers their hand-in lacks.
 
 use recraft_share::hand_in::{Answer, Work};
+use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 
 use crate::session::Session;
 
-/// The warnings of the hand-in dialog about this work, which is a quiz or the lesson of the session.
-pub fn warnings(work: &Work, session: &Session) -> Vec<String> {
+/// Says how many answers this work lacks. It is a quiz, or the lesson of the session.
+pub fn missing_answers(work: &Work, session: &Session) -> Option<String> {
     let mut skipped = 0;
     let mut open = 0;
     for question in session.questions() {
@@ -35,18 +36,18 @@ pub fn warnings(work: &Work, session: &Session) -> Vec<String> {
             "You skipped {count} questions, so they give no points."
         ));
     }
-    warnings
+    if warnings.is_empty() { None } else { Some(warnings.join(signs().space)) }
 }
 
 /// `None` if no question was skipped.
-pub fn skipped_in_lesson(count: usize) -> Option<String> {
+fn skipped_in_lesson(count: usize) -> Option<String> {
     if count == 0 {
         return None;
     }
     Some(tn!(
         count,
-        "You skipped {count} question, so it gives no point. To answer it, finish the lesson and open it again.",
-        "You skipped {count} questions, so they give no points. To answer them, finish the lesson and open it again."
+        "You skipped {count} question, so it gives no point. To answer it, open the lesson again.",
+        "You skipped {count} questions, so they give no points. To answer them, open the lesson again."
     ))
 }
 

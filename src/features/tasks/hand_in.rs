@@ -42,7 +42,7 @@ pub struct HandIn {
     counts_as_solved: Option<bool>,
     work: Option<Work>,
     /// Which answers the work lacks.
-    warnings: Vec<String>,
+    missing: Option<String>,
     /// What the student did in the run that the code contains.
     done: Vec<String>,
     /// What the teacher's link asks for, besides the name.
@@ -139,14 +139,16 @@ impl HandIn {
         self.everything = false;
     }
 
+    /// The work of the lesson or task on the stage, with the answers of earlier visits.
+    pub fn work_on_stage(&self, page: &Page) -> Option<Work> {
+        on_stage(page.activity(), &page.session).map(|work| self.works.with_earlier(work))
+    }
+
     /// Gives the dialog the work of the lesson or task on the stage, or else that of the quiz.
     pub fn prepare(&mut self, page: &mut Page, quiz: Option<&Work>) {
         self.take_stored_attempt(Event::Changed, page);
-        self.work = on_stage(page.activity(), &page.session)
-            .map(|work| self.works.with_earlier(work))
-            .or_else(|| quiz.cloned());
-        self.warnings =
-            self.work.as_ref().map(|work| answer_notes::warnings(work, &page.session)).unwrap_or_default();
+        self.work = self.work_on_stage(page).or_else(|| quiz.cloned());
+        self.missing = self.work.as_ref().and_then(|work| answer_notes::missing_answers(work, &page.session));
         let begins = page.session.task_begins().map_or(0, |begins| begins.given);
         let played = self.work.as_ref().and_then(|work| work.played.as_ref());
         let commands = played.map_or(&[][..], |played| &played.run.commands).iter().skip(begins);
@@ -236,8 +238,8 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
     let others = state.others().count();
     div("hand-in")
         .child(p("lead").child(&state.title))
+        .child(state.missing.as_ref().map(|text| p("note warn").id("hand-in-missing").child(text)))
         .child(contents(state, on))
-        .child((!state.warnings.is_empty()).then(|| p("note warn").id("hand-in-missing").child(state.warnings.join(signs().space))))
         .child((state.counts_as_solved == Some(false)).then(|| {
             p("note warn").child(t!(
                 "You have not reached the goal yet. You can hand in this attempt, or close this and continue."

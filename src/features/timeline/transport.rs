@@ -26,6 +26,8 @@ use super::travel::{menu, past, undo_and_redo};
 #[derive(PartialEq)]
 pub struct Props {
     pub playback: Playback,
+    /// Whether the user has given a command in this pause.
+    pub waits_for_play: bool,
     /// Whether all controls are shown, or only the most important ones.
     pub full: bool,
     /// The address of the whole lab, if this lab is embedded.
@@ -55,12 +57,19 @@ pub fn transport(props: &Props) -> Html {
             theme: props.theme,
             on: on.clone(),
         }))
+        .child(pause_note(props))
         .child(match (&line.log, props.full) {
             (Some(log), true) => log_controls(log, props),
             (None, true) => all_controls(props),
             (_, false) => few_controls(props),
         })
         .into()
+}
+
+/// The note above Play. Screen readers need its region before the text is there.
+fn pause_note(props: &Props) -> Element {
+    let text = props.waits_for_play.then(|| span("").child(t!("Paused. Press Play to see what happens.")));
+    div("waits-for-play").id("waits-for-play").role("status").child(text)
 }
 
 /// The buttons that play and step, the clock, and the buttons that open views. The Sandbox moves by named steps, and figures

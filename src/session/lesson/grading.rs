@@ -2,19 +2,20 @@
 //!
 //! `crate::input` refuses to go on from such a question. But it cannot know where a jump in time ends, so the session stops these.
 
+use recraft_history::Moment;
 use recraft_history::lesson::Says;
 use recraft_words::t;
 
 use crate::session::Session;
 
-/// What happens when the run passes a question without a choice.
+/// What happens at a question without a choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grading {
-    /// The question is skipped.
+    /// The run passes it, and a later answer does not count.
     Off,
-    /// The same, but the run does not pass the question at this beat.
+    /// The run waits at the question with this beat.
     WaitsAt(usize),
-    /// The question can still be answered later, because a presenter or a program has passed it.
+    /// The run passes it, and a later answer counts. This is for presenters, links and programs.
     Suspended,
 }
 
@@ -24,7 +25,7 @@ pub struct QuestionStatus {
     pub beat: usize,
     /// Its index in [`Session::answers`].
     pub index: usize,
-    /// Whether the run has not passed it, and it has no choice.
+    /// Whether it lies ahead, has no choice, and can still be answered.
     pub needs_choice: bool,
     /// Whether it has no choice, and a later one does not count.
     pub is_skipped: bool,
@@ -51,10 +52,12 @@ impl Session {
         for (beat, own) in player.lesson.script.beats.iter().enumerate() {
             let Says::Question { choices, .. } = &own.says else { continue };
             if !choices.is_empty() {
+                let has_left = beat == player.reading.place && self.on_script() && self.is_past(own.at);
+                let is_behind = player.postponed.contains(&beat) && (beat < player.reading.place || has_left);
                 questions.push(QuestionStatus {
                     beat,
                     index,
-                    needs_choice: player.needs_choice(beat),
+                    needs_choice: player.needs_choice(beat) && !is_behind,
                     is_skipped: player.is_skipped(beat),
                 });
             }
@@ -79,14 +82,20 @@ impl Session {
         self.player.as_ref().is_some_and(|player| self.waiting_question() == Some(player.reading.place))
     }
 
-    /// Brings the run back to the waiting question if it has passed it, or is about to.
+    /// Whether the run has passed this moment, or is about to.
+    fn is_past(&self, moment: Moment) -> bool {
+        let now = self.history.moment();
+        now > moment || (now == moment && self.playback.is_moving())
+    }
+
+    /// Brings the run back to the waiting question if it has gone too far.
     pub(super) fn stop_at_question(&mut self) {
         let Some(beat) = self.waiting_question() else { return };
-        let Some(player) = &mut self.player else { return };
-        let asked = player.moment_of(beat);
-        let now = self.history.moment();
-        let is_leaving = now == asked && self.playback.is_moving();
-        if now > asked || is_leaving || player.reading.place > beat {
+        let Some(asked) = self.player.as_ref().map(|player| player.moment_of(beat)) else { return };
+        let is_past = self.is_past(asked);
+        if let Some(player) = &mut self.player
+            && (is_past || player.reading.place > beat)
+        {
             player.reading.place = beat;
             self.playback.pause();
             self.history.seek(asked);

@@ -77,7 +77,8 @@ impl LessonPlayer {
             challenges: Challenges::of(&lesson),
             lesson,
             reading: Reading::new(branch, place),
-            grading: Grading::Off,
+            // A link can open any step. The page sets the grading before the first press.
+            grading: Grading::Suspended,
             postponed: BTreeSet::new(),
             reported: None,
             stretch: None,

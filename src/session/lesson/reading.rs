@@ -82,10 +82,13 @@ impl LessonPlayer {
     /// Gives up the shown question.
     pub(super) fn skip(&mut self, outbox: &mut Outbox) {
         self.count_answers_before(self.reading.place + 1, outbox);
+        if self.postponed.remove(&self.reading.place) {
+            outbox.push(Event::Answered { chosen: None });
+        }
     }
 
     pub(super) fn needs_choice(&self, beat: usize) -> bool {
-        beat >= self.reading.answered && self.reading.first.get(&beat).is_none()
+        self.reading.first.get(&beat).is_none() && !self.is_skipped(beat)
     }
 
     pub(super) fn is_skipped(&self, beat: usize) -> bool {
@@ -149,14 +152,17 @@ impl Session {
     }
 
     /// Takes the [answers](Self::answers) of an earlier visit, up to the shown beat. So the score is that of the whole lesson.
+    /// Questions without one can still be answered.
     pub fn recall_answers(&mut self, answers: &[Option<usize>]) {
-        let Some(LessonPlayer { lesson, reading, .. }) = &mut self.player else { return };
+        let Some(LessonPlayer { lesson, reading, postponed, .. }) = &mut self.player else { return };
         let so_far = lesson.script.beats.iter().enumerate().take(reading.place + 1);
-        for ((place, _), answer) in so_far.filter(|(_, beat)| is_question(beat)).zip(answers) {
-            if let Some(choice) = *answer {
+        for (index, (place, _)) in so_far.filter(|(_, beat)| is_question(beat)).enumerate() {
+            if let Some(&Some(choice)) = answers.get(index) {
                 reading.first.insert(place, choice);
                 reading.answers.insert(place, choice);
                 reading.answered = reading.answered.max(place + 1);
+            } else if place < reading.answered {
+                postponed.insert(place);
             }
         }
     }

@@ -38,9 +38,10 @@ impl Session {
         has_solution && !challenge.is_toy() && !has_seen_it && !self.has_won(challenge)
     }
 
-    /// Whether the attempt has reached the goal, or is being replayed with the rule on.
+    /// Whether the attempt has reached the goal, also while the reader watches it again.
     pub(super) fn has_won(&self, challenge: &Challenge) -> bool {
-        self.ending() == Some(&Ending::Won) || self.has_rule_on(challenge)
+        let wins = self.outlook().is_some_and(|outlook| outlook.ending == Ending::Won);
+        (wins && self.moves.attempt.has_ended) || self.has_rule_on(challenge)
     }
 
     pub(super) fn shows_solution(&self) -> bool {
@@ -306,7 +307,7 @@ impl Session {
         {
             let actions = &self.moves.attempt.actions;
             let run = if self.has_rule_on(&challenge) {
-                challenge.play_with_rules_on(actions).1
+                challenge.play_with_rules_on(actions)
             } else {
                 challenge.play(actions)
             };

@@ -54,16 +54,12 @@ pub struct ChallengeCard {
     pub outcome: Option<Outcome>,
     /// Whether the next press begins a new attempt.
     pub starts_again: bool,
+    /// Whether the attempt has won, also while it plays again.
+    pub is_solved: bool,
     /// Whether the stage replays a winning attack with the rule on.
     pub has_rule_on: bool,
     /// What a win shows.
     pub learned: Option<String>,
-}
-
-impl ChallengeCard {
-    pub const fn is_solved(&self) -> bool {
-        self.has_rule_on || matches!(self.outcome, Some(Outcome::Won))
-    }
 }
 
 impl Session {
@@ -109,6 +105,7 @@ impl Session {
             actions_max: task.actions_max,
             outcome,
             starts_again: self.starts_again(challenge),
+            is_solved: self.has_won(challenge),
             has_rule_on: self.has_rule_on(challenge),
             learned: challenge.learned().map(str::to_owned),
         })

@@ -2,7 +2,7 @@
 
 use recraft_history::lesson::{Press, Spot, Verb};
 use recraft_protocol::mistakes::Mistakes;
-use recraft_script::moves::{Challenge, last_mistakes};
+use recraft_script::moves::Challenge;
 use recraft_sim::command::Command;
 
 use crate::session::Session;
@@ -18,7 +18,7 @@ impl Session {
         if !self.is_in_attempt() || self.mistakes_of_attempt(challenge).is_empty() {
             return false;
         }
-        last_mistakes(self.history.branch().commands()).is_empty()
+        self.history.branch().commands().nth(challenge.begins().given) == Some(&challenge.rules_on())
     }
 
     /// `None` if the attempt has won against the correct protocol.
@@ -38,7 +38,7 @@ impl Session {
         let (fork, run) = if self.has_rule_on(challenge) {
             (challenge.begins(), challenge.play(&attempt.actions))
         } else {
-            challenge.play_with_rules_on(&attempt.actions)
+            (challenge.fork_without_mistakes(), challenge.play_with_rules_on(&attempt.actions))
         };
         // The two versions can differ before the caption, so each one branches off the script.
         self.leave_attempt();

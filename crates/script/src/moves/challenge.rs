@@ -123,7 +123,10 @@ impl Challenge {
     /// Plays an attempt with these actions, which are in order of time.
     #[must_use]
     pub fn play(&self, actions: &[TimedCommand]) -> AttemptRun {
-        let mut commands = self.with_own_steps(actions);
+        self.play_commands(self.with_own_steps(actions))
+    }
+
+    fn play_commands(&self, mut commands: Vec<TimedCommand>) -> AttemptRun {
         let mut run = self.start.run.without_names();
         run.commands.extend(commands.iter().cloned());
         let mut history = self.judge.watch(run);
@@ -133,36 +136,52 @@ impl Challenge {
         AttemptRun { commands, outlook }
     }
 
-    /// The deliberate mistakes that the commands of an attempt with these actions switch on.
+    /// The deliberate mistakes of an attempt with these actions.
     pub fn mistakes(&self, actions: &[TimedCommand]) -> Mistakes {
-        last_mistakes(self.run().commands.iter().chain(actions))
+        for timed in actions.iter().rev() {
+            if let Command::SetSettings { settings } = &timed.command {
+                return settings.mistakes;
+            }
+        }
+        self.world().settings().mistakes
     }
 
-    /// Plays an attempt as it would go without its deliberate mistakes. The commands of the result begin at the returned moment.
-    ///
-    /// This can be before the caption, because a mistake can already have changed the state that the reader finds there.
-    pub fn play_with_rules_on(&self, actions: &[TimedCommand]) -> (Moment, AttemptRun) {
-        let mut start = self.start.clone();
+    /// The first command after the caption in [`Self::play_with_rules_on`].
+    pub fn rules_on(&self) -> TimedCommand {
+        let command = Command::SetSettings { settings: *self.world().settings() };
+        let mut timed = TimedCommand { at_us: self.begins().at_us, command };
+        remove_mistakes(&mut timed);
+        timed
+    }
+
+    /// Where a run without the present mistakes leaves the story. A mistake can act before the caption, so this is the command
+    /// that has switched it on. One from the setup has no command, and stays until the caption.
+    pub fn fork_without_mistakes(&self) -> Moment {
         let mut fork = self.begins();
-        for (given, timed) in start.run.commands.iter_mut().enumerate().rev() {
-            let Command::SetSettings { settings } = &mut timed.command else { continue };
+        for (given, timed) in self.run().commands.iter().enumerate().rev() {
+            let Command::SetSettings { settings } = &timed.command else { continue };
             if settings.mistakes.is_empty() {
                 break;
             }
-            settings.mistakes = Mistakes::default();
             fork = Moment { at_us: timed.at_us, given };
         }
+        fork
+    }
+
+    /// Plays all commands of an attempt again, at the same times, but without its mistakes. The commands of the result begin at
+    /// [`Self::fork_without_mistakes`].
+    pub fn play_with_rules_on(&self, actions: &[TimedCommand]) -> AttemptRun {
+        let fork = self.fork_without_mistakes();
+        let mut start = self.start.clone();
+        start.run.commands[fork.given..].iter_mut().for_each(remove_mistakes);
         start.world = start.run.world_at(self.begins());
-        let mut actions = actions.to_vec();
-        for timed in &mut actions {
-            if let Command::SetSettings { settings } = &mut timed.command {
-                settings.mistakes = Mistakes::default();
-            }
-        }
         let fixed = Self::new(self.scenario.clone(), self.lines.clone(), start);
-        let mut attempt = fixed.play(&actions);
-        attempt.commands.splice(0..0, fixed.run().commands[fork.given..].iter().cloned());
-        (fork, attempt)
+
+        let mut commands = self.play(actions).commands;
+        commands.iter_mut().for_each(remove_mistakes);
+        commands.insert(0, self.rules_on());
+        let AttemptRun { commands, outlook } = fixed.play_commands(commands);
+        AttemptRun { commands: [&fixed.run().commands[fork.given..], &commands].concat(), outlook }
     }
 
     /// The actions, and the commands that the lines `meanwhile` give between them.
@@ -207,14 +226,11 @@ impl Challenge {
     }
 }
 
-/// The deliberate mistakes that are switched on after these commands.
-pub fn last_mistakes<'a>(commands: impl DoubleEndedIterator<Item = &'a TimedCommand>) -> Mistakes {
-    for timed in commands.rev() {
-        if let Command::SetSettings { settings } = &timed.command {
-            return settings.mistakes;
-        }
+/// Takes the deliberate mistakes out of a command that changes the settings.
+fn remove_mistakes(timed: &mut TimedCommand) {
+    if let Command::SetSettings { settings } = &mut timed.command {
+        settings.mistakes = Mistakes::default();
     }
-    Mistakes::default()
 }
 
 fn with_names(mut lines: ChallengeLines, player: &Player<'_>) -> ChallengeLines {

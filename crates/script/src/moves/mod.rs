@@ -19,7 +19,7 @@ mod words;
 
 use recraft_protocol::edition::Edition;
 
-pub use challenge::{ACTIONS_MAX, AttemptRun, Challenge, last_mistakes};
+pub use challenge::{ACTIONS_MAX, AttemptRun, Challenge};
 pub use gesture::{cut_around, presses};
 pub use outlook::{Ending, Outlook};
 pub use review::{Review, review};
