@@ -286,7 +286,7 @@ impl App {
             Msg::Harm(sent) => self.you.hear_worker(*sent, page),
             Msg::Teachers(msg) => self.teachers.update(msg, page),
             Msg::Lessons(msg) => self.update_lessons(msg),
-            Msg::AddMoment => self.add_to_lecture(),
+            Msg::AddToLecture => self.add_to_lecture(),
             Msg::Lecture(msg) => self.lectures.update(msg, page),
             Msg::Presentation(msg) => self.update_presentation(msg),
             Msg::Log(msg) => self.reader.update(msg, page, &self.stage),

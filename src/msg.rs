@@ -70,7 +70,7 @@ pub enum Msg {
     HandIn(HandInMsg),
     Lessons(LessonsMsg),
     /// Add what the user sees to their lecture.
-    AddMoment,
+    AddToLecture,
     Lecture(LectureMsg),
     Presentation(PresentationMsg),
     Log(LogMsg),

@@ -375,6 +375,7 @@ fn an_answer_counts_once_and_only_when_the_reader_goes_on() {
     assert_eq!(answers(&mut lab, &[LessonStep::Choose(0), LessonStep::Next]), []);
     assert_eq!(lab.session.answers(), [Some(1)]);
     lab.open(lab.question());
+    lab.session.set_grading(crate::session::Grading::Off);
     assert_eq!(answers(&mut lab, &[LessonStep::Next]), [Event::Answered { chosen: None }]);
 }
 

@@ -74,7 +74,7 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
         Msg::Show(_)
         | Msg::Panels(_)
         | Msg::Present(_)
-        | Msg::AddMoment
+        | Msg::AddToLecture
         | Msg::Presentation(_)
         | Msg::Legend
         | Msg::OtherLayout

@@ -142,7 +142,7 @@ impl App {
             LinkOutcome::Refused(why) | LinkOutcome::Unreadable(why) => Some(why.as_str()),
             LinkOutcome::GivenUp => Some(t!("You have stopped it.")),
         };
-        if why.is_some_and(|why| self.refuse_moment(why)) {
+        if why.is_some_and(|why| self.refuse_item(why)) {
             return;
         }
         match (outcome, self.embedding.link.take()) {

@@ -13,7 +13,7 @@ use crate::session::link::Theme;
 use crate::session::preset::{named, title};
 use crate::ui::element::{button, div, el, span};
 use crate::ui::icon::{Icon, mark};
-use crate::ui::press::{add_moment_icon, icon_button, press, word_button};
+use crate::ui::press::{add_to_lecture_icon, icon_button, press, word_button};
 
 use super::doors::{Room, doors};
 
@@ -54,7 +54,7 @@ pub fn header(props: &Props) -> Html {
         .truth("aria-pressed", props.panels)
         .on_click(press(on, Msg::Panels(!props.panels)))
         .child(t!("Panels"));
-    let add = if props.collects { Some(add_moment_icon("header-add", on)) } else { None };
+    let add = if props.collects { Some(add_to_lecture_icon("header-add", on)) } else { None };
     if !props.panels || props.log {
         return bar
             .child(props.heading.clone())

@@ -81,7 +81,7 @@ impl App {
         let has_presenter_bar = presenting && self.panels.task.is_none() && !only_asks;
         let work = self
             .work("div")
-            .child(self.question_of_moment())
+            .child(self.question_of_item())
             .child((!self.guide().has_card()).then(|| self.now()))
             .child(div("stage-area").child(self.stage()).child(floats.then(side)))
             .child(questions(&self.stage, &self.page))

@@ -1,4 +1,4 @@
-//! Presents a lecture: opens each moment through the feature that it belongs to, and leads from one moment to the next.
+//! Presents a lecture: opens each item through the feature that it belongs to, and leads from one item to the next.
 
 use recraft_protocol::edition::Edition;
 use recraft_words::t;
@@ -66,7 +66,7 @@ impl App {
     pub fn update_presentation(&mut self, msg: PresentationMsg) {
         match msg {
             PresentationMsg::Linked(text) => self.present_linked(text),
-            PresentationMsg::At(place) => self.open_moment(place, Entrance::Beginning),
+            PresentationMsg::At(place) => self.open_item(place, Entrance::Beginning),
         }
     }
 
@@ -90,15 +90,15 @@ impl App {
         }
         self.page.awaits_run = false;
         self.page.activities.set_address(browser::place());
-        if self.lectures.moments().is_empty() {
+        if self.lectures.items().is_empty() {
             self.page.places.open(Some(Dialog::Lecture));
         }
-        self.open_moment(0, Entrance::Beginning);
+        self.open_item(0, Entrance::Beginning);
     }
 
-    /// Does nothing if the lecture has no moment at this place.
-    fn open_moment(&mut self, place: usize, entrance: Entrance) {
-        if place >= self.lectures.moments().len() {
+    /// Does nothing if the lecture has no item at this place.
+    fn open_item(&mut self, place: usize, entrance: Entrance) {
+        if place >= self.lectures.items().len() {
             return;
         }
         self.clear_stage();
@@ -116,7 +116,7 @@ impl App {
         self.page.places.presenting = true;
         self.page.places.presenter_panel = None;
         self.course.ending = None;
-        // Later moments must not need the network.
+        // Later items must not need the network.
         self.page.fetch_library();
         match self.lectures.target() {
             None => self.show_in_lecture(Shows::Text),
@@ -124,7 +124,7 @@ impl App {
             Some(Ok(target)) => {
                 self.lectures.store_place(&mut self.page);
                 if target.needs_library() && self.page.library.loading() != Loading::Done {
-                    self.carry_out_or_wait(LessonsMsg::OpenMoment);
+                    self.carry_out_or_wait(LessonsMsg::OpenLectureItem);
                 } else {
                     self.open_target();
                 }
@@ -132,7 +132,7 @@ impl App {
         }
     }
 
-    /// Stops and closes everything that belongs to the moment before.
+    /// Stops and closes everything that belongs to the item before.
     fn clear_stage(&mut self) {
         self.waits_for_library = None;
         self.sharing.forget_coming();
@@ -145,7 +145,7 @@ impl App {
         self.start_logs.close(&mut self.page);
     }
 
-    /// Opens the address of the moment. [`Self::hear_opened_in_lecture`] goes on when it has arrived.
+    /// Opens the address of the item. [`Self::hear_opened_in_lecture`] goes on when it has arrived.
     pub fn open_target(&mut self) {
         let (Some(entrance), Some(Ok(target))) = (self.entrance(), self.lectures.target()) else { return };
         if let Some(why) = target.problem(&self.page.library) {
@@ -191,7 +191,7 @@ impl App {
         self.page.open(Opening::of_course(&entry, start.edition.unwrap_or(Edition::LATEST), seed, 0));
     }
 
-    /// `None` unless a moment is on its way.
+    /// `None` unless an item is on its way.
     fn entrance(&self) -> Option<Entrance> {
         if let Shows::Opening(entrance) = self.lectures.presentation.as_ref()?.shows {
             Some(entrance)
@@ -200,8 +200,8 @@ impl App {
         }
     }
 
-    /// Returns whether a moment was on its way. Then the lecture says why it cannot open.
-    pub fn refuse_moment(&mut self, why: &str) -> bool {
+    /// Returns whether an item was on its way. Then the lecture says why it cannot open.
+    pub fn refuse_item(&mut self, why: &str) -> bool {
         if self.entrance().is_none() {
             return false;
         }
@@ -234,7 +234,7 @@ impl App {
             // It has come back after a reload.
             return self.resume_lecture();
         }
-        let begins_with_text = self.lectures.moments().first().is_some_and(|first| first.address().is_none());
+        let begins_with_text = self.lectures.items().first().is_some_and(|first| first.address().is_none());
         let Some(presentation) = &mut self.lectures.presentation else { return };
         if entrance.is_none() && is_presented && visit == presentation.trail.before && begins_with_text {
             // The browser's Back button has led to where the first text was shown.
@@ -251,10 +251,10 @@ impl App {
         presentation.trail.began_us = self.page.session.world().now_us();
         match entrance {
             Some(Entrance::Beginning | Entrance::End) => {
-                presentation.trail.note_moment(presentation.place);
+                presentation.trail.note_item(presentation.place);
                 self.apply_options();
             }
-            // The browser's Back button can lead to the visit of any moment.
+            // The browser's Back button can lead to the visit of any item.
             None => presentation.place = presentation.trail.place_of(visit).unwrap_or(presentation.place),
             Some(Entrance::History) => {}
         }
@@ -277,7 +277,7 @@ impl App {
         }
     }
 
-    /// An experiment has opened. If a moment waits for it, the room sees only its chart.
+    /// An experiment has opened. If an item waits for it, the room sees only its chart.
     pub fn hear_experiment_in_lecture(&mut self) {
         if self.entrance().is_some() {
             self.page.places.open(None);
@@ -313,15 +313,15 @@ impl App {
         }
     }
 
-    /// Opens the moment again if what it showed is gone, as soon as the room would see that.
-    pub fn reopen_interrupted_moment(&mut self) {
+    /// Opens the item again if what it showed is gone, as soon as the room would see that.
+    pub fn reopen_interrupted_item(&mut self) {
         let Some(presentation) = &self.lectures.presentation else { return };
         // The lecturer can edit logs that cannot exist, and then cancel.
         let has_lost_logs = presentation.shows == Shows::ImpossibleLogs && self.start_logs.draft().is_none();
         let is_seen =
             self.page.places.presenting && self.page.places.dialog.is_none() && !self.page.awaits_run;
         if is_seen && (presentation.shows == Shows::Interrupted || has_lost_logs) {
-            self.open_moment(presentation.place, Entrance::Beginning);
+            self.open_item(presentation.place, Entrance::Beginning);
             self.hear_events();
         }
     }
@@ -380,10 +380,10 @@ impl App {
         {
             return self.go_back(kept.visit.number);
         }
-        if place + 1 == self.lectures.moments().len() {
+        if place + 1 == self.lectures.items().len() {
             return self.lectures.say(t!("This is the end of the lecture.").into(), &self.page);
         }
-        self.open_moment(place + 1, Entrance::Beginning);
+        self.open_item(place + 1, Entrance::Beginning);
     }
 
     /// Opens the item before this one. After a detour, or if its run has played, this item opens again first.
@@ -392,17 +392,17 @@ impl App {
         let place = presentation.place;
         if presentation.shows == Shows::Stage {
             if presentation.is_on_detour() {
-                return self.open_moment(place, Entrance::End);
+                return self.open_item(place, Entrance::End);
             }
             let has_played = self.lecture_context().is_some_and(|context| context.has_played);
             // A run that plays by itself would never let the lecturer pass.
             let plays_by_itself = matches!(self.lectures.target(), Some(Ok(target)) if target.start.play);
             if self.page.is_sandbox() && has_played && !plays_by_itself {
-                return self.open_moment(place, Entrance::Beginning);
+                return self.open_item(place, Entrance::Beginning);
             }
         }
         if let Some(before) = place.checked_sub(1) {
-            self.open_moment(before, Entrance::End);
+            self.open_item(before, Entrance::End);
         }
     }
 }

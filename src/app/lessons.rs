@@ -71,7 +71,7 @@ impl App {
             LessonsMsg::GoBack(number) => page.go_back(number),
             LessonsMsg::Practise(question) => self.practice.ask(question.as_deref(), page, works),
             LessonsMsg::Lecture(name) => self.present_ready(&name),
-            LessonsMsg::OpenMoment => self.open_target(),
+            LessonsMsg::OpenLectureItem => self.open_target(),
             LessonsMsg::ShowWork(text) => handed_in::show(&text, page),
         }
     }
@@ -81,8 +81,8 @@ impl App {
         let Some(waiting) = self.waits_for_library.take() else { return };
         if file.is_some() {
             self.carry_out_or_wait(waiting);
-        } else if matches!(waiting, LessonsMsg::OpenMoment) {
-            self.refuse_moment(t!(
+        } else if matches!(waiting, LessonsMsg::OpenLectureItem) {
+            self.refuse_item(t!(
                 "The lessons could not be loaded. Check your connection, then open this moment again."
             ));
         } else if !matches!(waiting, LessonsMsg::Recognise) {

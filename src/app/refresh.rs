@@ -26,7 +26,7 @@ impl App {
     pub fn refresh(&mut self) -> bool {
         self.hear_end_of_link();
         self.hear_events();
-        self.reopen_interrupted_moment();
+        self.reopen_interrupted_item();
         let draft = self.start_logs.draft();
         self.stage.preview = draft.map(|draft| Preview {
             world: draft.world.clone(),

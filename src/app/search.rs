@@ -87,7 +87,7 @@ impl App {
             about: t!("Collect moments, and present them with one key").into(),
             ..named(Dialog::Lecture.title(), t!("Page"), Msg::Open(Some(Dialog::Lecture)))
         });
-        entries.push(named(t!("Add to lecture"), t!("Page"), Msg::AddMoment));
+        entries.push(named(t!("Add to lecture"), t!("Page"), Msg::AddToLecture));
         entries.extend(experiments());
         entries.extend(self.doors_and_views());
         entries.extend(self.page.activities.runs().map(|kept| Entry {

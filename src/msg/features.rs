@@ -52,7 +52,7 @@ pub enum LessonsMsg {
     /// Present the lecture of the lab with this name.
     Lecture(String),
     /// Open the moment of the lecture that has waited for the lessons.
-    OpenMoment,
+    OpenLectureItem,
 }
 
 /// A change of the lecture.

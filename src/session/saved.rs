@@ -180,7 +180,7 @@ impl Session {
             compared: self.compared_branch(),
             lesson: home.or(player).map(|player| player.reading.clone()),
             side_road: home.and(player).map(|player| player.reading.clone()),
-            task: self.task.as_ref().map(|task| task.trying.clone()),
+            task: self.task.as_ref().map(|task| task.progress.clone()),
             script_hash: self.script_hash(),
             you: self.you.chosen,
             choice: self.save_choice(),
@@ -214,8 +214,8 @@ impl Session {
         if saved.task.is_some() {
             self.step_task(TaskStep::Begin);
         }
-        if let (Some(task), Some(trying)) = (&mut self.task, &saved.task) {
-            task.trying = trying.clone();
+        if let (Some(task), Some(progress)) = (&mut self.task, &saved.task) {
+            task.progress = progress.clone();
             task.use_edition(saved.history.setup().edition);
         }
         if let Some(player) = &mut self.player {

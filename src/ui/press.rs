@@ -119,15 +119,15 @@ pub fn presenter_button(presenting: bool, on: &Callback<Msg>) -> Element {
 }
 
 /// The button that adds what the user sees to their lecture.
-pub fn add_moment(id: &'static str, on: &Callback<Msg>) -> Element {
-    button("button").id(id).on_click(press(on, Msg::AddMoment)).child(t!("Add to lecture"))
+pub fn add_to_lecture(id: &'static str, on: &Callback<Msg>) -> Element {
+    button("button").id(id).on_click(press(on, Msg::AddToLecture)).child(t!("Add to lecture"))
 }
 
 /// The same where there is little room.
-pub fn add_moment_icon(id: &'static str, on: &Callback<Msg>) -> Element {
+pub fn add_to_lecture_icon(id: &'static str, on: &Callback<Msg>) -> Element {
     icon_button(Icon::Plus, t!("Add to lecture"), t!("Add this moment to your lecture (M)"))
         .id(id)
-        .on_click(press(on, Msg::AddMoment))
+        .on_click(press(on, Msg::AddToLecture))
 }
 
 /// The way out of the presenter view, which hides all other controls.

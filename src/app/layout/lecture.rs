@@ -18,12 +18,12 @@ use crate::ui::press::leave_presenter_view;
 impl App {
     /// `None` unless a lecture has something in front of the stage.
     pub(super) fn lecture_page(&self) -> Option<Html> {
-        let moment = self.lectures.moment()?;
+        let item = self.lectures.item()?;
         let content = match self.lectures.shows(&self.page)? {
             Shows::Stage | Shows::ImpossibleLogs => return None,
-            Shows::Text => sheet::text(moment),
-            Shows::Opening(_) | Shows::Interrupted => sheet::opening(moment),
-            Shows::Refused(why) => sheet::refused(moment, why),
+            Shows::Text => sheet::text(item),
+            Shows::Opening(_) | Shows::Interrupted => sheet::opening(item),
+            Shows::Refused(why) => sheet::refused(item, why),
             Shows::Chart => for_the_room(&self.what_if, &self.page.on),
         };
         let notice = self.page.notice.as_ref().map(|text| notice(text, None, &self.page.on));
@@ -33,7 +33,7 @@ impl App {
     pub(super) fn impossible_logs(&self, draft: &Draft, is_answered: bool) -> Html {
         let mut work = div("work");
         if self.lectures.shows(&self.page) == Some(&Shows::ImpossibleLogs) {
-            work = work.child(self.lectures.moment().and_then(sheet::question));
+            work = work.child(self.lectures.item().and_then(sheet::question));
         }
         let work = work
             .child(div("stage-area").child(stage(&self.stage, &self.page, Html::default())))
@@ -41,15 +41,15 @@ impl App {
         self.page_of(work)
     }
 
-    /// The lecturer's question above the logs of a moment.
-    pub(super) fn question_of_moment(&self) -> Option<Element> {
+    /// The lecturer's question above the logs of an item.
+    pub(super) fn question_of_item(&self) -> Option<Element> {
         if !self.is_lecturing()
             || !is_fresh_slide(&self.page)
             || self.lectures.presentation.as_ref()?.is_on_detour()
         {
             return None;
         }
-        sheet::question(self.lectures.moment()?)
+        sheet::question(self.lectures.item()?)
     }
 
     fn page_of(&self, work: Element) -> Html {

@@ -37,6 +37,6 @@ fn a_lecture_does_not_get_the_run_behind_a_lesson_that_is_loading() {
     lab.run("m");
     assert!(lab.text("lecture-note").starts_with("The page is still loading."));
     lab.run("m");
-    let [item] = lab.app.lectures.moments() else { panic!("the lecture must have one item") };
+    let [item] = lab.app.lectures.items() else { panic!("the lecture must have one item") };
     assert!(item.address().unwrap().contains("lesson=02-leader-election"));
 }

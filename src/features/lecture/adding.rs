@@ -53,7 +53,7 @@ impl Lectures {
             && added.visit == visit
             && added.step < step
         {
-            return self.end_last_moment(step, page);
+            return self.end_last_item(step, page);
         }
         let mut address = OnStage::of(page).address(Purpose::Short);
         // A moment begins at a caption, and a question with its question.
@@ -75,13 +75,13 @@ impl Lectures {
         }
     }
 
-    pub(super) fn append(&mut self, moment: LectureItem, page: &mut Page) {
-        let title = moment.title.clone();
-        if !self.push(moment, page) {
+    pub(super) fn append(&mut self, item: LectureItem, page: &mut Page) {
+        let title = item.title.clone();
+        if !self.push(item, page) {
             self.added = None;
             return;
         }
-        let number = self.moments().len();
+        let number = self.items().len();
         let said = if self.added.is_some() {
             t!(
                 "“{title}” is moment {number} of your lecture. To show only a part, add a later step: the moment ends there.",
@@ -94,9 +94,9 @@ impl Lectures {
         self.say(said, page);
     }
 
-    fn end_last_moment(&mut self, step: usize, page: &mut Page) {
-        let number = self.moments().len();
-        let Some(last) = self.lecture.moments.last_mut() else { return };
+    fn end_last_item(&mut self, step: usize, page: &mut Page) {
+        let number = self.items().len();
+        let Some(last) = self.lecture.items.last_mut() else { return };
         let Some(address) = last.address() else { return };
         *last = LectureItem::of_address(&last.title, &with_last_step(address, step));
         let text = self.lecture.text();

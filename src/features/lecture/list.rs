@@ -1,4 +1,4 @@
-//! A lecture as text: a list of moments in Markdown.
+//! A lecture as text: a list of items in Markdown.
 //!
 //! ```markdown
 //! # A heading
@@ -7,7 +7,7 @@
 //! - [A title](?lesson=02-leader-election&step=4&last=12)
 //! ```
 //!
-//! A line with an address of the lab is a moment on the stage. A heading and the lines below it are a moment with text.
+//! A line with an address of the lab is an item on the stage. A heading and the lines below it are an item with text.
 //! The reader knows only these lines of Markdown, because a library for all of it would delay each visitor's first picture.
 
 use recraft_words::t;
@@ -16,15 +16,15 @@ use super::line::{Linked, bullet_of, heading_of, links_in};
 
 /// The longest text, in bytes. It still fits into a link.
 pub const TEXT_MAX: usize = 120_000;
-pub const MOMENTS_MAX: usize = 300;
+pub const ITEMS_MAX: usize = 300;
 const FENCE: &str = "```";
 const COMMENT_BEGINS: &str = "<!--";
 const COMMENT_ENDS: &str = "-->";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lecture {
-    pub moments: Vec<LectureItem>,
-    /// The lines before the first moment, which the room does not see.
+    pub items: Vec<LectureItem>,
+    /// The lines before the first item, which the room does not see.
     preamble: String,
 }
 
@@ -84,10 +84,10 @@ impl Lecture {
             reader.read_line(line);
         }
         let lecture = reader.finish();
-        if lecture.moments.len() > MOMENTS_MAX {
+        if lecture.items.len() > ITEMS_MAX {
             return Err(t!(
                 "This lecture is too long. It can have at most {limit} moments. Divide it into two lectures.",
-                limit = MOMENTS_MAX
+                limit = ITEMS_MAX
             ));
         }
         Ok(lecture)
@@ -96,22 +96,22 @@ impl Lecture {
     pub fn text(&self) -> String {
         let mut text = self.preamble.clone();
         let mut is_in_list = false;
-        for moment in &self.moments {
-            let goes_on = is_in_list && moment.address().is_some();
+        for item in &self.items {
+            let goes_on = is_in_list && item.address().is_some();
             if !text.is_empty() && !goes_on {
                 text.push('\n');
             }
-            text += &moment.source;
+            text += &item.source;
             text.push('\n');
-            is_in_list = moment.address().is_some();
+            is_in_list = item.address().is_some();
         }
         text
     }
 
     /// The first heading.
     pub fn title(&self) -> &str {
-        let is_heading = |moment: &&LectureItem| moment.address().is_none() && !moment.title.is_empty();
-        self.moments.iter().find(is_heading).map_or(t!("Your lecture"), |moment| &moment.title)
+        let is_heading = |item: &&LectureItem| item.address().is_none() && !item.title.is_empty();
+        self.items.iter().find(is_heading).map_or(t!("Your lecture"), |item| &item.title)
     }
 }
 
@@ -175,7 +175,7 @@ impl Reader {
         if let Some(heading) = heading_of(line) {
             return self
                 .lecture
-                .moments
+                .items
                 .push(LectureItem { source: source.into(), ..LectureItem::of_heading(heading) });
         }
         let bullet = bullet_of(line);
@@ -184,16 +184,12 @@ impl Reader {
             [] => self.add_text(line, bullet, source),
             [Linked { title, address }] => {
                 let content = Content::Address(address.clone());
-                self.lecture.moments.push(LectureItem {
-                    title: title.clone(),
-                    content,
-                    source: source.into(),
-                });
+                self.lecture.items.push(LectureItem { title: title.clone(), content, source: source.into() });
             }
             // Each of them needs a line of its own, so that it can move alone.
             several => {
                 self.lecture
-                    .moments
+                    .items
                     .extend(several.iter().map(|link| LectureItem::of_address(&link.title, &link.address)));
                 if !hidden.is_empty() {
                     self.keep(&hidden);
@@ -219,14 +215,14 @@ impl Reader {
     }
 
     fn begin_text(&mut self) {
-        if self.lecture.moments.last().is_none_or(|last| last.address().is_some()) {
+        if self.lecture.items.last().is_none_or(|last| last.address().is_some()) {
             // Without an empty heading, it would join the text before it when the order changes.
-            self.lecture.moments.push(LectureItem { source: "##".into(), ..LectureItem::of_heading("") });
+            self.lecture.items.push(LectureItem { source: "##".into(), ..LectureItem::of_heading("") });
         }
     }
 
     fn blocks(&mut self) -> Option<&mut Vec<Block>> {
-        if let Content::Text(blocks) = &mut self.lecture.moments.last_mut()?.content {
+        if let Content::Text(blocks) = &mut self.lecture.items.last_mut()?.content {
             Some(blocks)
         } else {
             None
@@ -254,9 +250,9 @@ impl Reader {
         self.keep(source);
     }
 
-    /// Adds a line to the source of the last moment.
+    /// Adds a line to the source of the last item.
     fn keep(&mut self, line: &str) {
-        if let Some(last) = self.lecture.moments.last_mut() {
+        if let Some(last) = self.lecture.items.last_mut() {
             last.source += "\n";
             last.source += line;
         } else {
@@ -265,7 +261,7 @@ impl Reader {
         }
     }
 
-    /// What is still open would swallow a moment that is added later.
+    /// What is still open would swallow an item that is added later.
     fn finish(mut self) -> Lecture {
         if self.is_in_code {
             self.keep(FENCE);
@@ -281,12 +277,12 @@ mod tests {
     use super::*;
 
     fn titles_and_addresses(text: &str) -> Vec<(String, Option<String>)> {
-        let moments = Lecture::read(text).unwrap().moments;
-        moments.iter().map(|moment| (moment.title.clone(), moment.address().map(str::to_owned))).collect()
+        let items = Lecture::read(text).unwrap().items;
+        items.iter().map(|item| (item.title.clone(), item.address().map(str::to_owned))).collect()
     }
 
     #[test]
-    fn a_line_with_an_address_of_the_lab_is_a_moment_in_each_usual_form() {
+    fn a_line_with_an_address_of_the_lab_is_an_item_in_each_usual_form() {
         for (line, title, address) in [
             ("- [Votes](?lesson=02-a&step=2)", "Votes", "?lesson=02-a&step=2"),
             ("12. [Votes](<https://lab.example/x/?lesson=02-a&amp;step=2>)", "Votes", "?lesson=02-a&step=2"),
@@ -321,10 +317,10 @@ mod tests {
     }
 
     #[test]
-    fn each_address_in_a_line_is_a_moment() {
-        let moments = titles_and_addresses("[A](?lesson=a), then [B](?lesson=b) or ?lesson=c");
+    fn each_address_in_a_line_is_an_item() {
+        let items = titles_and_addresses("[A](?lesson=a), then [B](?lesson=b) or ?lesson=c");
         let expected = [("A", "?lesson=a"), ("then B", "?lesson=b"), ("or", "?lesson=c")];
-        assert_eq!(moments, expected.map(|(title, address)| (title.into(), Some(address.into()))));
+        assert_eq!(items, expected.map(|(title, address)| (title.into(), Some(address.into()))));
     }
 
     #[test]
@@ -332,9 +328,9 @@ mod tests {
         let text = "---\r\ntitle: A\r\n---\r\n# One <!-- a -->\r\n<!-- n3\r\n# wins\r\n-->\r\n```\r\n# code\r\n?lesson=a";
         let mut lecture = Lecture::read(text).unwrap();
         let code = vec![Block::Line("# code".into()), Block::Line("?lesson=a".into())];
-        assert_eq!((lecture.title(), &lecture.moments[0].content), ("One", &Content::Text(code)));
-        lecture.moments.insert(0, LectureItem::of_address("B", "?lesson=b"));
-        lecture.moments.push(LectureItem::of_heading("Last"));
+        assert_eq!((lecture.title(), &lecture.items[0].content), ("One", &Content::Text(code)));
+        lecture.items.insert(0, LectureItem::of_address("B", "?lesson=b"));
+        lecture.items.push(LectureItem::of_heading("Last"));
         let written = lecture.text();
         assert!(
             written.starts_with("---\ntitle: A\n---\n") && written.contains("<!-- n3\n# wins\n-->"),
@@ -344,14 +340,14 @@ mod tests {
     }
 
     #[test]
-    fn no_moment_is_lost_or_doubled() {
+    fn no_item_is_lost_or_doubled() {
         for text in [
             "[A](?lesson=a) <!-- 5 min -->, then [B](?lesson=b)",
             "```x = 1```\n?lesson=a",
             "---\n# Week 3: votes\n?lesson=a\n---",
         ] {
             let lecture = Lecture::read(text).unwrap();
-            assert_eq!(lecture.moments.len(), 2, "{text}");
+            assert_eq!(lecture.items.len(), 2, "{text}");
             assert_eq!(Lecture::read(&lecture.text()), Ok(lecture));
         }
     }
@@ -360,19 +356,19 @@ mod tests {
     fn a_heading_has_the_lines_below_it() {
         let lecture = Lecture::read("\u{feff}# One\r\nFirst\r\n- a\r\n2) b\r\n---\r\n## Two\r\n").unwrap();
         let blocks = vec![Block::Line("First".into()), Block::Bullets(vec!["a".into(), "b".into()])];
-        assert_eq!(lecture.moments[0].content, Content::Text(blocks));
-        assert_eq!((lecture.title(), lecture.moments.len()), ("One", 2));
+        assert_eq!(lecture.items[0].content, Content::Text(blocks));
+        assert_eq!((lecture.title(), lecture.items.len()), ("One", 2));
     }
 
     #[test]
-    fn moments_stay_the_same_in_any_order() {
+    fn items_stay_the_same_in_any_order() {
         let text = "Before\n# One\n- a\n- [A](?lesson=a)\nAfter\n- b\n1. https://lab.example/#r=AQ\n## Two\n";
         let mut lecture = Lecture::read(text).unwrap();
-        lecture.moments.push(LectureItem::of_address("Two\nlines [in](brackets)", "#logs=(a)+1"));
-        assert_eq!(lecture.moments.len(), 7);
+        lecture.items.push(LectureItem::of_address("Two\nlines [in](brackets)", "#logs=(a)+1"));
+        assert_eq!(lecture.items.len(), 7);
         for one in 0..7 {
             for other in 0..7 {
-                lecture.moments.swap(one, other);
+                lecture.items.swap(one, other);
                 assert_eq!(Lecture::read(&lecture.text()).as_ref(), Ok(&lecture));
             }
         }
@@ -380,8 +376,8 @@ mod tests {
 
     #[test]
     fn a_lecture_has_limits() {
-        assert!(Lecture::read(&"# a\n".repeat(MOMENTS_MAX)).is_ok());
-        assert!(Lecture::read(&"# a\n".repeat(MOMENTS_MAX + 1)).unwrap_err().contains("300 moments"));
+        assert!(Lecture::read(&"# a\n".repeat(ITEMS_MAX)).is_ok());
+        assert!(Lecture::read(&"# a\n".repeat(ITEMS_MAX + 1)).unwrap_err().contains("300 moments"));
         assert!(Lecture::read(&"a".repeat(TEXT_MAX + 1)).unwrap_err().contains("120 kB"));
     }
 }

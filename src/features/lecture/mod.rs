@@ -1,16 +1,16 @@
-//! A lecture: a list of moments, through which one key leads. A moment is an address of the lab, or a heading with a few lines.
+//! A lecture: a list of items, through which one key leads. An item is an address of the lab, or a heading with a few lines.
 //!
-//! The text of the lecture is the only thing that the user changes. `src/app/lecture.rs` opens its moments, and
-//! `src/app/clicker.rs` takes the steps inside a moment.
+//! The text of the lecture is the only thing that the user changes. `src/app/lecture.rs` opens its items, and
+//! `src/app/clicker.rs` takes the steps inside an item.
 //!
 //! | File | Job |
 //! | --- | --- |
 //! | `list`, `line` | read and write the text |
-//! | `target` | what the address of a moment opens |
-//! | `adding` | turns what is on the stage into a moment |
+//! | `target` | what the address of an item opens |
+//! | `adding` | turns what is on the stage into an item |
 //! | `presentation` | where the lecturer is while presenting |
 //! | `view` | the dialog with the list |
-//! | `sheet` | what the room sees besides the stage: moments with text, and the bar |
+//! | `sheet` | what the room sees besides the stage: items with text, and the bar |
 
 pub mod adding;
 mod line;
@@ -37,7 +37,7 @@ use adding::Added;
 use list::{Lecture, LectureItem};
 use presentation::Presentation;
 
-/// How long the page says that it has added a moment.
+/// How long the page says that it has added an item.
 const NOTE_MS: u32 = 4_000;
 
 #[derive(Default)]
@@ -57,7 +57,7 @@ pub struct Lectures {
     /// Whether the new heading must be selected when the field is there, so that typing replaces it.
     must_select_heading: bool,
     removed: Option<Removed>,
-    /// The last moment, if this page has added it from the stage.
+    /// The last item, if this page has added it from the stage.
     added: Option<Added>,
     note: Option<Note>,
     /// `None` until the dialog has opened.
@@ -66,10 +66,10 @@ pub struct Lectures {
     links: u32,
 }
 
-/// The moment that the user has removed last.
+/// The item that the user has removed last.
 struct Removed {
     place: usize,
-    moment: LectureItem,
+    item: LectureItem,
 }
 
 /// What the last button has done, if that cannot be seen.
@@ -83,13 +83,13 @@ const fn message(msg: LectureMsg) -> Msg {
 }
 
 impl Lectures {
-    pub fn moments(&self) -> &[LectureItem] {
-        &self.lecture.moments
+    pub fn items(&self) -> &[LectureItem] {
+        &self.lecture.items
     }
 
     /// Whether the user has worked on a lecture on this page.
     pub const fn is_in_use(&self) -> bool {
-        self.typed.is_some() && !self.lecture.moments.is_empty()
+        self.typed.is_some() && !self.lecture.items.is_empty()
     }
 
     /// Whether the lecture has the keys and the screen.
@@ -119,7 +119,7 @@ impl Lectures {
         self.removed = None;
         self.shows_text = self.problem.is_some();
         if let Some(presentation) = &self.presentation {
-            page.places.focus(view::moment_id(presentation.place));
+            page.places.focus(view::item_id(presentation.place));
         }
         self.make_link(page);
     }
@@ -149,7 +149,7 @@ impl Lectures {
                     page.places.focus(view::TEXT);
                 }
             }
-            LectureMsg::Move { from, to } => self.move_moment(from, to, page),
+            LectureMsg::Move { from, to } => self.move_item(from, to, page),
             LectureMsg::Remove(place) => self.remove(place, page),
             LectureMsg::PutBack => self.put_back(page),
             LectureMsg::ShowText(shows) => self.shows_text = shows || self.problem.is_some(),
@@ -192,9 +192,9 @@ impl Lectures {
         }
     }
 
-    /// The text has changed in any way, so the places of the moments mean something else now.
+    /// The text has changed in any way, so the places of the items mean something else now.
     fn follow_text(&mut self, page: &mut Page) {
-        let shown = self.moment().cloned();
+        let shown = self.item().cloned();
         self.read();
         self.follow_shown(shown.as_ref(), page);
         self.removed = None;
@@ -204,22 +204,22 @@ impl Lectures {
 
     fn change_list(&mut self, page: &mut Page, change: impl FnOnce(&mut Vec<LectureItem>)) {
         let mut changed = self.lecture.clone();
-        change(&mut changed.moments);
+        change(&mut changed.items);
         self.typed().set(changed.text());
         self.follow_text(page);
     }
 
-    /// Adds a moment at the end. Returns whether there is room for it.
-    fn push(&mut self, moment: LectureItem, page: &mut Page) -> bool {
+    /// Adds an item at the end. Returns whether there is room for it.
+    fn push(&mut self, item: LectureItem, page: &mut Page) -> bool {
         self.read();
         let mut longer = self.lecture.clone();
-        longer.moments.push(moment);
+        longer.items.push(item);
         let text = longer.text();
         if let Some(why) = self.problem.clone().or_else(|| Lecture::read(&text).err()) {
             self.say(why, page);
             return false;
         }
-        // The other moments keep their places, so a lecture that is being presented goes on.
+        // The other items keep their places, so a lecture that is being presented goes on.
         self.typed().set(text);
         self.lecture = longer;
         self.store_place(page);
@@ -227,29 +227,29 @@ impl Lectures {
         true
     }
 
-    fn move_moment(&mut self, from: usize, to: usize, page: &mut Page) {
-        if from.max(to) >= self.moments().len() {
+    fn move_item(&mut self, from: usize, to: usize, page: &mut Page) {
+        if from.max(to) >= self.items().len() {
             return;
         }
-        self.change_list(page, |moments| {
-            let moment = moments.remove(from);
-            moments.insert(to, moment);
+        self.change_list(page, |items| {
+            let item = items.remove(from);
+            items.insert(to, item);
         });
-        // The focus goes with the moment, so that the next press moves it on.
+        // The focus goes with the item, so that the next press moves it on.
         page.places.focus(view::mover_id(to, to < from));
     }
 
     fn remove(&mut self, place: usize, page: &mut Page) {
-        let Some(moment) = self.moments().get(place).cloned() else { return };
-        self.change_list(page, |moments| _ = moments.remove(place));
-        self.removed = Some(Removed { place, moment });
+        let Some(item) = self.items().get(place).cloned() else { return };
+        self.change_list(page, |items| _ = items.remove(place));
+        self.removed = Some(Removed { place, item });
         page.places.focus(view::PUT_BACK);
     }
 
     fn put_back(&mut self, page: &mut Page) {
-        let Some(Removed { place, moment }) = self.removed.take() else { return };
-        self.change_list(page, |moments| moments.insert(place, moment));
-        page.places.focus(view::moment_id(place));
+        let Some(Removed { place, item }) = self.removed.take() else { return };
+        self.change_list(page, |items| items.insert(place, item));
+        page.places.focus(view::item_id(place));
     }
 
     fn save(&mut self, page: &Page) {

@@ -11,13 +11,13 @@ use super::sheet::{BAR, BLANK};
 use super::target::Target;
 
 pub struct Presentation {
-    /// The place of the moment in the list.
+    /// The place of the item in the list.
     pub place: usize,
     pub shows: Shows,
     pub trail: Trail,
 }
 
-/// The visits of a lecture. They tell a moment from a detour, and lead the browser's Back button.
+/// The visits of a lecture. They tell an item from a detour, and lead the browser's Back button.
 #[derive(Clone)]
 pub struct Trail {
     /// The visit that was on the stage when the lecture began.
@@ -26,7 +26,7 @@ pub struct Trail {
     pub visit: u32,
     /// The simulated time at which it has opened, in microseconds.
     pub began_us: u64,
-    moments: Vec<Visited>,
+    items: Vec<Visited>,
 }
 
 #[derive(Clone, Copy)]
@@ -39,26 +39,26 @@ struct Visited {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shows {
     Text,
-    /// The address of the moment is on its way.
+    /// The address of the item is on its way.
     Opening(Entrance),
-    /// The activity of the moment, or a detour from it.
+    /// The activity of the item, or a detour from it.
     Stage,
     Chart,
     /// Logs that cannot exist.
     ImpossibleLogs,
-    /// The moment cannot open. The text says why.
+    /// The item cannot open. The text says why.
     Refused(String),
-    /// What the moment showed is gone, after a reload, a change or a time outside the presenter view. It must open again.
+    /// What the item showed is gone, after a reload, a change or a time outside the presenter view. It must open again.
     Interrupted,
 }
 
-/// Where the lecturer comes into a moment.
+/// Where the lecturer comes into an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entrance {
     Beginning,
-    /// From the next moment, so that one press back undoes one press too many.
+    /// From the next item, so that one press back undoes one press too many.
     End,
-    /// Not the moment itself opens, but the history of its logs.
+    /// Not the item itself opens, but the history of its logs.
     History,
 }
 
@@ -71,23 +71,23 @@ struct Stored {
 }
 
 codec_of_record!(Stored { text, place, is_on_stage, trail });
-codec_of_record!(Trail { before, visit, began_us, moments });
+codec_of_record!(Trail { before, visit, began_us, items });
 codec_of_record!(Visited { visit, place });
 
 impl Trail {
     pub fn new(page: &Page) -> Self {
         let visit = page.activities.now().number;
-        Self { before: visit, visit, began_us: 0, moments: Vec::new() }
+        Self { before: visit, visit, began_us: 0, items: Vec::new() }
     }
 
-    /// The visit on the stage is that of the moment at this place.
-    pub fn note_moment(&mut self, place: usize) {
-        self.moments.push(Visited { visit: self.visit, place });
+    /// The visit on the stage is that of the item at this place.
+    pub fn note_item(&mut self, place: usize) {
+        self.items.push(Visited { visit: self.visit, place });
     }
 
-    /// The place of the moment that has opened this visit. `None` for a detour.
+    /// The place of the item that has opened this visit. `None` for a detour.
     pub fn place_of(&self, visit: u32) -> Option<usize> {
-        self.moments.iter().find(|visited| visited.visit == visit).map(|visited| visited.place)
+        self.items.iter().find(|visited| visited.visit == visit).map(|visited| visited.place)
     }
 }
 
@@ -119,14 +119,14 @@ impl Lectures {
         }
     }
 
-    /// The moment at which the lecturer is.
-    pub fn moment(&self) -> Option<&LectureItem> {
-        self.moments().get(self.presentation.as_ref()?.place)
+    /// The item at which the lecturer is.
+    pub fn item(&self) -> Option<&LectureItem> {
+        self.items().get(self.presentation.as_ref()?.place)
     }
 
     /// What its address says. `None` for a text.
     pub fn target(&self) -> Option<Result<Target, String>> {
-        self.moment()?.address().map(Target::read)
+        self.item()?.address().map(Target::read)
     }
 
     /// What the room sees. `None` unless the lecture is being presented.
@@ -144,23 +144,23 @@ impl Lectures {
         self.store_place(page);
     }
 
-    /// The list has changed. The lecturer stays at the moment that was `shown`, wherever it is now.
+    /// The list has changed. The lecturer stays at the item that was `shown`, wherever it is now.
     pub(super) fn follow_shown(&mut self, shown: Option<&LectureItem>, page: &mut Page) {
-        let moments = &self.lecture.moments;
-        let (Some(presentation), Some(last)) = (&mut self.presentation, moments.len().checked_sub(1)) else {
+        let items = &self.lecture.items;
+        let (Some(presentation), Some(last)) = (&mut self.presentation, items.len().checked_sub(1)) else {
             return self.end(page);
         };
         let was_on_detour = presentation.is_on_detour();
-        let same = (0..=last).filter(|&place| moments.get(place) == shown);
+        let same = (0..=last).filter(|&place| items.get(place) == shown);
         if let Some(place) = same.min_by_key(|place| place.abs_diff(presentation.place)) {
             presentation.place = place;
         } else {
             presentation.place = presentation.place.min(last);
             presentation.shows = Shows::Interrupted;
         }
-        presentation.trail.moments.clear();
+        presentation.trail.items.clear();
         if presentation.shows == Shows::Stage && !was_on_detour {
-            presentation.trail.note_moment(presentation.place);
+            presentation.trail.note_item(presentation.place);
         }
         self.store_place(page);
     }
@@ -188,7 +188,7 @@ impl Lectures {
         let Some(Stored { text, place, is_on_stage, trail }) = stored else { return };
         self.typed().show(text);
         self.read();
-        if place < self.moments().len() {
+        if place < self.items().len() {
             let shows = if is_on_stage { Shows::Stage } else { Shows::Interrupted };
             self.presentation = Some(Presentation { place, shows, trail });
         }

@@ -1,8 +1,8 @@
-//! What the room sees of a lecture besides the stage: a moment with text, and the bar that leads through the moments.
+//! What the room sees of a lecture besides the stage: an item with text, and the bar that leads through the items.
 //!
 //! # What tests can rely on
 //!
-//! The bar is `#lecture-bar`. `data-place` has the place of the moment, from 0, and `data-moments` their number. `data-shows` is
+//! The bar is `#lecture-bar`. `data-place` has the place of the item, from 0, and `data-moments` their number. `data-shows` is
 //! `text`, `opening`, `stage`, `chart`, `logs` or `refused`.
 
 use recraft_words::{NUMBERS, t};
@@ -26,23 +26,23 @@ pub const NEXT: &str = "lecture-next";
 pub const BACK: &str = "lecture-back";
 
 /// A heading with its lines.
-pub fn text(moment: &LectureItem) -> Element {
-    let Content::Text(blocks) = &moment.content else { return sheet(moment) };
+pub fn text(item: &LectureItem) -> Element {
+    let Content::Text(blocks) = &item.content else { return sheet(item) };
     let block = |block: &Block| match block {
         Block::Line(line) => p("").child(styled(line, NUMBERS)),
         Block::Bullets(bullets) => {
             el("ul").children(bullets.iter().map(|bullet| el("li").child(styled(bullet, NUMBERS))))
         }
     };
-    sheet(moment).children(blocks.iter().map(block))
+    sheet(item).children(blocks.iter().map(block))
 }
 
-pub fn opening(moment: &LectureItem) -> Element {
-    sheet(moment).class("opening").child(p("dim").child(t!("Opening…")))
+pub fn opening(item: &LectureItem) -> Element {
+    sheet(item).class("opening").child(p("dim").child(t!("Opening…")))
 }
 
-pub fn refused(moment: &LectureItem, why: &str) -> Element {
-    sheet(moment).child(
+pub fn refused(item: &LectureItem, why: &str) -> Element {
+    sheet(item).child(
         div("refusal")
             .role("alert")
             .child(p("").child(el("strong").child(t!("This moment cannot open."))))
@@ -50,27 +50,27 @@ pub fn refused(moment: &LectureItem, why: &str) -> Element {
     )
 }
 
-fn sheet(moment: &LectureItem) -> Element {
+fn sheet(item: &LectureItem) -> Element {
     let sheet = section("lecture-sheet").id(SHEET).attr("tabindex", "0");
-    if moment.title.is_empty() {
+    if item.title.is_empty() {
         return sheet.label(t!("Text"));
     }
-    sheet.label(moment.title.clone()).child(el("h2").child(styled(&moment.title, NUMBERS)))
+    sheet.label(item.title.clone()).child(el("h2").child(styled(&item.title, NUMBERS)))
 }
 
-/// The title of a moment above its logs. It is the lecturer's question.
-pub fn question(moment: &LectureItem) -> Option<Element> {
-    if moment.title.is_empty() {
+/// The title of an item above its logs. It is the lecturer's question.
+pub fn question(item: &LectureItem) -> Option<Element> {
+    if item.title.is_empty() {
         return None;
     }
-    Some(el("h2").class("lecture-question").child(styled(&moment.title, NUMBERS)))
+    Some(el("h2").class("lecture-question").child(styled(&item.title, NUMBERS)))
 }
 
 pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
     let shows = lectures.shows(page)?;
     let place = lectures.presentation.as_ref()?.place;
-    let title = &lectures.moment()?.title;
-    let count = lectures.moments().len();
+    let title = &lectures.item()?.title;
+    let count = lectures.items().len();
     let on = &page.on;
     let shows = match shows {
         Shows::Text => "text",
@@ -130,7 +130,7 @@ pub fn blank(lectures: &Lectures, page: &Page) -> Option<Element> {
     )
 }
 
-/// Says what the last button has done. It lies above everything, because a moment can be added in dialogs and editors, too.
+/// Says what the last button has done. It lies above everything, because an item can be added in dialogs and editors, too.
 pub fn note(lectures: &Lectures) -> Option<Element> {
     lectures.note.as_ref().map(|note| p("lecture-note").id("lecture-note").role("alert").child(&note.text))
 }

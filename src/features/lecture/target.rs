@@ -1,4 +1,4 @@
-//! What the address of a moment opens. It is an ordinary address of the lab, and `last` can name its last step.
+//! What the address of an item opens. It is an ordinary address of the lab, and `last` can name its last step.
 
 use std::rc::Rc;
 

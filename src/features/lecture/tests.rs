@@ -14,18 +14,18 @@ const RAFT: &str = include_str!("../../../lectures/raft.md");
 const RECRAFT: &str = include_str!("../../../lectures/recraft.md");
 
 fn targets(text: &str) -> Vec<Target> {
-    let moments = Lecture::read(text).unwrap().moments;
-    moments.iter().filter_map(|moment| moment.address()).map(|place| Target::read(place).unwrap()).collect()
+    let items = Lecture::read(text).unwrap().items;
+    items.iter().filter_map(|item| item.address()).map(|place| Target::read(place).unwrap()).collect()
 }
 
 #[test]
-fn each_moment_can_open_and_a_change_of_the_order_keeps_the_text() {
+fn each_item_can_open_and_a_change_of_the_order_keeps_the_text() {
     let library = Library::of_project();
     for text in [RAFT, RECRAFT] {
         let lecture = Lecture::read(text).unwrap();
         assert_eq!(lecture.text(), text);
-        for moment in &lecture.moments {
-            assert!(about(moment, &library).is_ok(), "{}: {:?}", moment.title, about(moment, &library));
+        for item in &lecture.items {
+            assert!(about(item, &library).is_ok(), "{}: {:?}", item.title, about(item, &library));
         }
         for target in targets(text) {
             let Opens::Question(link) = &target.opens else { continue };

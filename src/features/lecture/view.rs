@@ -1,4 +1,4 @@
-//! The dialog of the lecture: its moments as a list or as text, the ways to share it, and the ready lectures.
+//! The dialog of the lecture: its items as a list or as text, the ways to share it, and the ready lectures.
 
 use recraft_script::slide::Slide;
 use recraft_words::{NUMBERS, t};
@@ -16,7 +16,7 @@ use crate::ui::earlier::earlier_text;
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::styled;
-use crate::ui::press::{add_moment, grey, icon_button, press};
+use crate::ui::press::{add_to_lecture, grey, icon_button, press};
 
 use super::list::{Block, Content, Lecture, LectureItem, TEXT_MAX};
 use super::target::{Opens, Target};
@@ -27,7 +27,7 @@ pub(super) const PUT_BACK: &str = "lecture-put-back";
 /// How many letters of a text or of logs the list shows.
 const SHOWN_MAX: usize = 80;
 
-pub(super) fn moment_id(place: usize) -> String {
+pub(super) fn item_id(place: usize) -> String {
     format!("moment-{place}")
 }
 
@@ -41,7 +41,7 @@ fn action(id: &'static str, words: &'static str, msg: LectureMsg, on: &Callback<
 
 pub fn lecture(lectures: &Lectures, page: &Page) -> Html {
     let on = &page.on;
-    let is_empty = lectures.moments().is_empty();
+    let is_empty = lectures.items().is_empty();
     let has_earlier = lectures.typed.as_ref().is_some_and(TypedText::has_earlier);
     let mut dialog = div("lecture stack")
         .id("lecture")
@@ -65,7 +65,7 @@ pub fn lecture(lectures: &Lectures, page: &Page) -> Html {
 }
 
 fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
-    let why_not = if lectures.moments().is_empty() { Some(t!("Add a moment first.")) } else { None };
+    let why_not = if lectures.items().is_empty() { Some(t!("Add a moment first.")) } else { None };
     let mut present = grey(button("button primary").id("lecture-present"), why_not).child(Icon::Play.draw());
     present = match &lectures.presentation {
         Some(_) => present.on_click(press(on, Msg::Choose(Box::new(Msg::Present(true))))).child(t!("Go on")),
@@ -74,7 +74,7 @@ fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
     let shows_text = lectures.shows_text;
     div("row")
         .child(present)
-        .child(add_moment("lecture-add", on))
+        .child(add_to_lecture("lecture-add", on))
         .child(action("lecture-heading", t!("Add a heading"), LectureMsg::AddHeading, on))
         .child(
             action("lecture-as-text", t!("Edit as text"), LectureMsg::ShowText(!shows_text), on)
@@ -100,9 +100,9 @@ fn text(lectures: &Lectures, on: &Callback<Msg>) -> Element {
 
 fn list(lectures: &Lectures, page: &Page) -> Element {
     let mut rows: Vec<Element> =
-        (0..).zip(lectures.moments()).map(|(place, moment)| row(place, moment, lectures, page)).collect();
+        (0..).zip(lectures.items()).map(|(place, item)| row(place, item, lectures, page)).collect();
     if let Some(removed) = &lectures.removed {
-        let said = t!("“{title}” is removed.", title = &removed.moment.title);
+        let said = t!("“{title}” is removed.", title = &removed.item.title);
         let undo = action(PUT_BACK, t!("Put it back"), LectureMsg::PutBack, &page.on);
         rows.insert(removed.place, el("li").class("removed").child(span("dim").child(said)).child(undo));
     }
@@ -112,23 +112,23 @@ fn list(lectures: &Lectures, page: &Page) -> Element {
     el("ol").class("moment-list").label(t!("Moments")).children(rows)
 }
 
-fn row(place: usize, moment: &LectureItem, lectures: &Lectures, page: &Page) -> Element {
+fn row(place: usize, item: &LectureItem, lectures: &Lectures, page: &Page) -> Element {
     let on = &page.on;
-    let about = match about(moment, &page.library) {
+    let about = match about(item, &page.library) {
         Ok(about) => el("small").child(about),
         Err(problem) => el("small").class("bad").child(problem),
     };
     let is_shown = lectures.presentation.as_ref().is_some_and(|presentation| presentation.place == place);
     let present = button("moment")
-        .id(moment_id(place))
+        .id(item_id(place))
         .title(t!("Present from this moment"))
         .truth("aria-current", is_shown)
         .on_click(press(on, Msg::Presentation(PresentationMsg::At(place))))
         .child(span("count").child((place + 1).to_string()))
         .child(
             span("word")
-                .class_if("has-text", moment.address().is_none())
-                .child(styled(&moment.title, NUMBERS))
+                .class_if("has-text", item.address().is_none())
+                .child(styled(&item.title, NUMBERS))
                 .child(about),
         );
     let number = place + 1;
@@ -136,11 +136,11 @@ fn row(place: usize, moment: &LectureItem, lectures: &Lectures, page: &Page) -> 
         let made = icon_button(icon, label.clone(), label).id(mover_id(place, is_up));
         match to {
             Some(to) => made.on_click(press(on, message(LectureMsg::Move { from: place, to }))),
-            // Unlike a disabled button, it keeps the focus when its moment has reached the end.
+            // Unlike a disabled button, it keeps the focus when its item has reached the end.
             None => made.truth("aria-disabled", true),
         }
     };
-    let below = if number < lectures.moments().len() { Some(place + 1) } else { None };
+    let below = if number < lectures.items().len() { Some(place + 1) } else { None };
     let remove = t!("Remove moment {number}", number);
     el("li")
         .child(present)
@@ -154,9 +154,9 @@ fn row(place: usize, moment: &LectureItem, lectures: &Lectures, page: &Page) -> 
         )
 }
 
-/// What kind of moment it is, or why it cannot open.
-pub(super) fn about(moment: &LectureItem, library: &Library) -> Result<String, String> {
-    let address = match &moment.content {
+/// What kind of item it is, or why it cannot open.
+pub(super) fn about(item: &LectureItem, library: &Library) -> Result<String, String> {
+    let address = match &item.content {
         Content::Address(address) => address,
         Content::Text(blocks) => {
             return Ok(match blocks.first() {

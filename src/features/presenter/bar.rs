@@ -14,7 +14,7 @@ use crate::session::acts::client;
 use crate::session::{Action, Selection, Session};
 use crate::ui::element::{Element, button, div, el};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, acting, add_moment_icon, icon_button, layout_button, press, send, unless};
+use crate::ui::press::{act, acting, add_to_lecture_icon, icon_button, layout_button, press, send, unless};
 
 pub const BAR: &str = "hall";
 /// The id of the field for a write.
@@ -60,7 +60,7 @@ pub fn bar(page: &Page) -> Element {
         .child(view("hall-diagram", Icon::Zigzag, t!("Diagram"), PresenterPanel::Diagram))
         .child(view("hall-terms", Icon::Clock, t!("Terms along a time line"), PresenterPanel::Terms))
         .child(open("hall-start", Icon::Pen, t!("Start from logs…"), Msg::StartLogs(StartLogsMsg::Open)))
-        .child(add_moment_icon("hall-add", on))
+        .child(add_to_lecture_icon("hall-add", on))
         .child(open("hall-code", Icon::Code, t!("QR code of this moment (Q)"), Msg::Open(Some(Dialog::Code))))
         .child(open("hall-print", Icon::Print, t!("Print a worksheet…"), Msg::Open(Some(Dialog::Worksheet))))
 }

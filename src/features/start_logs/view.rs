@@ -12,7 +12,7 @@ use crate::msg::{Msg, StartLogsMsg};
 use crate::ui::earlier::earlier_text;
 use crate::ui::element::{Element, button, div, el, p, section};
 use crate::ui::icon::Icon;
-use crate::ui::press::{add_moment, grey, press, send};
+use crate::ui::press::{add_to_lecture, grey, press, send};
 
 use super::FIELD;
 use super::model::{Draft, Problem};
@@ -70,7 +70,7 @@ pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Eleme
                     grey(show, draft.why_not_shown()).on_click(tell(StartLogsMsg::Show)),
                 ),
         )
-        .child(grey(add_moment("logs-add", on), draft.why_not_shown()))
+        .child(grey(add_to_lecture("logs-add", on), draft.why_not_shown()))
         .child(has_earlier_text.then(|| earlier_text("logs-back", Msg::StartLogs(StartLogsMsg::BringBack), on)))
 }
 

@@ -13,7 +13,7 @@ use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::memo::memo;
-use crate::ui::press::{add_moment_icon, icon_button, press, send};
+use crate::ui::press::{add_to_lecture_icon, icon_button, press, send};
 
 use super::model::{OpenExperiment, beside};
 use super::{WhatIf, chart, form, message};
@@ -188,7 +188,7 @@ fn controls(state: &WhatIf, played: &OpenExperiment, on: &Callback<Msg>) -> Elem
                 .truth("aria-pressed", state.as_table),
         )
         .child(action("what-if-link", t!("Copy link"), WhatIfMsg::Link, on).class("quiet"))
-        .child(add_moment_icon("what-if-moment", on))
+        .child(add_to_lecture_icon("what-if-moment", on))
         .child(
             el("select")
                 .class("select")

@@ -105,9 +105,9 @@ impl Session {
             faults: verdict.faults.iter().map(ToString::to_string).collect(),
             hints: task.hints.iter().map(|hint| with_node_names(hint, names)).collect(),
             rule: task.goals.iter().find_map(|goal| goal.condition.rule()),
-            hint: player.trying.hints.checked_sub(1),
+            hint: player.progress.hints.checked_sub(1),
             is_solved: verdict.is_solved(),
-            has_solution: player.trying.solution.is_some(),
+            has_solution: player.progress.solution.is_some(),
             shows_replay: self.shows_replay(),
             is_early: now < begins,
         })

@@ -30,7 +30,7 @@ pub struct TaskPlayer {
     pub(super) verdict: Verdict,
     /// The moment of the verdict, and its branch.
     pub(super) judged: Option<(BranchId, Moment)>,
-    pub(super) trying: TaskProgress,
+    pub(super) progress: TaskProgress,
 }
 
 /// What the user has done in a task, besides the run.
@@ -53,7 +53,7 @@ pub struct Solution {
 
 impl TaskPlayer {
     pub fn new(judge: Judge) -> Self {
-        Self { judge, verdict: Verdict::default(), judged: None, trying: TaskProgress::default() }
+        Self { judge, verdict: Verdict::default(), judged: None, progress: TaskProgress::default() }
     }
 
     /// An attempt from an earlier visit can have another edition of the protocol, and so another start.
@@ -106,7 +106,7 @@ impl Session {
     /// The latest solution of the user for the task on the stage. Without one, it is the present attempt.
     pub fn attempt(&self) -> Option<Solution> {
         let task = self.task.as_ref()?;
-        task.trying.solution.clone().or_else(|| {
+        task.progress.solution.clone().or_else(|| {
             let mut run = self.history.run();
             let end = self.history.moment().max(task.judge.begins());
             run.commands.truncate(end.given);
@@ -117,7 +117,7 @@ impl Session {
     /// Whether a teacher's marks count this [attempt](Self::attempt) as a solution. `None` if there is no task.
     pub fn attempt_counts_as_solved(&self) -> Option<bool> {
         let task = self.task.as_ref()?;
-        if task.trying.solution.is_some() {
+        if task.progress.solution.is_some() {
             return Some(true);
         }
         let Solution { run, end } = self.attempt()?;
@@ -128,7 +128,7 @@ impl Session {
     pub fn show_attempt(&mut self, attempt: Solution) {
         let end = attempt.end;
         self.restore_solution(attempt.clone());
-        if self.task.as_ref().is_some_and(|task| task.trying.solution.is_some()) {
+        if self.task.as_ref().is_some_and(|task| task.progress.solution.is_some()) {
             return self.watch_solution();
         }
         self.open_attempt(|_| attempt.run);
@@ -138,10 +138,10 @@ impl Session {
 
     /// Takes a solution from an earlier visit, if it still solves the task.
     pub fn restore_solution(&mut self, Solution { run, end }: Solution) {
-        if let Some(task) = self.task.as_mut().filter(|task| task.trying.solution.is_none())
+        if let Some(task) = self.task.as_mut().filter(|task| task.progress.solution.is_none())
             && task.judge.judge(&run, end).is_solved()
         {
-            task.trying.solution = Some(Solution { run, end });
+            task.progress.solution = Some(Solution { run, end });
             self.outbox.push(Event::Solved);
         }
     }
@@ -180,7 +180,7 @@ impl Session {
         let end = Moment { at_us, given: begins.given + task.verdict.actions as usize };
         let mut run = self.history.run();
         run.commands.truncate(end.given);
-        task.trying.solution = Some(Solution { run, end });
+        task.progress.solution = Some(Solution { run, end });
         self.outbox.push(Event::Solved);
         if self.playback.is_moving() {
             self.playback.pause();
@@ -223,7 +223,7 @@ impl Session {
             }
             TaskStep::Hint => {
                 if let Some(task) = &mut self.task {
-                    task.trying.hints = task.trying.hints % task.task().hints.len().max(1) + 1;
+                    task.progress.hints = task.progress.hints % task.task().hints.len().max(1) + 1;
                 }
             }
             TaskStep::Again => self.start_task_again(),

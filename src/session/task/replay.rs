@@ -14,7 +14,7 @@ impl Session {
     /// Shows the latest solution from its start.
     pub(super) fn watch_solution(&mut self) {
         let Some(task) = &self.task else { return };
-        let Some(Solution { run, end }) = task.trying.solution.clone() else { return };
+        let Some(Solution { run, end }) = task.progress.solution.clone() else { return };
         let is_same_edition = run.setup.edition == self.edition();
         let has_it = |branch: &&Branch| {
             is_same_edition
