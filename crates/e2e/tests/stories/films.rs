@@ -146,6 +146,8 @@ fn a_film_of_de5d3cd2_plays_its_move_and_leaves_its_challenge_to_the_lab() {
         host.figure.html = include_str!("film-de5d3cd2/element.html").replace("films/", "");
         host.figure.files = files.map(|(name, content)| (name.to_owned(), content.to_owned())).into();
         host.open(page)?;
+        wait_for_caption(page, "Three crashes")?;
+        press(page, ".next")?;
         wait_for_caption(page, "n1 leads. Crash it!")?;
         assert!(page.all("iframe")?.is_empty());
         press(page, ".target")?;

@@ -79,7 +79,7 @@ fn the_next_visit_begins_in_the_sandbox_until_the_visitor_presses_learn() {
         page.script::<()>("history.back();")?;
         page.find("#first-screen")?;
         page.open("")?;
-        page.find("#begin")?;
+        page.find("#transport.moving")?;
         page.find("#lessons-button")?.click()?;
         page.find(".chapters")?;
         page.open("")?;

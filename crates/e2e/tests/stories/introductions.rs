@@ -128,6 +128,8 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
         page.find("#move-n1")?.click()?;
         page.find("#move-n2")?.click()?;
         page.wait_for_text("n6 has four votes of six, but it fails at the AND.")?;
+        assert!(page.find("#hint")?.text()?.contains("The side of n1"), "a correct cut brings no new hint");
+        page.find("#move-hint")?.click()?;
         page.wait_for_text("A press switches it.")?;
         page.expect_accessible("a failed attempt")?;
         page.by_role("button", "Switch the AND off")?.click()?;

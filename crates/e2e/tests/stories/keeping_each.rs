@@ -116,7 +116,9 @@ fn expect_attempt(page: &Page, tab: u32) -> Outcome {
 fn attempt_challenge(page: &Page, tab: u32) -> Outcome {
     page.open("scenario=watch-a-merge&step=2")?;
     page.find(&format!("#move-n{}", tab + 1))?.click()?;
-    page.find("#move-result > *").map(drop)
+    page.find("#move-result > *")?;
+    page.find("#move-hint")?.click()?;
+    page.find("#hint").map(drop)
 }
 
 fn expect_challenge(page: &Page, tab: u32) -> Outcome {

@@ -159,8 +159,9 @@ fn the_picture_fits_the_caption_as_soon_as_a_step_ends() {
         page.open(&format!("lesson={LESSON}"))?;
         wait_for_beat(page, 0)?;
         speed_up(page)?;
-        for _ in 0..4 {
-            next_beat(page, "n")?;
+        // The fourth beat is a question, which waits for an answer.
+        for keys in ["n", "n", "n", "3n"] {
+            next_beat(page, keys)?;
             let shown = still_picture(page)?;
             // This changes nothing, but the stage is drawn again.
             page.press(key::ESCAPE)?;

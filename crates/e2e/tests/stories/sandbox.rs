@@ -12,14 +12,13 @@ fn first_visit(page: &Page) -> Outcome {
     page.open("")
 }
 
-/// Opens the page like a visitor who has pressed Sandbox the last time, and plays until the apple is saved.
+/// Opens the page like a visitor who has pressed Sandbox the last time, and waits until the apple is saved.
 fn return_and_play(page: &Page) -> Outcome<[f64; 4]> {
     first_visit(page)?;
     page.find("#sandbox-button")?.click()?;
     page.find("#transport")?;
     page.open("")?;
     let stage = page.script(STAGE)?;
-    page.find("#begin")?.click()?;
     page.wait_for_text("apple = green")?;
     Ok(stage)
 }

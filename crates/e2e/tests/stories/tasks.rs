@@ -109,7 +109,10 @@ fn a_lesson_leads_to_its_task_and_scripts_hear_of_both() {
         )?;
         page.find("#lesson")?;
         page.wait_until("the end of the lesson", || {
-            page.press("n")?;
+            match page.all("#skip-question")?.first() {
+                Some(skip) => skip.click()?,
+                None => page.press("n")?,
+            }
             Ok(!page.all("#lesson-task")?.is_empty())
         })?;
         page.find("#lesson-task")?.click()?;
