@@ -67,7 +67,7 @@ use crate::page::Page;
 use crate::page::device::Width;
 use crate::page::opening::FORWARD;
 use crate::page::places::Rendering;
-use crate::session::{Action, LogSession};
+use crate::session::{Action, LogSession, question_counts};
 use crate::ui::element::fragment;
 use crate::ui::whole_lab;
 
@@ -381,6 +381,8 @@ impl App {
         self.page.places.presenting = presenting;
         self.stage.show_whole();
         if presenting {
+            // A presenter can go on without a choice.
+            self.page.notice.take_if(|text| *text == question_counts());
             self.resume_lecture();
         } else {
             self.interrupt_lecture();

@@ -36,6 +36,8 @@ pub(super) fn resolve(intent: &Intent, source: Source, context: &InputContext) -
 /// Where Play leads to the next beat, it also ends the item at its last step.
 fn play(source: Source, lecture: LectureContext, context: &InputContext) -> Option<Effect> {
     match context.state {
+        // An election would take the question away before the room has seen its answers.
+        Free if context.slide.is_some() && source == Source::Key => Some(forward_in_run(lecture, context)),
         Caption | Answer | GuidedMove { .. } | End { has_captions: true } => {
             Some(forward(source, lecture, context))
         }

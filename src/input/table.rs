@@ -63,6 +63,7 @@ pub(super) fn forward(source: Source, context: &InputContext) -> Effect {
 
 pub(super) fn next_step(source: Source, context: &InputContext) -> Effect {
     match context.state {
+        Task { is_by_hand: true, is_solved: true, .. } => forward(source, context),
         Free | FirstScreen | OffScript | End { has_captions: false } | Task { .. } | Waiting => {
             Effect::Act(Action::NEXT_STEP)
         }

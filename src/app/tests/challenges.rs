@@ -1,6 +1,7 @@
 //! Challenges on the whole page: what an attempt keeps, when a hint comes, and the switch of a wrong rule.
 
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_script::moves::{Ending, cut_around};
 
 use super::lab::Lab;
 
@@ -98,6 +99,30 @@ fn the_switch_replays_each_winning_attack_with_the_rule_on() {
         }
         lab.run("#move-rule #lesson-next");
         assert_eq!(lab.session().history().branches().count(), 1, "{story} goes on as it is written");
+    }
+}
+
+#[test]
+fn no_winning_cut_still_wins_with_the_rule_on() {
+    for story in ["chapter-1", "chapter-4", "watch-a-split"] {
+        let card = last_challenge(story).session().lesson().unwrap();
+        let challenge = card.challenges.at(card.place).unwrap();
+        let everyone = challenge.world().everyone();
+        let mut wins = 0;
+        for bits in 1..1_u32 << (everyone.len() - 1) {
+            let side: NodeSet = everyone.iter().filter(|node| bits >> (node.0 - 1) & 1 == 1).collect();
+            let mut actions = challenge.solution().unwrap().to_vec();
+            actions.last_mut().unwrap().command = cut_around(side, challenge.world());
+            if challenge.play(&actions).outlook.ending == Ending::Won {
+                wins += 1;
+                assert_ne!(
+                    challenge.play_with_rules_on(&actions).outlook.ending,
+                    Ending::Won,
+                    "{story}: {actions:?}"
+                );
+            }
+        }
+        assert!(wins > 0, "{story}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! A lecture: a list of items, through which one key leads. An item is an address of the lab, or a heading with a few lines.
 //!
 //! The text of the lecture is the only thing that the user changes. `src/app/lecture.rs` opens its items, and
-//! `src/app/clicker.rs` takes the steps inside an item.
+//! `src/input/lecture.rs` takes the steps inside an item.
 //!
 //! | File | Job |
 //! | --- | --- |

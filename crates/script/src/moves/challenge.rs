@@ -168,8 +168,8 @@ impl Challenge {
         fork
     }
 
-    /// Plays all commands of an attempt again, at the same times, but without its mistakes. The commands of the result begin at
-    /// [`Self::fork_without_mistakes`].
+    /// Plays the same actions without the mistakes. The lab's own steps react to this run, as in each attempt. The commands of
+    /// the result begin at [`Self::fork_without_mistakes`].
     pub fn play_with_rules_on(&self, actions: &[TimedCommand]) -> AttemptRun {
         let fork = self.fork_without_mistakes();
         let mut start = self.start.clone();
@@ -177,9 +177,14 @@ impl Challenge {
         start.world = start.run.world_at(self.begins());
         let fixed = Self::new(self.scenario.clone(), self.lines.clone(), start);
 
-        let mut commands = self.play(actions).commands;
+        let mut actions = [&[self.rules_on()], actions].concat();
+        actions.iter_mut().for_each(remove_mistakes);
+        let mut commands = fixed.with_own_steps(&actions);
         commands.iter_mut().for_each(remove_mistakes);
-        commands.insert(0, self.rules_on());
+        // The lab's own steps can come before the first action.
+        if commands.first() != actions.first() {
+            commands.insert(0, self.rules_on());
+        }
         let AttemptRun { commands, outlook } = fixed.play_commands(commands);
         AttemptRun { commands: [&fixed.run().commands[fork.given..], &commands].concat(), outlook }
     }
