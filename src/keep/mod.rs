@@ -15,7 +15,7 @@ mod merged;
 mod of_tab;
 mod student;
 #[cfg(test)]
-pub mod test_storage;
+mod test_storage;
 #[cfg(test)]
 mod tests;
 mod things;
@@ -88,4 +88,10 @@ pub fn on_other_tab(on_news: impl Fn() + 'static) -> Option<Listener> {
             on_news();
         }
     })
+}
+
+/// Deletes everything, so that a test begins with a new browser.
+#[cfg(test)]
+pub fn clear() {
+    test_storage::clear();
 }

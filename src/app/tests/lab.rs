@@ -13,7 +13,7 @@ use crate::activity::{Asker, StartAt};
 use crate::app::{App, keys, start};
 use crate::browser::simulated::{self, BROWSER, Browser};
 use crate::browser::{FIELDS, Field, KeyPress, Peer, now_ms};
-use crate::keep::test_storage;
+use crate::keep;
 use crate::msg::{Msg, PresentationMsg};
 use crate::session::Session;
 use crate::ui::element::controls::{self, Controls};
@@ -38,7 +38,7 @@ impl Lab {
 
     /// The same, but the network has not responded yet.
     pub fn loading(url: &str) -> Self {
-        test_storage::clear();
+        keep::clear();
         let place = url.trim_start_matches("embed").to_owned();
         BROWSER.set(Browser { place, is_embedded: url.starts_with("embed"), ..Browser::default() });
         Self::start()

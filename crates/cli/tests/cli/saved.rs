@@ -125,7 +125,9 @@ fn a_link_to_an_experiment_has_the_same_results() {
 
 #[test]
 fn a_hand_in_of_de5d3cd2_keeps_its_points() {
-    assert_eq!(points("02-leader-election", "crates/cli/tests/saved/hand-in-de5d3cd2.txt"), ["3"]);
+    let student =
+        json(&["grade", "02-leader-election", "crates/cli/tests/saved/hand-in-de5d3cd2.txt", "--json"]);
+    assert_eq!(student["score"], 3);
 }
 
 #[test]
