@@ -136,9 +136,10 @@ impl Classic {
                 )
             }
             "input.performActions" => post("actions", json!({ "actions": parameters["actions"] })),
+            // WebKit goes on counting clicks after this command. Only a pause ends a double click there.
             "input.releaseActions" => {
-                let path = format!("{}/session/{id}/actions", self.driver);
-                self.ask(|| self.agent.delete(path).call())
+                let pause = json!({ "type": "pause", "duration": 600 });
+                post("actions", json!({ "actions": [{ "type": "none", "id": "clock", "actions": [pause] }] }))
             }
             "input.setFiles" => {
                 let files = parameters["files"].as_array().into_iter().flatten().map(text);
