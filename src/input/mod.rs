@@ -29,7 +29,7 @@ pub use keys::{KeyMeaning, meaning_of_key};
 pub use resolve::{REACTION_MS, resolve};
 pub use table::main_button;
 
-/// What the reader wants, whatever is on the stage.
+/// What a press asks for. Its effect depends on the state of the reader.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Intent {
     /// Do what the main button of the card does.
@@ -37,7 +37,7 @@ pub enum Intent {
     /// The same where captions lead the reader. Elsewhere, go to the next named step of the run.
     NextStep,
     Back,
-    /// Play or pause.
+    /// Start time, or pause it if it is running.
     Play,
     /// Go to the next event.
     Step,

@@ -134,7 +134,7 @@ fn the_run_stops_at_the_goal_and_can_be_watched_again() {
         real_ms += 16.0;
         assert!(real_ms < 60_000.0, "the replay does not end");
     }
-    assert!(real_ms > 2_000.0, "nobody can follow a replay of {real_ms} ms");
+    assert!(real_ms > 2_000.0, "a replay of {real_ms} ms is too fast to follow");
     assert_eq!((session.history().moment(), session.world().full_hash()), (end, hash));
     assert!(card(&session).is_solved && !card(&session).shows_replay);
 }

@@ -51,7 +51,7 @@ fn skipped_in_lesson(count: usize) -> Option<String> {
     ))
 }
 
-/// `None` for a task.
+/// Says which answer counts. A task has no answers, so it gets no such sentence.
 pub fn rule(work: &Work) -> Option<&'static str> {
     if work.answers.is_empty() && work.practised.is_empty() {
         return None;

@@ -19,7 +19,7 @@ pub enum Grading {
     Suspended,
 }
 
-/// A question with choices.
+/// How far the reader has come with a question that has choices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QuestionStatus {
     pub beat: usize,
