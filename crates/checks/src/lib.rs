@@ -18,7 +18,7 @@
 //! - `history`: linearizability of the responses to clients;
 //! - `store`: exactly once, and nothing lost.
 //!
-//! `deletions` checks nothing. It remembers which logs have lost committed entries.
+//! `deletions` and `members` check nothing. They remember which logs have lost committed entries, and which members are committed.
 //!
 //! The world reports what clients do: the first request of each operation ([`Checker::asked`]) and its
 //! response ([`Checker::answered`]).
@@ -34,6 +34,7 @@ mod history;
 mod leaders;
 mod ledger;
 pub mod lineage;
+mod members;
 mod merges;
 mod node_view;
 mod ownership;
@@ -74,6 +75,7 @@ pub use contradiction::Contradiction;
 pub use deletions::Deletion;
 pub use findings::{Status, Violation};
 pub use history::CONFIGURATIONS_MAX;
+pub use members::CommittedMembers;
 pub use node_view::NodeView;
 pub use property::Property;
 pub use register::Returned;
@@ -134,6 +136,7 @@ pub struct Checker {
     leaders: Leaders,
     ledgers: Ledgers,
     deletions: Deletions,
+    members: CommittedMembers,
     lost_ends: LostEnds,
     boundaries: Boundaries,
     ownership: Ownership,
@@ -176,6 +179,11 @@ impl Checker {
     #[must_use]
     pub fn entry(&self, cluster: ClusterId, id: LogId) -> Option<Arc<Entry>> {
         self.ledgers.entry(cluster, id)
+    }
+
+    #[must_use]
+    pub const fn members(&self) -> &CommittedMembers {
+        &self.members
     }
 
     /// The committed entries that nodes have deleted, the earliest deletion first.
@@ -383,6 +391,7 @@ impl Checker {
             if self.ledgers.check_commit(by, cluster, entry, at, &mut self.findings) {
                 self.boundaries.check_commit(by, cluster, entry, &mut self.findings);
                 self.ownership.check_commit(by, cluster, entry, lineage, &mut self.findings);
+                self.members.note_commit(cluster, entry, lineage);
                 let effect = self.store.carry_out(&entry.payload, cluster, lineage, by);
                 self.ledgers.note_effect(cluster, entry.id.index, effect);
                 newest = Some(entry.id);

@@ -132,6 +132,7 @@ fn cluster_facts(world: &World) -> Vec<ClusterFacts<'_>> {
         Some(ClusterFacts {
             id: view.cluster,
             configuration: world.server(view.speaker)?.node_or_disk().configuration(),
+            speaker: view.speaker,
             leader: view.leader,
             gathering: gathering(world, &view.nodes),
             nodes: view.nodes,

@@ -73,6 +73,8 @@ pub struct ClusterFacts<'a> {
     pub id: ClusterId,
     /// The nodes that have entered it and have not left it.
     pub nodes: NodeSet,
+    /// The node whose configuration counts: the leader, or else the node with the best log.
+    pub speaker: NodeId,
     pub configuration: &'a Configuration,
     pub leader: Option<NodeId>,
     /// The merge that created it, as long as some of its nodes need merge snapshots.

@@ -40,6 +40,7 @@ pub mod harm;
 pub mod learners;
 mod loyalty;
 pub mod managing;
+pub mod membership;
 pub mod node_log;
 pub mod now;
 pub mod outline;
