@@ -3,21 +3,21 @@
 //! At a guided move, the targets glow as in the lab, and a mouse presses them.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Cue, MoveCue, Spot};
+use recraft_history::lesson::Spot;
 use recraft_scene::animate::Animation;
-use recraft_scene::compose::frame;
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Mark, Scene};
+use recraft_scene::staging::Staging;
 use recraft_scene::text::wrap;
 use recraft_scene::view::View;
 use recraft_script::Report;
 use recraft_sim::world::World;
 use recraft_words::wide::word_count;
 
-use crate::Style;
 use crate::moments::{Caption, captions, moment_at};
 use crate::stage::{clock, time_and_text};
+use crate::{Style, lesson_of};
 
 /// The length of a picture while the run plays, in milliseconds.
 const FRAME_MS: u32 = 40;
@@ -27,7 +27,7 @@ const SLOW_MOTION: u64 = 40;
 const AFTER_US: u64 = 20_000;
 const BEFORE_US: u64 = 36_000;
 /// All movements on the stage end within this time, in milliseconds.
-const SETTLES_MS: u32 = 640;
+const SETTLES_MS: u32 = 2_000;
 /// The time to read a caption, in milliseconds: a fixed part, and a part for each word.
 const LOOKS_MS: u32 = 700;
 const READS_MS: u32 = 210;
@@ -63,9 +63,8 @@ struct AnimationRecorder<'a> {
     report: &'a Report,
     world: World,
     done: usize,
-    style: Style,
     view: View,
-    cue: Cue,
+    staging: Staging,
     motion: Motion,
     animation: Animation,
     at_ms: u32,
@@ -86,19 +85,20 @@ impl<'a> AnimationRecorder<'a> {
     fn new(report: &'a Report, from_us: u64, style: Style, captions: &[Caption]) -> Self {
         let mut world = World::new(report.run.setup.clone());
         let done = report.run.play_to(&mut world, 0, moment_at(report, from_us));
-        let cue = captions.first().map(|first| first.cue.clone().playing()).unwrap_or_default();
-        let view = style.view_in(report.layout_at(moment_at(report, from_us)), &world, &cue);
+        let cue = captions.first().map(|first| first.staging.cue.clone().playing()).unwrap_or_default();
+        let layout = report.layout_at(moment_at(report, from_us));
+        let staging = Staging { cue, layout, ..Staging::of_lesson(&lesson_of(report)) };
+        let view = style.view();
         let lines = captions.iter().map(|caption| lines(caption, &view).len()).max().unwrap_or(1);
         let mut motion = Motion::new();
-        motion.jump(&world, &view, &cue);
+        motion.jump(&world, &staging.view(&world, &view), &staging.cue);
         let animation = Animation::new(view.width, view.height + band(lines));
         Self {
             report,
             world,
             done,
-            style,
             view,
-            cue,
+            staging,
             motion,
             animation,
             at_ms: 0,
@@ -113,9 +113,8 @@ impl<'a> AnimationRecorder<'a> {
         let now_us = self.world.now_us();
         // A caption is only true at its moment.
         if let Some(caption) = self.said.take() {
-            self.cue = caption.cue.clone().playing();
+            self.staging = caption.staging.clone().playing();
         }
-        self.view.tidy = false;
         if moment.at_us > now_us + AFTER_US + BEFORE_US {
             self.play(Moment::after(now_us + AFTER_US));
             let to_us = moment.at_us - BEFORE_US;
@@ -136,25 +135,20 @@ impl<'a> AnimationRecorder<'a> {
     }
 
     fn read(&mut self, caption: &'a Caption) {
-        let view = self.style.view_in(caption.layout, &self.world, &caption.cue);
-        self.cue = caption.cue.clone();
+        self.staging = caption.staging.clone().with_targets();
         self.said = Some(caption);
-        self.view = View { terms: caption.terms, ..view }.in_story(&caption.presses);
-        if !caption.presses.is_empty() {
-            self.cue.your_move = Some(MoveCue::guided(caption.presses.clone()));
-        }
-        if caption.presses.iter().all(|press| press.spot == Spot::Button) {
+        if caption.staging.presses.iter().all(|press| press.spot == Spot::Button) {
             self.mouse = None;
         }
         let words = word_count(&caption.text) as u32;
         self.rest(LOOKS_MS + READS_MS * words);
-        for press in &caption.presses {
+        for press in &caption.staging.presses {
             // A button below the stage is not in the picture.
             if let Some(target) = self.scene(0).area_of(press.spot) {
                 self.press(target);
             }
             // The commands follow the last press. Until then, only the end of its glow shows that a press has counted.
-            if let Some(your_move) = &mut self.cue.your_move {
+            if let Some(your_move) = &mut self.staging.cue.your_move {
                 your_move.guided.retain(|open| open != press);
             }
         }
@@ -186,17 +180,21 @@ impl<'a> AnimationRecorder<'a> {
 
     /// Stops the run for this long.
     fn rest(&mut self, ms: u32) {
-        for _ in 0..SETTLES_MS.min(ms) / FRAME_MS {
+        let start_ms = self.at_ms;
+        loop {
             self.shoot(FRAME_MS);
+            if self.motion.is_settled() || self.at_ms >= start_ms + SETTLES_MS {
+                break;
+            }
         }
         // Between two pictures, everything moves evenly. So two equal pictures are needed for a still.
-        self.shoot(ms.saturating_sub(SETTLES_MS + FRAME_MS).max(FRAME_MS));
+        self.shoot((start_ms + ms).saturating_sub(self.at_ms + FRAME_MS).max(FRAME_MS));
         self.shoot(FRAME_MS);
     }
 
     /// The stage after this much more time.
     fn scene(&mut self, ms: u32) -> Scene {
-        frame(&self.world, &self.view, &self.cue, &mut self.motion, ms as f32 / 1_000.0)
+        self.staging.frame(&self.world, &self.view, &mut self.motion, ms as f32 / 1_000.0)
     }
 
     /// Adds a picture with this duration.
@@ -262,7 +260,7 @@ mod tests {
         recorder.read(&captions[0]);
         let target = recorder.scene(0).area_of(Spot::Node(NodeId(2))).unwrap();
         assert!(target.holds(recorder.mouse.unwrap().tip));
-        assert!(!recorder.cue.glows(Shown::Node(NodeId(2))), "the press has counted");
+        assert!(!recorder.staging.cue.glows(Shown::Node(NodeId(2))), "the press has counted");
         assert!(recorder.world.servers().all(Server::is_up));
 
         recorder.go_to(captions[1].at);

@@ -16,18 +16,18 @@ mod strip;
 mod time;
 
 use recraft_experiment::{Experiment, PlayOptions, export};
-use recraft_history::lesson::{Cue, Layout};
+use recraft_history::lesson::{Cue, Lesson, Part};
 use recraft_scene::animate::Animation;
-use recraft_scene::compose::{still, still_at};
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
+use recraft_scene::staging::Staging;
 use recraft_scene::view::{BoardView, View};
 use recraft_script::Report;
 use recraft_script::lesson::script;
+use recraft_script::library::Entry;
 use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
 use recraft_sim::run::Moment;
-use recraft_sim::world::World;
 
 pub use animation::animation;
 pub use block::{Passed, fragment, html, link, with_figures, with_right_figures};
@@ -61,14 +61,6 @@ impl Style {
     fn view(self) -> View {
         View { board: self.logs.then(BoardView::default), ..View::sized(self.size.0, self.size.1) }
     }
-
-    /// The view with the layout that a scenario asks for. `cue` is that of its caption.
-    fn view_in(self, layout: Layout, world: &World, cue: &Cue) -> View {
-        let layout = if self.logs && layout == Layout::Ring { Layout::Logs } else { layout };
-        let board = BoardView::of_layout(layout, world, &cue.named);
-        // No caption can name the text that says what a cluster waits for.
-        View { board, captions: !cue.is_sparing, ..self.view() }
-    }
 }
 
 /// The chart of all runs, if the scenario is an experiment. This plays them on all cores.
@@ -101,25 +93,65 @@ pub fn scene(report: &Report, at: Moment, style: Style) -> Scene {
         _ => None,
     });
     let cue = Cue { named: showing.unwrap_or_default().to_vec(), ..Cue::default() };
-    still(&world, &style.view_in(report.layout_at(at), &world, &cue))
+    let staging = Staging { cue, layout: report.layout_at(at), ..Staging::of_lesson(&lesson_of(report)) };
+    staging.still(&world, &style.view())
 }
 
 /// The stage at a caption or a question, with the marks that it names.
 fn scene_of_beat(report: &Report, place: usize, style: Style) -> Scene {
-    let script = script(report.clone());
-    let world = report.run.world_at(script.beats[place].at);
-    let cue = script.cue_at(place);
-    let view = style.view_in(script.layout_at(place), &world, &cue);
+    let lesson = lesson_of(report);
+    let world = report.run.world_at(lesson.script.beats[place].at);
     // The picture has no caption that would explain why something steps back.
-    still_at(&world, &View { terms: script.shows_terms_at(place), tidy: true, ..view }, &cue.unlit())
+    Staging::of_beat(&lesson, place, lesson.script.cue_at(place).unlit()).still(&world, &style.view())
+}
+
+/// The lesson of a report. A puzzle of the course is recognised by its run, so a copy or a translation keeps its secret, too.
+fn lesson_of(report: &Report) -> Lesson {
+    let mut lesson = Lesson::of(script(report.clone()));
+    let mut puzzles = Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Puzzles));
+    if puzzles.any(|puzzle| puzzle.lesson().script.run == report.run) {
+        lesson.part = Some(Part::Puzzles);
+    }
+    lesson
 }
 
 #[cfg(test)]
 mod tests {
     use percent_encoding::percent_decode_str;
     use recraft_script::{parse, play};
+    use recraft_telling::words::settings::missing_rule;
 
     use super::*;
+
+    #[test]
+    fn no_figure_of_a_puzzle_names_the_rule_that_is_off() {
+        let puzzles: Vec<Entry> =
+            Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Puzzles)).collect();
+        assert_eq!(puzzles.len(), 4);
+        for puzzle in puzzles {
+            let report = play(puzzle.scenario());
+            let mistakes = |at: Moment| report.run.world_at(at).settings().mistakes;
+            let beats = &puzzle.lesson().script.beats;
+            let index = beats.iter().position(|beat| !mistakes(beat.at).is_empty()).unwrap();
+            let at = beats[index].at;
+            let rule = missing_rule(mistakes(at).iter().next().unwrap());
+            let end_us = report.world.now_us();
+            let style = Style::default();
+            for svg in [
+                picture(&report, at, "", style),
+                Animation::still(&scene_of_beat(&report, index, style)).svg(1, "", None),
+                strip(&report, &captioned(&report, 0, end_us), 2, "", style),
+                strip(&report, &evenly(at.at_us, end_us, 9), 2, "", style),
+                animation(&report, (0, end_us), "", style),
+            ] {
+                assert!(
+                    svg.contains("Which one?") && !svg.contains(&format!(">{rule}<")),
+                    "{}",
+                    puzzle.name()
+                );
+            }
+        }
+    }
 
     #[test]
     fn a_browser_reads_the_same_picture_from_its_address() {

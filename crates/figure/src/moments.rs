@@ -1,23 +1,21 @@
 //! The moments of a run that are important enough for a picture.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Cue, Layout, Press, Says, Shown, with_node_names};
+use recraft_history::lesson::{Cue, Lesson, Says, Shown, with_node_names};
+use recraft_scene::staging::Staging;
 use recraft_script::Report;
-use recraft_script::lesson::script;
 use recraft_script::player::Telling;
 use recraft_sim::world::World;
 use recraft_telling::words::{Importance, sentence};
+
+use crate::lesson_of;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Caption {
     /// Later commands at the same time are not visible yet.
     pub(crate) at: Moment,
     pub(crate) text: String,
-    pub(crate) cue: Cue,
-    pub(crate) terms: bool,
-    pub(crate) layout: Layout,
-    /// What a reader presses here, if it is their move.
-    pub(crate) presses: Vec<Press>,
+    pub(crate) staging: Staging,
 }
 
 /// Events with a smaller distance than this are shown as one moment, in microseconds.
@@ -40,7 +38,8 @@ pub fn moment_or_end(report: &Report, at_us: Option<u64>) -> Moment {
 
 /// The captions of a scenario between two moments. If there are none, the important events become captions.
 pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
-    let script = script(report.clone());
+    let lesson = lesson_of(report);
+    let script = &lesson.script;
     let mut said = Vec::new();
     for (place, (beat, cue)) in script.beats.iter().zip(script.cues()).enumerate() {
         if let Says::Caption { text, .. } = &beat.says
@@ -49,18 +48,15 @@ pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption
             said.push(Caption {
                 at: beat.at,
                 text: with_node_names(text, &report.run.setup.names),
-                cue,
-                terms: script.shows_terms_at(place),
-                layout: script.layout_at(place),
-                presses: beat.presses().to_vec(),
+                staging: Staging::of_beat(&lesson, place, cue),
             });
         }
     }
-    if said.is_empty() { events(report, from_us, to_us) } else { said }
+    if said.is_empty() { events(report, &lesson, from_us, to_us) } else { said }
 }
 
 /// The important events, with the sentences that the page shows for them.
-fn events(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
+fn events(report: &Report, lesson: &Lesson, from_us: u64, to_us: u64) -> Vec<Caption> {
     let mut world = World::new(report.run.setup.clone());
     let mut done = report.run.play_on(&mut world, 0, from_us);
     let mut captions: Vec<Caption> = Vec::new();
@@ -77,10 +73,11 @@ fn events(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption> {
                 captions.push(Caption {
                     at: Moment::after(event.at_us),
                     text: said.text,
-                    cue: Cue { named, ..Cue::default() },
-                    terms: false,
-                    layout: report.layout,
-                    presses: Vec::new(),
+                    staging: Staging {
+                        cue: Cue { named, ..Cue::default() },
+                        has_text: true,
+                        ..Staging::of_lesson(lesson)
+                    },
                 });
             }
         }

@@ -3,18 +3,17 @@
 use std::fmt::Write as _;
 
 use recraft_scene::animate::{Animation, Colours, document};
-use recraft_scene::compose::still_at;
 use recraft_scene::palette::Ink;
 use recraft_scene::scene::{Mark, Scene, Words};
+use recraft_scene::staging::Staging;
 use recraft_scene::text::wrap;
-use recraft_scene::view::View;
 use recraft_script::Report;
 use recraft_sim::world::World;
 use recraft_words::punctuation::paragraph;
 
-use crate::Style;
 use crate::moments::{captions, moment_at};
 use crate::stage::{clock, time_and_text, words};
+use crate::{Style, lesson_of};
 
 /// The text sizes of the captions and of the title.
 const LETTERS: f32 = 14.0;
@@ -54,17 +53,16 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
     }
     let mut world = World::new(report.run.setup.clone());
     let mut done = 0;
+    let lesson = lesson_of(report);
     for (place, (&at_us, text)) in moments.iter().zip(texts).enumerate() {
         let caption = said.iter().find(|caption| caption.at.at_us == at_us);
         let moment = moment_at(report, at_us);
         done = report.run.play_to(&mut world, done, moment);
-        let cue = caption.map(|it| it.cue.clone()).unwrap_or_default();
-        let view = style.view_in(report.layout_at(moment), &world, &cue);
-        let mut scene = still_at(
-            &world,
-            &View { terms: caption.is_some_and(|it| it.terms), tidy: caption.is_some(), ..view },
-            &cue,
-        );
+        let mut scene = match caption {
+            Some(caption) => caption.staging.still(&world, &style.view()),
+            None => Staging { layout: report.layout_at(moment), ..Staging::of_lesson(&lesson) }
+                .still(&world, &style.view()),
+        };
         scene.marks.extend(time_and_text(at_us, text, (MARGIN, h + 0.7 * LETTERS), LETTERS));
         put(&scene, w * (place % columns) as f32, head + row * (place / columns) as f32);
     }

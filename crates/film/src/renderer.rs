@@ -1,12 +1,12 @@
 //! Draws the way from one caption to the next, in slow motion. It leaves out the time in which nothing happens.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Cue, MoveCue, Says};
+use recraft_history::lesson::Cue;
 use recraft_scene::animate::Animation;
-use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
-use recraft_scene::view::{BoardView, Time, View};
+use recraft_scene::staging::Staging;
+use recraft_scene::view::{Time, View};
 use recraft_sim::world::World;
 use recraft_telling::pace::is_quiet;
 
@@ -118,40 +118,30 @@ impl<'a> FilmRenderer<'a> {
     }
 
     fn standing_at(&mut self, place: usize) -> Scene {
-        let mut cue = self.cues[place].clone();
-        let presses = self.story.presses(place);
-        if !presses.is_empty() {
-            cue.your_move = Some(MoveCue::guided(presses.to_vec()));
-        }
-        let mut scene = self.shoot(&self.view_at(place), &cue);
-        if self.story.beat(place).is_some_and(|beat| matches!(beat.says, Says::Question { .. })) {
-            scene.hide_answers();
-        }
-        scene
+        self.shoot(&self.staging(place).with_targets(), &self.stage(place, Time::Stands))
     }
 
     fn playing_from(&mut self, place: usize) -> Scene {
-        let cue = self.cues[place].clone().playing();
-        self.shoot(&self.view(place, &cue, Time::Slow), &cue)
+        self.shoot(&self.staging(place).playing(), &self.stage(place, Time::Slow))
     }
 
     /// The view while the run stands at a place.
     pub(crate) fn view_at(&self, place: usize) -> View {
-        self.view(place, &self.cues[place], Time::Stands)
+        self.staging(place).view(&self.world, &self.stage(place, Time::Stands))
     }
 
-    fn view(&self, place: usize, cue: &Cue, time: Time) -> View {
-        let view = View {
-            terms: self.story.lesson.script.shows_terms_at(place),
-            is_puzzle: self.story.lesson.is_puzzle(),
-            board: BoardView::of_layout(self.story.layout_at(place), &self.world, &cue.named),
-            you: self.story.reader_at(place),
-            ..View::live(self.size.0, self.size.1, time)
-        };
-        view.in_story(self.story.presses(place))
+    fn staging(&self, place: usize) -> Staging {
+        Staging {
+            layout: self.story.layout_at(place),
+            ..Staging::of_beat(&self.story.lesson, place, self.cues[place].clone())
+        }
     }
 
-    fn shoot(&mut self, view: &View, cue: &Cue) -> Scene {
-        frame(&self.world, view, cue, &mut self.motion, FRAME_MS as f32 / 1_000.0)
+    fn stage(&self, place: usize, time: Time) -> View {
+        View { you: self.story.reader_at(place), ..View::live(self.size.0, self.size.1, time) }
+    }
+
+    fn shoot(&mut self, staging: &Staging, stage: &View) -> Scene {
+        staging.frame(&self.world, stage, &mut self.motion, FRAME_MS as f32 / 1_000.0)
     }
 }

@@ -1,7 +1,8 @@
 //! Draws every step of lessons, stories and practice questions as the page does, to check them against their captions.
 //!
-//! `cargo run -p recraft-scene --example steps -- FOLDER [NAME…]` writes `NAME.STEP.wide.svg`, `NAME.STEP.phone.svg`, and the
-//! caption as `NAME.STEP.txt`. With `--lang=zh` or `--dark` among the names, they are in that language or in the dark theme.
+//! `cargo run -p recraft-scene --example steps -- FOLDER [NAME…]` writes `NAME.STEP.wide.svg`, `NAME.STEP.phone.svg`,
+//! `NAME.STEP.short.svg`, and the caption as `NAME.STEP.txt`.
+//! With `--lang=zh` or `--dark` among the names, they are in that language or in the dark theme.
 
 use std::collections::BTreeSet;
 use std::error::Error;
@@ -42,7 +43,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         step.view.theme = theme;
         let file = |ending: &str| Path::new(&folder).join(format!("{}.{ending}", step.name));
         fs::write(file("txt"), &step.text)?;
-        for (size, word) in steps::STAGES.into_iter().zip(["wide.svg", "phone.svg"]) {
+        for (size, word) in
+            steps::STAGES.into_iter().chain([steps::SHORT_STAGE]).zip(["wide.svg", "phone.svg", "short.svg"])
+        {
             fs::write(file(word), svg(&step.picture(size)))?;
         }
     }

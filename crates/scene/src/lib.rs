@@ -29,6 +29,7 @@
 //!   into commands, and [`cutting`] turns lines into partitions.
 //! - A lesson gives each step a [`Cue`](recraft_history::lesson::Cue). The kinds of marks that it does not show are never made.
 //!   [`Light`](scene::Light) says what its caption names, and all else is painted faintly.
+//! - [`staging`] turns a step of a lesson into its picture, for the page and for all exports.
 //! - The [`board`] is a second layout: the logs as rows below each other.
 //! - A [`thing`] is the look of a key with its value, and a [`face`] is what a cell says about its entry.
 //! - A [`proposal`] is a split or a merge that the user is still planning. It is drawn like one in progress.
@@ -46,7 +47,7 @@
 //! # Examples
 //!
 //! `posters` writes the first picture of each scenario as an SVG file. `steps` draws each step of each lesson,
-//! and `logs` draws logs at several moments. `pace` measures the time for a frame.
+//! and `logs` draws logs at several moments. `frames` draws splits and merges in motion. `pace` measures the time for a frame.
 
 pub mod animate;
 pub mod board;
@@ -59,7 +60,6 @@ pub mod cutting;
 pub mod face;
 pub mod facts;
 pub mod first_screen;
-pub mod flipbook;
 pub mod geometry;
 pub mod hand;
 pub mod hit;
@@ -78,6 +78,7 @@ pub mod scene;
 mod short_names;
 pub mod spacetime;
 pub mod spring;
+pub mod staging;
 mod subject;
 pub mod svg;
 pub mod text;

@@ -51,7 +51,7 @@ pub(crate) fn ground(theme: Theme) -> String {
 }
 
 /// Only the marks of a scene, for another document.
-pub(crate) fn marks(scene: &Scene) -> String {
+fn marks(scene: &Scene) -> String {
     elements(scene.theme, |brush| paint(scene, brush))
 }
 

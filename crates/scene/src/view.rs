@@ -1,6 +1,6 @@
 //! The settings of the picture: its size, the selection, and the number of labels.
 
-use recraft_history::lesson::{Layout, Press, Shown, Spot};
+use recraft_history::lesson::{Layout, Shown};
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
@@ -153,8 +153,7 @@ pub enum Time {
 
 impl BoardView {
     /// The board for a layout, beside a caption that names these things. `None` for the rings.
-    #[must_use]
-    pub fn of_layout(layout: Layout, world: &World, named: &[Shown]) -> Option<Self> {
+    pub(crate) fn of_layout(layout: Layout, world: &World, named: &[Shown]) -> Option<Self> {
         if layout == Layout::Ring {
             return None;
         }
@@ -169,13 +168,6 @@ impl View {
     #[must_use]
     pub fn live(width: f32, height: f32, time: Time) -> Self {
         Self { width, height, slow: time != Time::Fast, runs: time != Time::Stands, ..Self::default() }
-    }
-
-    /// The same view in a story. While time stands, only the messages that matter remain, unless the reader must press one.
-    #[must_use]
-    pub fn in_story(self, presses: &[Press]) -> Self {
-        let aims_at_messages = presses.iter().any(|press| matches!(press.spot, Spot::Message(_)));
-        Self { tidy: !self.runs && !aims_at_messages, ..self }
     }
 
     /// A figure of this size without a selection.

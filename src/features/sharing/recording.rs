@@ -1,8 +1,8 @@
 //! Pictures of the stage to save: one moment, or a recording while the run plays.
 
 use recraft_history::{History, Moment};
+use recraft_scene::animate::Animation;
 use recraft_scene::compose::frame;
-use recraft_scene::flipbook::Flipbook;
 use recraft_scene::motion::Motion;
 use recraft_scene::palette;
 use recraft_scene::scene::Scene;
@@ -23,11 +23,13 @@ use super::address::OnStage;
 use super::files::file_name;
 use super::span::Span;
 
-/// The sizes of videos and flipbooks, in pixels.
+/// The sizes of videos and animations, in pixels.
 const VIDEO: (f32, f32) = (1280.0, 720.0);
-const FLIPBOOK: (f32, f32) = (960.0, 540.0);
-/// The smallest size of a picture. A smaller or hidden stage uses the size of flipbooks.
+const ANIMATION: (f32, f32) = (960.0, 540.0);
+/// The smallest size of a picture. A smaller or hidden stage uses the size of animations.
 const LEAST: f32 = 320.0;
+/// An animation ends early if its pictures have more shapes than this together. The browser must keep them all in memory.
+const SHAPES_MAX: usize = 250_000;
 
 pub struct Recording {
     span: Span,
@@ -42,14 +44,14 @@ pub struct Recording {
 
 enum Means {
     /// An animated SVG, drawn picture by picture.
-    Flipbook(Flipbook, Source),
+    Animation(Animation, Source),
     /// A video, drawn frame by frame.
     Video(VideoRecorder),
     /// A finished video, while the browser writes it.
     Ending(VideoRecorder),
 }
 
-/// The run that a flipbook shows.
+/// The run that an animation shows.
 pub enum Source {
     Stage,
     /// A question that the run on the stage passes counts as not answered. So a copy plays instead.
@@ -85,7 +87,7 @@ pub fn picture(stage: OnStage<'_>, seen: &View) -> Scene {
     let captions = !stage.session.lesson().is_some_and(|card| card.is_open());
     let mut view = View { hover: None, grip: Grip::Free, captions, ..*seen };
     if view.width < LEAST || view.height < LEAST {
-        (view.width, view.height) = FLIPBOOK;
+        (view.width, view.height) = ANIMATION;
     }
     still(stage.activity, stage.session, &view)
 }
@@ -145,10 +147,10 @@ impl Sharing {
                 }
             }
         } else {
-            Means::Flipbook(Flipbook::new(FLIPBOOK, theme, &page.session.title()), Source::of(&page.session))
+            Means::Animation(Animation::new(ANIMATION.0, ANIMATION.1), Source::of(&page.session))
         };
         let mut motion = Motion::new();
-        let (width, height) = if video { VIDEO } else { FLIPBOOK };
+        let (width, height) = if video { VIDEO } else { ANIMATION };
         let View { selection, terms, is_puzzle, board, .. } = *seen;
         let view =
             View { theme, selection, slow: true, terms, is_puzzle, board, ..View::sized(width, height) };
@@ -186,13 +188,15 @@ impl Sharing {
                 recorder.draw(&frame(page.session.world(), view, &cue, motion, (real_ms / 1000.0) as f32));
                 page.session.world().now_us() >= span.end_us() || !page.session.playback().is_moving()
             }
-            Means::Flipbook(flipbook, source) => {
+            Means::Animation(animation, source) => {
                 let (count, picture_ms) = span.pictures();
-                let now_us = span.picture_us(flipbook.count() as u32);
+                let index = animation.scene_count() as u32;
+                let now_us = span.picture_us(index);
                 let cue = cue_of_recording(page.activity(), &page.session, now_us);
                 let world = source.play_to(now_us, &mut page.session);
-                let fits = flipbook.push(&frame(world, view, &cue, motion, picture_ms as f32 / 1000.0));
-                !fits || flipbook.count() as u32 >= count
+                animation
+                    .push(index * picture_ms, &frame(world, view, &cue, motion, picture_ms as f32 / 1000.0));
+                index + 1 >= count || animation.shape_count() > SHAPES_MAX
             }
         }
     }
@@ -202,10 +206,11 @@ impl Sharing {
         page.session.pause();
         page.session.go_back(recording.from);
         match recording.means {
-            Means::Flipbook(flipbook, _) => {
+            Means::Animation(animation, _) => {
                 let name = format!("{}.svg", recording.name);
-                let picture_ms = recording.span.pictures().1;
-                let saved = browser::save(&name, "image/svg+xml", &flipbook.svg(picture_ms));
+                let length_ms = animation.scene_count() as u32 * recording.span.pictures().1;
+                let text = animation.svg(length_ms, &page.session.title(), Some(recording.view.theme));
+                let saved = browser::save(&name, "image/svg+xml", &text);
                 self.form_mut().progress = None;
                 self.say_saved(saved);
             }
@@ -245,7 +250,7 @@ impl Sharing {
         let now_us = page.session.world().now_us();
         let percent = self.recording.as_ref().map(|recording| match &recording.means {
             Means::Ending(_) => 100,
-            Means::Flipbook(_, Source::Copy(history)) => recording.span.percent(history.world().now_us()),
+            Means::Animation(_, Source::Copy(history)) => recording.span.percent(history.world().now_us()),
             _ => recording.span.percent(now_us),
         });
         if self.form.progress != percent {

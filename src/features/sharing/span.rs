@@ -1,4 +1,4 @@
-//! Recordings of a part of the run. A video takes as long as playing it. A flipbook is a short series of
+//! Recordings of a part of the run. A video takes as long as playing it. An animation is a short series of
 //! pictures.
 
 use crate::session::{Session, Speed};
@@ -6,8 +6,8 @@ use crate::session::{Session, Speed};
 /// How much time can be recorded, in simulated microseconds.
 pub const SPANS_US: [u64; 7] = [100_000, 200_000, 500_000, 1_000_000, 2_000_000, 5_000_000, 10_000_000];
 const VIDEO_MS_MAX: u64 = 180_000;
-/// The length of the shortest and of the longest flipbook. Flipbooks are short because they repeat.
-const FLIPBOOK_MS: (u64, u64) = (2_000, 12_000);
+/// The length of the shortest and of the longest animation. Animations are short because they repeat.
+const ANIMATION_MS: (u64, u64) = (2_000, 12_000);
 const PICTURES_A_SECOND: u64 = 10;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -37,14 +37,14 @@ impl Span {
         self.plays_ms() > VIDEO_MS_MAX
     }
 
-    /// How many pictures a flipbook of it has, and how many milliseconds each picture is shown.
+    /// How many pictures an animation of it has, and how many milliseconds each picture is shown.
     pub fn pictures(self) -> (u32, u32) {
-        let flipbook_ms = self.plays_ms().clamp(FLIPBOOK_MS.0, FLIPBOOK_MS.1);
-        let count = flipbook_ms * PICTURES_A_SECOND / 1000;
-        (count as u32, (flipbook_ms / count) as u32)
+        let animation_ms = self.plays_ms().clamp(ANIMATION_MS.0, ANIMATION_MS.1);
+        let count = animation_ms * PICTURES_A_SECOND / 1000;
+        (count as u32, (animation_ms / count) as u32)
     }
 
-    /// The simulated time of this picture of a flipbook.
+    /// The simulated time of this picture of an animation.
     pub fn picture_us(self, place: u32) -> u64 {
         let last = u64::from(self.pictures().0 - 1);
         self.from_us + self.span_us * u64::from(place).min(last) / last
@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn a_flipbook_covers_its_time_span_in_equal_steps() {
+    fn an_animation_covers_its_time_span_in_equal_steps() {
         for rung in 0..Speed::COUNT {
             for span_us in SPANS_US {
                 let span = span(span_us, rung);

@@ -5,6 +5,7 @@ use recraft_scene::compose::{frame, frame_with, logged};
 use recraft_scene::first_screen;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
+use recraft_scene::staging::Staging;
 use recraft_scene::view::{BoardView, Covered, Labels, Target, Time, View};
 use recraft_sim::world::World;
 use recraft_words::t;
@@ -78,7 +79,7 @@ impl Stage {
         } else {
             Time::Slow
         };
-        let mut view = View {
+        let stage = View {
             theme: page.device.palette(),
             selection: page.watched().marked,
             hover: self.hand.hover,
@@ -88,20 +89,16 @@ impl Stage {
             grip: self.hand.grip,
             covered: covered(width as f32, height as f32, page),
             asks: page.activity().hides_the_answer(&page.session) || self.is_unanswered_slide(page),
-            terms: self.shows_terms(page),
-            is_puzzle: page.session.is_puzzle(),
             has_headline: !page.session.guide().has_card()
                 && !page.is_first_screen()
                 && page.embedded.as_ref().is_none_or(|embed| embed.shows("caption")),
             large: page.places.presenting,
             you: page.session.you_in_picture(),
-            board: self.board(page),
             told: page.session.told_violation(),
             ..View::live(width as f32, height as f32, time)
         };
-        if page.session.guide().is_story() {
-            view = view.in_story(&page.session.presses());
-        }
+        let mut view = self.staging(page).view(page.session.world(), &stage);
+        view.board = self.board(view.board, page);
         if page.is_first_screen() {
             return first_screen::view(&view);
         }
@@ -117,6 +114,20 @@ impl Stage {
             view.selection = selection;
         }
         view
+    }
+
+    /// What the present step asks of the picture, with the reader's own choices.
+    fn staging(&self, page: &Page) -> Staging {
+        let session = &page.session;
+        let mut staging = match session.lesson() {
+            Some(card) => Staging::of_beat(&card.lesson, card.place, card.cue()),
+            None => Staging::default(),
+        };
+        staging.layout = page.layout();
+        staging.terms = self.shows_terms(page);
+        staging.has_text = session.guide().is_story();
+        staging.presses = session.presses();
+        staging
     }
 
     pub(super) fn shows_terms(&self, page: &Page) -> bool {
@@ -169,8 +180,8 @@ impl Stage {
         page.frames.request();
     }
 
-    /// The settings of the board. `None` while the nodes stand in rings.
-    fn board(&self, page: &Page) -> Option<BoardView> {
+    /// Adds the reader's settings to the board of the present step. `None` while the nodes stand in rings.
+    fn board(&self, of_step: Option<BoardView>, page: &Page) -> Option<BoardView> {
         let Answers { winners, safe } = self.answers(page);
         let board = BoardView {
             chances: winners,
@@ -182,11 +193,7 @@ impl Stage {
         if let Some(preview) = &self.preview {
             return Some(BoardView { crowning: Some(preview.crowning), ..board });
         }
-        if page.layout() == Layout::Ring {
-            return None;
-        }
-        let named = page.session.lesson().map(|card| card.cue().named).unwrap_or_default();
-        let own = BoardView::of_layout(page.layout(), page.session.world(), &named)?;
+        let own = of_step?;
         Some(BoardView { chances: winners || own.chances, captioned: own.captioned, ..board })
     }
 

@@ -97,6 +97,17 @@ impl Animation {
         }
     }
 
+    #[must_use]
+    pub const fn scene_count(&self) -> usize {
+        self.times.len()
+    }
+
+    /// The number of shapes in all scenes together. Its memory grows with this number.
+    #[must_use]
+    pub fn shape_count(&self) -> usize {
+        self.actors.iter().flat_map(|actor| &actor.parts).map(|part| part.shapes.len()).sum()
+    }
+
     /// The animation as an SVG document, in the colours of this theme. `None` means light or dark, as the
     /// reader prefers. It repeats after `length_ms`. Screen readers read its title. Readers who ask for reduced
     /// motion see the last scene, which stands still.

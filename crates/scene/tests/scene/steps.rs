@@ -1,11 +1,11 @@
 //! Every step of every lesson, story and kind of practice question, as the page shows it.
 
-use recraft_history::lesson::{Cue, Layout, Says, Script};
-use recraft_scene::board::leader_among;
+use recraft_history::lesson::{Cue, Lesson, Says};
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
-use recraft_scene::view::{BoardView, View, target_of};
+use recraft_scene::staging::Staging;
+use recraft_scene::view::View;
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::practice::question;
@@ -13,6 +13,8 @@ use recraft_sim::world::World;
 
 /// The stage above a caption, in windows of 1280 × 720 and 390 × 844.
 pub(crate) const STAGES: [(f32, f32); 2] = [(1280.0, 500.0), (390.0, 600.0)];
+/// The usual stage in a window of 375 × 553.
+pub(crate) const SHORT_STAGE: (f32, f32) = (375.0, 300.0);
 /// How many questions of each kind are drawn.
 const QUESTIONS: u64 = 4;
 
@@ -55,18 +57,19 @@ pub(crate) fn all() -> impl Iterator<Item = Step> {
 /// The steps of these scenarios, and of questions of these kinds.
 pub(crate) fn of(told: Vec<Entry>, kinds: Vec<Entry>) -> impl Iterator<Item = Step> {
     let told = told.into_iter().filter(|entry| !entry.is_earlier());
-    let told = told.flat_map(|entry| steps(entry.name(), &entry.lesson().script, false));
+    let told = told.flat_map(|entry| steps(entry.name(), entry.lesson(), false));
     let asked = kinds.into_iter().flat_map(|kind| {
         let made = (0..QUESTIONS).filter_map(|seed| Some((seed, question(&kind.text(), seed)?)));
         let own = made.flat_map(|(seed, made)| {
-            steps(&format!("practice-{}-{seed}", kind.name()), &script(made.report), true)
+            steps(&format!("practice-{}-{seed}", kind.name()), &Lesson::of(script(made.report)), true)
         });
         own.collect::<Vec<_>>()
     });
     told.chain(asked)
 }
 
-fn steps(name: &str, script: &Script, is_practice: bool) -> Vec<Step> {
+fn steps(name: &str, lesson: &Lesson, is_practice: bool) -> Vec<Step> {
+    let script = &lesson.script;
     let (mut world, mut done) = (World::new(script.run.setup.clone()), 0);
     let mut steps = Vec::new();
     for (place, (beat, cue)) in script.beats.iter().zip(script.cues()).enumerate() {
@@ -78,19 +81,11 @@ fn steps(name: &str, script: &Script, is_practice: bool) -> Vec<Step> {
                 format!("{text}. {} [{}]", because.as_deref().unwrap_or_default(), whys.join(" | "))
             }
         };
-        let is_question = matches!(beat.says, Says::Question { .. });
-        let layout = script.layout_at(place);
-        let named: Vec<_> = cue.named.iter().copied().filter_map(target_of).collect();
-        let captioned = leader_among(&world, &named);
-        let board = BoardView { chances: layout == Layout::Chances, captioned, ..BoardView::default() };
-        let view = View {
-            terms: is_practice || script.shows_terms_at(place),
-            tidy: true,
-            slow: true,
-            asks: is_practice && is_question,
-            board: (layout != Layout::Ring).then_some(board),
-            ..View::default()
-        };
+        let mut staging = Staging::of_beat(lesson, place, cue);
+        staging.terms |= is_practice;
+        let stage = View { slow: true, asks: is_practice && staging.is_question, ..View::default() };
+        let view = staging.view(&world, &stage);
+        let Staging { cue, is_question, .. } = staging;
         let name = format!("{name}.{:02}", steps.len() + 1);
         steps.push(Step { name, text, world: world.clone(), view, cue, is_question });
     }
