@@ -53,6 +53,7 @@ fn find(scene: &Scene, p: Point, catch: f32) -> Option<Target> {
         .or_else(|| scene.target_on_board(p))
         .or_else(|| strip(scene, p))
         .or_else(|| nearest(&mut clients))
+        .or_else(|| island(scene, p))
         .or_else(|| cluster(scene, p))
 }
 
@@ -93,7 +94,8 @@ pub fn handle(scene: &Scene, p: Point) -> Option<Handle> {
     let title = || {
         let titles = scene.titles().map(|title| (title.cluster, title.room().grown(0.6 * title.size)));
         let keys = scene.keys().map(|keys| (keys.cluster, keys.frame));
-        let has_nodes = |cluster: ClusterId| scene.hulls().any(|hull| hull.cluster == cluster);
+        let has_nodes =
+            |cluster: ClusterId| scene.hulls().any(|hull| hull.cluster == cluster && !hull.is_unknown);
         let all: Vec<_> = titles.chain(keys).filter(|(cluster, _)| has_nodes(*cluster)).collect();
         let several = all.iter().any(|(cluster, _)| *cluster != all[0].0);
         all.iter().find(|(_, room)| several && holds(room)).map(|(cluster, _)| Handle::Title(*cluster))
@@ -117,6 +119,11 @@ fn strip(scene: &Scene, p: Point) -> Option<Target> {
         (strip.y..=strip.y + strip.h).contains(&p.y) && strip.cells.iter().any(within)
     };
     scene.strips().find(contains).map(|strip| Target::Node(strip.node))
+}
+
+/// An island is all that the picture has of an old cluster, so it selects this cluster.
+fn island(scene: &Scene, p: Point) -> Option<Target> {
+    scene.islands().find(|island| island.frame.holds(p)).map(|island| Target::Cluster(island.cluster))
 }
 
 fn cluster(scene: &Scene, p: Point) -> Option<Target> {

@@ -8,22 +8,23 @@
 //! draw another frame. With reduced motion, everything arrives immediately, and the old picture fades out
 //! ([`Motion::fade`]).
 
-mod merging;
+mod detours;
+mod hulls;
+mod islands;
 
 use recraft_history::lesson::{Cue, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId};
 use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
+use recraft_telling::membership::Membership;
 
 use crate::board::grid::Seating;
 use crate::camera::Camera;
 use crate::changes::Changes;
 use crate::compose::LabelSides;
-use crate::contour::{Morph, rounded};
 use crate::geometry::{Point, Rect, pt};
-use crate::hit::inside;
-use crate::layout::{Guest, NodeGroup, Outline, Places, Plan, Reach, Spot, place, plan};
+use crate::layout::{Guest, NodeGroup, Places, Plan, Reach, Spot, place, plan};
 use crate::scene::Scene;
 use crate::spring::Spring;
 use crate::subject::of_run::RunSource;
@@ -31,13 +32,17 @@ use crate::subject::{Node, Role, Subject, Transit};
 use crate::travel::Travel;
 use crate::view::{Covered, Grip, View};
 
-use merging::{Merging, has_recoloured};
+use detours::Route;
+use hulls::Hulls;
+use islands::Islands;
 
 /// The number of cells that the stage shows of each log.
 pub const STRIP_CELLS: u64 = 6;
 
 /// If two frames are farther apart than this, for example in a hidden tab, only this time counts. In seconds.
 const LONGEST_STEP: f32 = 0.5;
+/// A node that squeezes past another one keeps at least this share of its size.
+const LEAST_SCALE: f32 = 0.4;
 /// The time in which a crown appears, in seconds.
 const CROWNING_S: f32 = 0.25;
 /// How long a lost message stays visible, in seconds.
@@ -49,6 +54,10 @@ const BALLOT_S: f32 = 1.2;
 struct Glide {
     /// Its place and its radius.
     way: Travel<3>,
+    /// How far the middle of its way is from the straight line.
+    bend: Point,
+    /// Less than 1 while it squeezes past another node.
+    scale: f32,
     /// Whether the user drags it now.
     carried: bool,
     /// Its state in the previous frame.
@@ -77,7 +86,17 @@ impl NodeState {
 impl Glide {
     fn at(&self) -> (Point, f32) {
         let [x, y, radius] = self.way.now();
-        (pt(x, y), radius)
+        (pt(x, y).plus(detours::offset(self.bend, self.way.progress())), radius)
+    }
+
+    fn is_moving(&self) -> bool {
+        self.way.progress() < 1.0
+    }
+
+    /// Ends its movement at this point.
+    fn put_at(&mut self, at: Point) {
+        self.way = Travel::at([at.x, at.y, self.at().1]);
+        self.bend = Point::default();
     }
 }
 
@@ -123,10 +142,8 @@ pub struct Motion {
     seen: Places,
     eye: Eye,
     nodes: Table<NodeId, Glide>,
-    /// The moving outlines, in the order of those in `places`.
-    hulls: Vec<(ClusterId, Morph)>,
-    /// The merge whose outlines have not joined yet.
-    merging: Option<Merging>,
+    hulls: Hulls,
+    islands: Islands,
     /// The index to which the logs of each cluster are scrolled.
     log_ends: Table<ClusterId, Spring>,
     clients: Table<Guest, Travel<2>>,
@@ -165,7 +182,7 @@ impl Motion {
 
     /// Lets `dt_s` seconds of real time pass, and moves everything towards its new place.
     pub(crate) fn advance(&mut self, world: &World, view: &View, cue: &Cue, dt_s: f32) {
-        let source = RunSource::new(world, None, view, cue, self.chosen_key());
+        let source = RunSource::new(world, None, view, cue, self.chosen_key(), self.membership());
         self.advance_to(&source.subject(), view, dt_s);
     }
 
@@ -193,23 +210,24 @@ impl Motion {
         let resized = self.size != (view.width, view.height);
         let fades = view.reduced_motion && self.begun && !resized;
         let real = dt_s.clamp(0.0, LONGEST_STEP);
-        let mut plan = plan(subject, view.captions);
-        self.follow_merge(subject, view, &mut plan, real);
+        let mut plan = plan(subject, view);
+        if self.keeps_columns(subject, view) {
+            plan.is_reunited = false;
+        }
         let seating =
             subject.board.as_ref().map(|board| Seating::of(board, &subject.clients, view, subject.names));
         let replaced = resized || self.covered != view.covered || plan != self.plan || !self.begun;
         let replaced = replaced || seating != self.seating;
         if replaced {
             let places = seating.as_ref().map_or_else(|| place(&plan, view), |rows| rows.place(&plan, view));
-            let has_joined = self.plan.apart.is_some() && plan.apart.is_none();
-            let is_in_place = places.spots == self.places.spots;
+            let have_new_places = places.spots != self.places.spots;
             self.places = places;
             self.seating = seating;
-            if is_in_place && (has_joined || has_recoloured(subject, &self.plan, &plan)) {
-                self.replace_hulls();
-            } else {
-                self.reshape();
+            if have_new_places {
+                self.plan_routes();
             }
+            self.hulls
+                .aim_at(&self.places.outlines, have_new_places || self.nodes.values().any(Glide::is_moving));
             self.plan = plan;
             self.size = (view.width, view.height);
             self.covered = view.covered;
@@ -227,8 +245,9 @@ impl Motion {
         let is_home =
             |spot: &Spot| self.nodes.get(&spot.node).is_some_and(|it| (it.at().0.x - spot.at.x).abs() < 1.0);
         self.has_rows = self.seating.is_some() && (self.has_rows || self.places.spots.iter().all(is_home));
-        self.move_hulls(dt_place);
-        self.unsettled |= self.merging.as_ref().is_some_and(|merging| merging.waits(&self.plan));
+        self.squeeze();
+        self.unsettled |= !self.hulls.advance(dt_place);
+        self.unsettled |= !self.islands.advance(subject, dt);
         self.scroll_logs(subject, dt);
         self.move_clients(dt_place);
         self.let_losses_fade(subject, if self.begun { real } else { 0.0 });
@@ -305,55 +324,58 @@ impl Motion {
         let Grip::Node(node, at) = grip else { return };
         let at = self.eye.camera().laid(at, self.size);
         if let Some(glide) = self.nodes.get_mut(&node) {
-            glide.way = Travel::at([at.x, at.y, glide.at().1]);
+            glide.put_at(at);
             glide.carried = true;
         }
     }
 
-    /// Adds to the plan what keeps the outlines of a merge apart.
-    fn follow_merge(&mut self, subject: &Subject, view: &View, plan: &mut Plan, dt: f32) {
-        if view.reduced_motion || subject.board.is_some() || !plan.has_columns() {
-            self.merging = None;
+    /// Whether the nodes of a merged cluster must wait before they form a ring. No target may move away under the reader's finger.
+    fn keeps_columns(&self, subject: &Subject, view: &View) -> bool {
+        let is_reader_busy =
+            view.grip != Grip::Free || subject.cue.your_move.is_some() || subject.viewpoint.is_some();
+        self.begun && is_reader_busy && !self.plan.is_ring()
+    }
+
+    /// Starts all nodes from where they are, on ways that pass each other. The rows of the board only slide up and down.
+    fn plan_routes(&mut self) {
+        let mut ids = Vec::new();
+        let mut routes = Vec::new();
+        for spot in &self.places.spots {
+            let Some(glide) = self.nodes.get_mut(&spot.node) else { continue };
+            let (from, radius) = glide.at();
+            glide.put_at(from);
+            ids.push(spot.node);
+            routes.push(Route {
+                from,
+                to: spot.at,
+                radius: f32::midpoint(radius, spot.radius),
+                bend: Point::default(),
+            });
+        }
+        if self.seating.is_some() || self.places.crowded {
             return;
         }
-        if let Some(merging) = Merging::beginning(subject, &self.plan, plan) {
-            self.merging = Some(merging);
-        }
-        let Some(merging) = &mut self.merging else { return };
-        plan.apart = merging.advance(subject, &self.plan, plan, dt);
-        if plan.apart.is_none() {
-            self.merging = None;
+        detours::bend_apart(&mut routes);
+        for (id, route) in ids.iter().zip(routes) {
+            if let Some(glide) = self.nodes.get_mut(id) {
+                glide.bend = route.bend;
+            }
         }
     }
 
-    /// Gives each outline its new shape at once. On the way there, outlines would cross, and leave nodes outside.
-    fn replace_hulls(&mut self) {
-        let arrived = |outline: &Outline| (outline.cluster, Morph::at(outline.points.clone()));
-        self.hulls = self.places.outlines.iter().map(arrived).collect();
-    }
-
-    /// Lets each outline change into its new shape. That of a new cluster grows from around its nodes.
-    fn reshape(&mut self) {
-        let mut before = std::mem::take(&mut self.hulls);
-        for outline in &self.places.outlines {
-            let mut hull = match before.iter().position(|(cluster, _)| *cluster == outline.cluster) {
-                Some(place) => before.remove(place).1,
-                None => Morph::at(self.around_nodes_of(outline)),
-            };
-            hull.aim_at(&outline.points);
-            self.hulls.push((outline.cluster, hull));
+    /// Shrinks gliding nodes for a moment where their ways leave too little room to pass.
+    fn squeeze(&mut self) {
+        let mut discs = Vec::new();
+        if !self.has_rows && self.nodes.values().any(Glide::is_moving) {
+            discs.extend(self.nodes.iter().map(|(id, glide)| (*id, glide.at())));
         }
-    }
-
-    /// A line around the present places of the nodes that belong into an outline.
-    fn around_nodes_of(&self, outline: &Outline) -> Vec<Point> {
-        let own = self.places.spots.iter().filter(|spot| inside(&outline.points, spot.at));
-        let places: Vec<Point> = own.filter_map(|spot| Some(self.nodes.get(&spot.node)?.at().0)).collect();
-        if places.is_empty() {
-            return outline.points.clone();
+        for (id, glide) in self.nodes.iter_mut() {
+            let (at, radius) = glide.at();
+            glide.scale = 1.0;
+            for (_, (other, other_radius)) in discs.iter().filter(|(other, _)| other != id) {
+                glide.scale = glide.scale.min(at.distance(*other) / (radius + other_radius)).max(LEAST_SCALE);
+            }
         }
-        let pad = 1.3 * self.places.radius;
-        rounded(&Rect::around(&places).grown(pad).corners(), pad)
     }
 
     fn move_nodes(&mut self, subject: &Subject, dt_place: f32, dt: f32) {
@@ -364,6 +386,8 @@ impl Motion {
             let is = NodeState::of(node);
             let glide = self.nodes.or_insert_with(node.id, || Glide {
                 way: Travel::at(aim),
+                bend: Point::default(),
+                scale: 1.0,
                 carried: false,
                 was: is,
                 crowned_s: if self.begun { 0.0 } else { CROWNING_S },
@@ -380,12 +404,6 @@ impl Motion {
             } else {
                 glide.crowned_s = 0.0;
             }
-        }
-    }
-
-    fn move_hulls(&mut self, dt: f32) {
-        for (_, hull) in &mut self.hulls {
-            self.unsettled |= !hull.advance(dt);
         }
     }
 
@@ -472,9 +490,13 @@ impl Motion {
 
     /// The present place of a node and its radius, as the camera shows them.
     pub(crate) fn at(&self, node: NodeId) -> Option<(Point, f32)> {
-        let (at, radius) = self.nodes.get(&node)?.at();
+        let glide = self.nodes.get(&node)?;
+        let (at, radius) = glide.at();
         let camera = self.eye.camera();
-        Some((camera.seen(at, self.size), grown(radius, camera, self.places.crowded, self.size)))
+        Some((
+            camera.seen(at, self.size),
+            grown(glide.scale * radius, camera, self.places.crowded, self.size),
+        ))
     }
 
     /// The middle of a node's row on the board. `None` while the node comes from the ring. The row of a dragged node stays.
@@ -510,13 +532,24 @@ impl Motion {
     /// The present outlines as the camera shows them, each with its cluster.
     pub(crate) fn hulls(&self) -> impl Iterator<Item = (ClusterId, Vec<Point>)> + '_ {
         let camera = self.eye.camera();
-        let see = move |hull: &Morph| hull.now().into_iter().map(|at| camera.seen(at, self.size)).collect();
-        self.hulls.iter().map(move |(cluster, hull)| (*cluster, see(hull)))
+        let see =
+            move |outline: Vec<Point>| outline.into_iter().map(|at| camera.seen(at, self.size)).collect();
+        self.hulls.now().map(move |(cluster, outline)| (cluster, see(outline)))
     }
 
     /// Whether the outline of a cluster has the shape that belongs to it.
     pub(crate) fn is_shaped(&self, cluster: ClusterId) -> bool {
-        self.hulls.iter().all(|(own, hull)| *own != cluster || hull.has_arrived())
+        self.hulls.has_arrived(cluster)
+    }
+
+    /// The cluster of a node's island, and how much of the island is left, from 1 to 0.
+    pub(crate) fn island_of(&self, node: NodeId) -> Option<(ClusterId, f32)> {
+        self.islands.of(node)
+    }
+
+    /// In which outline each node stood in the latest frame.
+    pub(crate) const fn membership(&self) -> &Membership {
+        &self.plan.membership
     }
 
     /// The index to which the logs of a cluster are scrolled, counted after the [skipped ones](skipped_indexes).
@@ -563,7 +596,6 @@ fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places {
     }
     for outline in &mut seen.outlines {
         see(&mut outline.frame);
-        outline.ledges.iter_mut().for_each(see);
         for at in &mut outline.points {
             *at = camera.seen(*at, size);
         }
@@ -573,6 +605,7 @@ fn seen(places: &Places, camera: Camera, size: (f32, f32)) -> Places {
         seat.at = camera.seen(seat.at, size);
     }
     seen.clearance.aside *= camera.scale;
+    seen.clearance.strictly_aside *= camera.scale;
     seen.clearance.below *= camera.scale;
     seen.ballots = places.ballots.map(|strip| seen_rect(strip, camera, size));
     seen.manager =

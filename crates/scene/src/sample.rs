@@ -12,7 +12,7 @@ use crate::scene::{
     Ballot, BallotForm, Ballots, Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, Keys, Link,
     LinkKind, Look, Mark, NodeMark, Pip, Pips, Scene, Seam, Strip, Tray, Voice,
 };
-use crate::scene::{BoardCell, BoardMark, CellKind, CellTerms, HarmMark, Loss, RowMark, Words};
+use crate::scene::{BoardCell, BoardMark, CellKind, CellTerms, HarmMark, Island, Loss, RowMark, Words};
 use crate::thing::{Presence, Thing};
 use recraft_sim::requests::Requests;
 use recraft_telling::glyph::Glyph;
@@ -72,6 +72,8 @@ impl Sampler {
             Sign::Keys => return self.keys(),
             Sign::Bridge => self.bridge(),
             Sign::Severed => self.link(LinkKind::Severed),
+            Sign::WorkingLink => self.link(LinkKind::Working),
+            Sign::Island => return self.island(),
             Sign::Hull => Mark::Hull(hull),
             Sign::Proposed => return vec![Mark::Hull(hull), self.seam()],
             Sign::Pips => self.pips(),
@@ -199,9 +201,25 @@ impl Sampler {
             outline: oval(self.centre(), half, self.size * 0.22),
             hue: self.hue,
             idle: Vec::new(),
+            is_unknown: false,
             selected: false,
             hovered: false,
         }
+    }
+
+    fn island(&self) -> Vec<Mark> {
+        let frame = Rect::square(self.centre(), 0.46 * self.size);
+        let island = Island {
+            node: NodeId(1),
+            cluster: ClusterId(1),
+            frame,
+            corner: Some(0.2 * self.size),
+            hue: self.hue,
+        };
+        vec![
+            Mark::Island(island),
+            Mark::Node(NodeMark { radius: 0.3 * self.size, ..self.node(Face::Follower) }),
+        ]
     }
 
     fn cut(&self) -> Mark {
@@ -315,6 +333,7 @@ impl Sampler {
             label: None,
             news: false,
             fare,
+            obstacle: None,
             whole: false,
             strength: 1.0,
             held: false,

@@ -52,6 +52,7 @@ pub struct Scene {
 pub enum Mark {
     /// The outline of a cluster.
     Hull(Hull),
+    Island(Island),
     Board(BoardMark),
     Seam(Seam),
     /// The column of a region, and whether all its nodes are down.
@@ -101,8 +102,22 @@ pub struct Hull {
     pub hue: u16,
     /// The parts of the hull without a quorum, as closed outlines. Nothing can be committed there.
     pub idle: Vec<Vec<Point>>,
+    /// Whether none of its nodes knows about it. Then it is dashed, and not filled.
+    pub is_unknown: bool,
     pub selected: bool,
     pub hovered: bool,
+}
+
+/// The ground below a node that believes it is in another cluster than the one to which it belongs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Island {
+    pub node: NodeId,
+    /// The cluster in which the node believes it is.
+    pub cluster: ClusterId,
+    pub frame: Rect,
+    /// The radius of its corners. `None` if it is only a ring around the node.
+    pub corner: Option<f32>,
+    pub hue: u16,
 }
 
 /// A soft edge around something that a caption names.
@@ -179,6 +194,8 @@ pub enum LinkKind {
     Follows,
     /// Messages from the first node to the second are lost.
     Severed,
+    /// Messages pass in both directions, although most links are cut.
+    Working,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -390,6 +407,15 @@ pub enum Voice {
     Wrong,
 }
 
+/// Something that a message crosses. Both must stay readable.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    /// The message passes over it, on a background of its own.
+    Log,
+    /// A title or a label. The message passes behind it, and is pale.
+    Text,
+}
+
 /// Whether a message is still in flight.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Fare {
@@ -426,6 +452,8 @@ pub struct FlightMark {
     /// Whether the label names a configuration change. Such labels are always important.
     pub news: bool,
     pub fare: Fare,
+    /// What else is at its place.
+    pub obstacle: Option<Obstacle>,
     /// Whether an arrow shows its whole way.
     pub whole: bool,
     /// The opacity of this arrow, from 0 to 1.

@@ -20,9 +20,14 @@ impl<const N: usize> Travel<N> {
         Self { from: place, to: place, passed_s: WAY_S }
     }
 
-    pub(crate) fn now(&self) -> [f32; N] {
+    /// How much of the way is done, from 0 to 1.
+    pub(crate) fn progress(&self) -> f32 {
         let share = (self.passed_s / WAY_S).clamp(0.0, 1.0);
-        let eased = share * share * (3.0 - 2.0 * share);
+        share * share * (3.0 - 2.0 * share)
+    }
+
+    pub(crate) fn now(&self) -> [f32; N] {
+        let eased = self.progress();
         std::array::from_fn(|i| self.from[i] + (self.to[i] - self.from[i]) * eased)
     }
 

@@ -230,12 +230,12 @@ impl<'a> Facts<'a> {
     }
 }
 
-/// Whether a node still collects the data of the clusters that have merged.
-fn is_gathering(node: &NodeFacts) -> bool {
-    node.parts.is_some_and(|(held, of)| held < of)
+/// Whether a node has not yet combined the data of the clusters that have merged. A reader who is this node can wait with all of it.
+const fn is_gathering(node: &NodeFacts) -> bool {
+    node.parts.is_some()
 }
 
-/// The data of the merged clusters that a node has, until it has all of them.
+/// The data of the merged clusters that a node has, until it combines them.
 fn snapshots<'a>(node: &NodeFacts<'a>) -> impl Iterator<Item = &'a Snapshot> {
     let disk = node.disk;
     let decision = if is_gathering(node) { disk.exchange.as_ref() } else { None };

@@ -4,7 +4,7 @@ use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::steps::Phase;
-use recraft_words::t;
+use recraft_words::{t, tn};
 
 use crate::facts::{ClusterFacts, Facts, Standing};
 use crate::waiting::{Tally, tallies};
@@ -31,32 +31,40 @@ pub enum Doing {
     VotesNo,
     /// It has come from a merge, and no node can lead before it has all data.
     Collects,
-    /// The clusters that follow it have begun, but most of its nodes are still in it.
-    Ends,
-    /// Only lagging nodes are left in it.
-    HasEnded,
+    /// A committed entry has created it, but none of its members has entered it.
+    IsUnknown,
+    /// It has come from a split, and only a minority of its members has entered it.
+    IsKnownToFew {
+        entered: usize,
+        members: usize,
+    },
+    /// It has come from a merge, but this old cluster has not ended yet.
+    AwaitsEndOf(ClusterId),
+    /// A rule is broken, and its nodes disagree on whether it has ended.
+    IsDisputed,
     /// The manager has stopped all its nodes.
     IsStopped,
 }
 
 impl Doing {
+    /// The status of a cluster to which some nodes [belong](crate::membership).
     #[must_use]
-    pub fn of(facts: &Facts, cluster: &ClusterFacts) -> Self {
+    pub fn of(facts: &Facts, cluster: ClusterId) -> Self {
+        let Some(cluster) = facts.cluster(cluster) else { return Self::IsUnknown };
+        if facts.is_end_disputed(cluster.id) {
+            return Self::IsDisputed;
+        }
         if facts.refused.contains(&cluster.id) {
             return Self::VotesNo;
         }
         if cluster.nodes.iter().filter_map(|node| facts.node(node)).all(|node| node.stopped) {
             return Self::IsStopped;
         }
-        let members = facts.lineage.get(cluster.id).map_or(0, |record| record.members.len());
-        if facts.lineage.has_ended(cluster.id) && 2 * cluster.nodes.len() <= members {
-            return Self::HasEnded;
+        if let Some(doing) = at_its_start(facts, cluster) {
+            return doing;
         }
         if cluster.leader.is_none() {
             return without_leader(facts, cluster);
-        }
-        if facts.lineage.has_ended(cluster.id) {
-            return Self::Ends;
         }
         if Phase::of(facts.world, cluster.id).working_leader().is_none() {
             return Self::ClientsWait;
@@ -66,7 +74,11 @@ impl Doing {
             Stage::SplitEntering(_) | Stage::SplitLeaving(_) => Self::Splits,
             Stage::MergePrepared(_) if !has_promised(facts, cluster) => Self::IsPromising,
             Stage::MergePrepared(plan) => match facts.cluster(plan.coordinator) {
-                Some(coordinator) if coordinator.leader.is_none() => Self::WaitsFor(coordinator.id),
+                Some(coordinator)
+                    if coordinator.leader.is_none() && !facts.lineage.has_ended(coordinator.id) =>
+                {
+                    Self::WaitsFor(coordinator.id)
+                }
                 _ => Self::HasPromised,
             },
             _ if cluster.configuration.is_leaving() => Self::ClientsWait,
@@ -93,11 +105,30 @@ impl Doing {
             }
             Self::VotesNo => all(&[t!("has voted no")]),
             Self::Collects => all(&[t!("collects its data")]),
-            Self::Ends => all(&[t!("is ending")]),
-            Self::HasEnded => all(&[t!("has ended")]),
+            Self::IsUnknown => all(&[t!("no node knows yet"), t!("not known yet")]),
+            Self::IsKnownToFew { entered, members } => {
+                vec![tn!(entered, "{count} of {members} knows", "{count} of {members} know", members)]
+            }
+            Self::AwaitsEndOf(cluster) => vec![t!("waits for {cluster}", cluster)],
+            Self::IsDisputed => all(&[t!("nodes disagree")]),
             Self::IsStopped => all(&[t!("is stopped")]),
         }
     }
+}
+
+/// The status of a new cluster that still waits for its members. `None` for any other cluster.
+fn at_its_start(facts: &Facts, cluster: &ClusterFacts) -> Option<Doing> {
+    let record = facts.lineage.get(cluster.id)?;
+    if let Some(parent) = record.parents.iter().find(|parent| !facts.lineage.has_ended(**parent)) {
+        return Some(Doing::AwaitsEndOf(*parent));
+    }
+    let entered = cluster.nodes.len();
+    let members = record.members.len();
+    let has_committed = facts.checks.ever_committed(cluster.id) > 0;
+    if record.parents.len() == 1 && !has_committed && 2 * entered <= members {
+        return Some(Doing::IsKnownToFew { entered, members });
+    }
+    None
 }
 
 fn has_committed_in_own_term(facts: &Facts, cluster: &ClusterFacts) -> bool {
@@ -109,8 +140,6 @@ fn without_leader(facts: &Facts, cluster: &ClusterFacts) -> Doing {
     let mut nodes = cluster.nodes.iter().filter_map(|node| facts.node(node));
     if nodes.any(|node| matches!(node.standing, Standing::Candidate { .. })) {
         Doing::LacksLeader
-    } else if facts.lineage.has_ended(cluster.id) {
-        Doing::Ends
     } else if cluster.gathering.is_some() {
         Doing::Collects
     } else {

@@ -15,9 +15,6 @@ use crate::ui::press::{act, grey};
 use super::pressing;
 use super::words;
 
-/// With more actions than this, the card shows only their number.
-const PIPS_MAX: u32 = 12;
-
 /// Row 1 of a challenge, below or in the place of its caption: what a win teaches, the goal, or a hint.
 pub fn words(card: &MoveCard, caption: Html, names: Names<'_>) -> Element {
     let Some(challenge) = &card.challenge else { return fragment().child(caption) };
@@ -75,7 +72,7 @@ pub fn act_of_lesson(card: Option<&MoveCard>, names: Names<'_>) -> Element {
     }
     let actions_left = match challenge {
         Some(ChallengeCard { starts_again: false, actions, actions_max: Some(limit), .. }) => {
-            Some(pips(*actions, *limit))
+            Some(actions_left(*actions, *limit))
         }
         _ => None,
     };
@@ -153,22 +150,9 @@ pub fn tools_and_buttons(card: &MoveCard, names: Names<'_>) -> Element {
 }
 
 /// How many actions are left.
-pub fn pips(used: usize, limit: u32) -> Element {
+pub fn actions_left(used: usize, limit: u32) -> Element {
     let left = (limit as usize).saturating_sub(used);
-    let count = span("").id("actions-left").child(tn!(
-        left,
-        "{count} of {limit} left",
-        "{count} of {limit} left",
-        limit
-    ));
-    if limit > PIPS_MAX {
-        return span("what-is-left").child(count);
-    }
-    let pips = (0..limit as usize).map(|place| el("i").class_if("used", place >= left));
-    span("what-is-left")
-        .title(t!("Actions"))
-        .child(span("pips").attr("aria-hidden", "true").children(pips))
-        .child(count.class("hidden-visually"))
+    span("what-is-left").id("actions-left").child(tn!(left, "{count} action left", "{count} actions left"))
 }
 
 /// A button of row 3 beside the main one.

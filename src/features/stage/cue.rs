@@ -90,7 +90,7 @@ fn of_answer(card: &LessonCard, choice: &Choice) -> Cue {
         return cue;
     }
     if choice.harms_clients() {
-        let shown = Kinds::NONE.with(Kind::Clients);
+        let shown = Kinds::NONE.with(Kind::Clients).with(Kind::Entries);
         return Cue { shown, used: shown, ..cue };
     }
     if cue.turn.is_some() && choice.harm().is_none() {

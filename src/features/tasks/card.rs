@@ -123,11 +123,11 @@ fn what_to_do(card: &TaskCard, around: &Around<'_>) -> Element {
         let hands_in = activity.student().is_none() && around.leads_on;
         return row.child(watch()).child(hands_in.then(|| link("task-hand-in", t!("Hand in…"), hand_in())));
     }
-    let pips = card.actions_max.map(|limit| moves::pips(card.actions.len(), limit));
+    let actions_left = card.actions_max.map(|limit| moves::actions_left(card.actions.len(), limit));
     let Some(presses) = presses else {
         return row
             .child((!has_news).then(|| allowed(card)))
-            .child(pips)
+            .child(actions_left)
             .child(card.time.map(|(passed_us, limit_us)| time(passed_us, limit_us)))
             .child(card.rule.map(|rule| {
                 let write = press(names.on, Msg::Rules(RulesMsg::Write(rule)));
@@ -141,7 +141,7 @@ fn what_to_do(card: &TaskCard, around: &Around<'_>) -> Element {
     let has_room = !has_news && how.is_none();
     row.child(how)
         .child(has_room.then(|| p("how quiet").child(why_no_press(card, presses))))
-        .child(if is_stuck { Some(again()) } else { pips })
+        .child(if is_stuck { Some(again()) } else { actions_left })
         .child((card.has_solution && card.actions.is_empty()).then(watch))
         .child(moves::tools_and_buttons(presses, names))
 }

@@ -122,6 +122,7 @@ impl PlacedBoard<'_> {
             outline: rounded(&frame.grown(-2.0).corners(), 1.3 * self.grid.letters),
             hue: group.name.hue,
             idle: Vec::new(),
+            is_unknown: false,
             selected: self.view.selection == own,
             hovered: self.view.hover == own,
         })

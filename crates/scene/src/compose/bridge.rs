@@ -26,13 +26,6 @@ pub(super) fn bridges(subject: &Subject, places: &Places, placer: &mut Placer) {
 /// The forms and places of the arrow, the best first. There are none once the merged cluster has an outline.
 fn choices(subject: &Subject, &Merge { coordinator, other, phase }: &Merge, places: &Places) -> Vec<Bridge> {
     let (Some(one), Some(two)) = (places.home(coordinator), places.home(other)) else { return Vec::new() };
-    let groups = subject.groups.iter().filter(|group| [coordinator, other].contains(&group.nodes.cluster));
-    for group in groups {
-        let mut nodes = group.nodes.nodes().filter_map(|node| subject.node(node));
-        if nodes.any(|node| node.member_of > Some(group.nodes.cluster)) {
-            return Vec::new();
-        }
-    }
     let text = match phase {
         MergePhase::Asked => t!("Merge?"),
         MergePhase::Agreed => t!("Yes"),

@@ -21,10 +21,10 @@ pub(super) fn captions(subject: &Subject, view: &View, motion: &Motion, placer: 
     // Groups that are still in the same cluster have one caption.
     let mut rooms: Vec<(ClusterId, Rect)> = Vec::new();
     for (group, home) in subject.groups.iter().zip(&motion.seen().homes) {
-        let cluster = group.resident;
+        let cluster = group.nodes.shell;
         let frame = home.frame;
         let room = Rect::new(home.cell.x.min(frame.x), frame.y, home.cell.w.max(frame.w), frame.h);
-        let are_bands = subject.with_regions().is_some();
+        let are_bands = motion.seen().has_regions;
         match rooms.last_mut().filter(|(last, before)| *last == cluster && (are_bands || before.y == room.y))
         {
             Some((_, before)) => *before = before.joined(&room),

@@ -2,6 +2,7 @@
 
 use recraft_history::lesson::Cue;
 use recraft_sim::world::World;
+use recraft_telling::membership::Membership;
 
 use crate::geometry::pt;
 use crate::motion::Motion;
@@ -31,7 +32,7 @@ pub fn card(world: &World, cue: &Cue, theme: Theme, words: &CardWords<'_>) -> Sc
     let (wide, high) = CARD_SIZE;
     let view =
         View { width: wide, height: PICTURE_HIGH, theme, labels: Labels::Few, tidy: true, ..View::default() };
-    let source = RunSource::new(world, None, &view, cue, None);
+    let source = RunSource::new(world, None, &view, cue, None, &Membership::new());
     let mut subject = source.subject();
     subject.switched_rules.clear();
     if subject.conflict.is_none() && world.checks().first_violation().is_some() {

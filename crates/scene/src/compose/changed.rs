@@ -35,9 +35,12 @@ pub(super) fn changed_rules(subject: &Subject, view: &View, placer: &mut Placer)
     }
     let is_on = subject.are_rules_on;
     let title = if is_on { t!("Rule on:") } else { t!("Rule off:") };
+    let brief_title = if is_on { t!(in "rule": "On:") } else { t!(in "rule": "Off:") };
     let ink = if is_on { Ink::Text } else { Ink::Alarm };
     for &rule in &subject.switched_rules {
         let name = if view.is_puzzle { t!("Which one?") } else { rule };
+        let fits = 3.7 * size + BOLD * width(title, size) + width(name, size) <= right;
+        let title = if fits { title } else { brief_title };
         let note = |title_y: f32, name_x: f32| {
             vec![
                 Mark::Switch { at: pt(1.8 * size, title_y), size, is_on },

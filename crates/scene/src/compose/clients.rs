@@ -84,10 +84,18 @@ fn rank(subject: &Subject, client: ClientId, voice: Voice) -> Option<Rank> {
 }
 
 /// Shortens what a client says until it fits. The time of an answer goes first, then the end of the request. The answer
-/// and the red word stay.
+/// stays, and so does the red word, at least as a sign.
 fn fitted(mut client: ClientMark, has_time: bool) -> ClientMark {
     if client.excess() > 0.0 && has_time && client.voice == Voice::Calm && client.says.len() > 1 {
         client.says.pop();
+    }
+    let excess = client.excess();
+    if client.voice == Voice::Wrong
+        && let [Part::Word(asks), .., Part::Word(fault)] = &mut client.says[..]
+        && excess > 0.5 * width(asks, LEAST_LETTERS)
+    {
+        // Without the request, the answer would mean nothing.
+        *fault = "!".into();
     }
     let excess = client.excess();
     if excess > 0.0
@@ -151,7 +159,7 @@ fn crowd(subject: &Subject, group: &Group, places: &Places) -> Option<Speaker> {
     let waiting: Vec<(ClientId, u64)> = silent.iter().filter_map(waits_long).collect();
     let speaker = |id, text, voice| Speaker { id, name: String::new(), says: vec![Part::Word(text)], voice };
     let Some(&(longest, since_us)) = waiting.iter().min_by_key(|(_, since_us)| *since_us) else {
-        return Some(speaker(silent.first()?.id, t!("clients").to_owned(), Voice::Calm));
+        return Some(speaker(silent.first()?.id, t!("more clients").to_owned(), Voice::Calm));
     };
     let text = if subject.cue.is_sparing {
         tn!(waiting.len(), "{count} is waiting", "{count} are waiting")

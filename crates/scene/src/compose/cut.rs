@@ -9,7 +9,7 @@ use crate::geometry::{Point, Rect};
 use crate::layout::Spot;
 use crate::motion::Motion;
 use crate::order::Order;
-use crate::scene::{CellTerms, Cut, Mark, Scene, Title};
+use crate::scene::{CellTerms, Cut, Face, Mark, Scene, Title};
 use crate::subject::Subject;
 
 use super::enclosures::enclosures;
@@ -109,7 +109,7 @@ fn is_clear(parting: &Parting, sites: &[(NodeId, Site)], motion: &Motion, unit: 
 }
 
 /// The ways to draw lines between the sides, the best first. Among blocks, lines run between the rooms of the nodes where
-/// they can, like the outlines.
+/// they can.
 fn partings(subject: &Subject, motion: &Motion, sites: &[(NodeId, Site)], clear: f32) -> Vec<Parting> {
     let drawn = motion.drawn();
     let free = Parting::of(bare(sites), &drawn, clear);
@@ -149,7 +149,8 @@ pub(super) fn idle(
     division: Option<&Division>,
 ) -> Vec<Vec<Point>> {
     let sides = subject.without_quorum(cluster);
-    let mut members = subject.nodes.iter().filter(|node| node.member_of == Some(cluster));
+    let mut members =
+        subject.nodes.iter().filter(|node| node.member_of == Some(cluster) && node.island().is_none());
     if subject.has_titles() && members.all(|node| sides.iter().any(|side| side.contains(node.id))) {
         // Its status says so, and its colour must still tell it from the other clusters.
         return Vec::new();
@@ -175,7 +176,10 @@ pub(super) fn cut(subject: &Subject, motion: &Motion, division: &Division, scene
 fn frame(scene: &Scene, beyond: f32) -> Rect {
     let stage = scene.frame();
     let hulls = scene.hulls().map(|hull| Rect::around(&hull.outline));
-    let all = hulls.reduce(|a, b| a.joined(&b)).unwrap_or(stage).grown(beyond);
+    // A removed node stands outside, but a cut can still matter to it.
+    let nodes =
+        scene.nodes().filter(|node| node.face != Face::Spare).map(|node| Rect::square(node.at, node.radius));
+    let all = hulls.chain(nodes).reduce(|a, b| a.joined(&b)).unwrap_or(stage).grown(beyond);
     let (x, y) = (all.x.max(0.0), all.y.max(0.0));
     Rect::new(x, y, all.right().min(stage.w) - x, all.bottom().min(stage.h) - y)
 }
@@ -186,6 +190,7 @@ pub(super) fn between_words(mut lines: Vec<Line>, width: f32, scene: &Scene) -> 
     let titles = scene.titles().flat_map(Title::areas).map(|area| area.grown(3.0));
     let numbers = scene.marks.iter().filter_map(|mark| match mark {
         Mark::Strip(strip) if strip.terms == CellTerms::Large => mark.node_area().map(|it| it.grown(2.0)),
+        Mark::Pointer(pointer) => Some(pointer.words.bounds().grown(3.0)),
         Mark::Pips(pips) => Some(pips.bounds().grown(3.0)),
         _ => None,
     });

@@ -70,7 +70,9 @@ pub(super) fn enclosures(
 }
 
 fn is_idle(subject: &Subject, node: NodeId) -> bool {
-    let Some(cluster) = subject.node(node).and_then(|node| node.member_of) else { return false };
+    let Some(cluster) = subject.node(node).and_then(|node| node.cluster.or(node.member_of)) else {
+        return false;
+    };
     subject.without_quorum(cluster).iter().any(|side| side.contains(node))
 }
 

@@ -15,7 +15,7 @@ use crate::subject::{Contents, Message, Subject, Transit};
 use crate::view::{Grip, Labels, Target, View};
 
 use super::crowd::Crowd;
-use super::ways::clear_bow;
+use super::ways::best_bow;
 
 /// If two nodes exchange messages within this time, the messages travel next to each other, in microseconds.
 const TOGETHER_US: u64 = 4_000;
@@ -168,7 +168,11 @@ impl Traffic<'_> {
         let wished =
             limited(from.at.distance(to.at) * 0.07, 1.3 * self.size, 34.0) + lane as f32 * 2.4 * self.size;
         let bent = |bow: f32| Bow::between(from.at, to.at, from.gap, to.gap, bow);
-        let clear = clear_bow(from.at, to.at, wished, &places.spots);
+        let home = |end: Endpoint, now: WayEnd| match end {
+            Endpoint::Node(node) => self.motion.home_of(node).unwrap_or(now.at),
+            _ => now.at,
+        };
+        let clear = best_bow(home(message.from, from), home(message.to, to), wished, places);
         if !self.area.holds(from.at) || !self.area.holds(to.at) {
             return Some(bent(clear));
         }
@@ -269,6 +273,7 @@ impl Traffic<'_> {
             label: self.label(message, share, is_first_news),
             label_at: path.at(share),
             fare,
+            obstacle: None,
             strength: if view.reduced_motion { strength(true_share) } else { 1.0 },
             whole: view.reduced_motion
                 || message.is_in_focus

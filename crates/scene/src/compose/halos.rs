@@ -23,10 +23,7 @@ pub(super) fn halos(pulse: f32, scene: &mut Scene) {
             }
         }
     }
-    // Behind the nodes, and behind the messages that pass behind them.
-    let is_above = |mark: &Mark| matches!(mark, Mark::Node(_) | Mark::Flight(_) | Mark::Swarm(_));
-    let place = scene.marks.iter().position(is_above).unwrap_or(scene.marks.len());
-    scene.marks.splice(place..place, halos);
+    scene.add_to_ground(halos);
 
     for (shape, ink) in scene.cue.pointed.map(|shown| shapes(shown, scene)).unwrap_or_default() {
         let halo = Halo { shape, ink, width: width * (0.6 + 0.8 * pulse), alpha: 0.6 - 0.25 * pulse };
@@ -61,6 +58,9 @@ fn shapes(shown: Shown, scene: &Scene) -> Vec<(HaloShape, Ink)> {
             }
             (Mark::Hull(hull), Shown::Cluster(cluster)) if hull.cluster == cluster => {
                 shapes.push((HaloShape::Outline(hull.outline.clone()), own(hull.hue)));
+            }
+            (Mark::Island(island), Shown::Cluster(cluster)) if island.cluster == cluster => {
+                shapes.push((HaloShape::Frame(island.frame), own(island.hue)));
             }
             (Mark::Client(client), _)
                 if [Shown::Client(client.id), Shown::Kind(Kind::Clients)].contains(&shown) =>

@@ -27,7 +27,13 @@ pub(super) fn key_line(subject: &Subject, view: &View, motion: &Motion, scene: &
     let places = motion.seen();
     let header = Header { subject, view, groups: &subject.groups, homes: &places.homes, head: places.head };
     let pieces = (0..header.groups.len().min(header.homes.len())).filter_map(|place| header.piece(place));
-    scene.marks.extend(pieces.map(Mark::Keys));
+    for piece in pieces {
+        // A piece between two rows waits until the outlines have parted.
+        let is_covering = || scene.hulls().any(|hull| Rect::around(&hull.outline).overlaps(&piece.frame));
+        if motion.is_shaped(piece.cluster) || piece.frame.y == places.homes[0].cell.y || !is_covering() {
+            scene.marks.push(Mark::Keys(piece));
+        }
+    }
 }
 
 /// The groups with their places. A group and its home have the same place in their lists.
@@ -44,8 +50,25 @@ impl Header<'_> {
         self.homes.get(other).is_some_and(|home| home.cell.y == self.homes[one].cell.y)
     }
 
+    /// The room for a piece whose cluster has its subclusters in several rows. They share the line above the outline, because a
+    /// second line would hide messages. A lesson shows keys only to say which half gets which, so there each half keeps its line.
+    fn room_above_stack(&self, index: usize) -> Option<Rect> {
+        let is_sibling = |group: &Group| group.nodes.shell == self.groups[index].nodes.shell;
+        let first = self.groups.iter().position(is_sibling)?;
+        let last = self.groups.iter().rposition(is_sibling)?;
+        if self.are_in_one_row(first, last) || self.subject.cue.is_sparing {
+            return None;
+        }
+        let all = self.homes[first].cell.joined(&self.homes.get(last)?.cell);
+        let w = all.w / (last - first + 1) as f32;
+        Some(Rect::new(all.x + w * (index - first) as f32, all.y, w, self.head.key - Head::KEY_GAP))
+    }
+
     /// The room for a piece of the key line. Neighbours in a row meet in the middle between their hulls.
     fn room_on_key_line(&self, place: usize) -> Rect {
+        if let Some(room) = self.room_above_stack(place) {
+            return room;
+        }
         let own = self.homes[place].cell;
         let (mut left, mut right) = (own.x, own.right());
         if place > 0 && self.are_in_one_row(place, place - 1) {

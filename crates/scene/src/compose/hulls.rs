@@ -26,6 +26,7 @@ pub(super) fn hulls(
             cluster: id,
             idle: idle(subject, id, &outline, division),
             outline,
+            is_unknown: subject.is_unknown(id),
             hue: subject.hue(id),
             selected: view.selection == Some(Target::Cluster(id)),
             hovered: view.hover == Some(Target::Cluster(id)),
@@ -33,20 +34,14 @@ pub(super) fn hulls(
     }
 }
 
-/// The lines between the future subclusters of each cluster that splits. A line stays as long as most nodes on both of its
-/// sides are in the old cluster.
+/// The lines between the future subclusters of each cluster that splits.
 pub(super) fn seams(subject: &Subject, motion: &Motion, scene: &Scene) -> Vec<Mark> {
     let mut seams = Vec::new();
     let places = motion.seen();
     // First the nodes sort themselves. Only then, the lines appear between them.
     for cluster in subject.clusters.iter().filter(|cluster| motion.is_shaped(cluster.id)) {
-        let Some(outline) = places.outlines.iter().find(|outline| outline.cluster == cluster.id) else {
-            continue;
-        };
-        let is_part = |group: &Group| {
-            group.nodes.cluster != cluster.id
-                && (group.nodes.shell == cluster.id || group.resident == cluster.id)
-        };
+        let Some(outline) = places.outline(cluster.id) else { continue };
+        let is_part = |group: &Group| group.nodes.shell == cluster.id;
         let mut lines = Vec::new();
         for (groups, homes) in subject.groups.windows(2).zip(places.homes.windows(2)) {
             if groups.iter().all(is_part) {

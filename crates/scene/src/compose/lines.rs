@@ -1,4 +1,4 @@
-//! Draws lines between nodes: from followers to their leader, links that are cut, and the arrows of votes. A line has a
+//! Draws lines between nodes: from followers to their leader, links that are cut or still work, and the arrows of votes. A line has a
 //! gap where a title or a status stands in its way.
 
 use recraft_history::lesson::Kind;
@@ -12,15 +12,16 @@ use crate::motion::Motion;
 use crate::scene::{Link, LinkKind, Mark, Scene, Title, VoteArrow};
 use crate::subject::Subject;
 
+use super::links::Links;
 use super::space::CLEAR_OF_LINE;
-use super::ways::{clear_bow, way_inside};
+use super::ways::{best_bow, way_inside};
 
 fn around_titles(scene: &Scene) -> Vec<Rect> {
     scene.titles().flat_map(Title::areas).map(|area| area.grown(CLEAR_OF_LINE)).collect()
 }
 
 /// No title gives way to these lines, because it would then move with each new leader.
-pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &Scene) -> Vec<Mark> {
+pub(super) fn follows(subject: &Subject, network: &Links, motion: &Motion, scene: &Scene) -> Vec<Mark> {
     if !subject.cue.shows(Kind::Followers) {
         return Vec::new();
     }
@@ -28,6 +29,10 @@ pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &Scene) -> Vec<
     let mut links = Vec::new();
     for node in &subject.nodes {
         let Some(leader) = node.follows else { continue };
+        if network.sparse_nodes.contains(node.id) {
+            // This line would look like a link that works.
+            continue;
+        }
         let ends = (node.id, leader);
         let Some(path) = path(motion, ends) else { continue };
         let hue = subject.hue(node.cluster.unwrap_or(ClusterId(0)));
@@ -42,10 +47,10 @@ pub(super) fn follows(subject: &Subject, motion: &Motion, scene: &Scene) -> Vec<
     links
 }
 
-pub(super) fn cut_links(links: &[(NodeId, NodeId)], motion: &Motion) -> Vec<Mark> {
+pub(super) fn links(links: &[(NodeId, NodeId)], kind: LinkKind, motion: &Motion) -> Vec<Mark> {
     let link = |&ends: &(NodeId, NodeId)| {
         let path = path(motion, ends)?;
-        Some(Mark::Link(Link { ends, path, gap: None, kind: LinkKind::Severed, hue: 0 }))
+        Some(Mark::Link(Link { ends, path, gap: None, kind, hue: 0 }))
     };
     links.iter().filter_map(link).collect()
 }
@@ -64,7 +69,7 @@ fn path(motion: &Motion, ends: (NodeId, NodeId)) -> Option<Bow> {
     let path = match places.grid {
         Some(grid) => grid.way(WayEnd { at: from, gap: from_radius }, WayEnd { at: to, gap: to_radius }, 0),
         None => {
-            let bow = clear_bow(from, to, 0.0, &places.spots);
+            let bow = best_bow(motion.home_of(ends.0)?, motion.home_of(ends.1)?, 0.0, places);
             let even = Bow::between(from, to, from_radius, to_radius, bow);
             let is_left = |outline: &&Outline| {
                 let holds = |at| inside(&outline.points, at);

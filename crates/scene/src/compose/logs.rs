@@ -44,6 +44,8 @@ const AROUND_VALUE: f32 = 4.0;
 const TO_OUTLINE: f32 = 3.0;
 /// How far large terms stand out below their cells, in pixels.
 const TERMS_BELOW: f32 = 0.9 * LEAST_LETTERS;
+/// A log rather touches an oval than has a smaller pitch than this.
+const LEAST_PITCH_IN_OVAL: f32 = 14.0;
 /// The gap between two cells takes one pixel.
 const LEAST_PITCH: f32 = 2.0;
 
@@ -62,7 +64,7 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
     let least_pitch = if view.terms { LEGIBLE_PITCH } else { LEAST_PITCH };
     let mut room = room(&places).min((2.0 * clearance.aside).max(least_pitch * STRIP_CELLS as f32));
     let in_use = || subject.clusters.iter().filter(|cluster| cluster.log_end.is_some());
-    if in_use().count() != 1 && !subject.cue.is_sparing {
+    if subject.has_titles() && !motion.seen().is_ring() && !subject.cue.is_sparing {
         // Beside other clusters and all their marks, a log grows only until it can be read.
         room = room.min(LEGIBLE_PITCH * (STRIP_CELLS + 1) as f32);
     }
@@ -139,7 +141,7 @@ fn room(places: &[(Point, f32)]) -> f32 {
 /// The last cells of a node's log. Equal indexes are in the same column for all nodes of the cluster.
 fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motion) -> Option<Strip> {
     let log = node.log.as_ref()?;
-    let cluster = subject.cluster(node.member_of?)?;
+    let cluster = subject.cluster(node.cluster.or(node.member_of)?)?;
     let newest = cluster.log_end.unwrap_or(log.last);
     let is_whole = (view.asks || view.terms) && newest <= WHOLE_MAX;
     let row = Row::of(
@@ -209,7 +211,12 @@ impl Row {
             if LEGIBLE_PITCH <= WIDEST_PITCH * radius { LEGIBLE_PITCH } else { LEGIBLE_PITCH.min(alone) };
         let pitch = (PITCH * radius).max(legible).max(alone.min(PITCH_ALONE * radius));
         let above_outline = (clearance.below - TOP * radius - TO_OUTLINE).max(PITCH * radius);
+        // A small log moves up to its node, so that its cells keep their faces.
+        let above_outline =
+            above_outline.max((clearance.below - LEAST_TOP * radius - TO_OUTLINE).min(LEAST_LETTERS));
         let between_outlines = 2.0 * (clearance.aside - TO_OUTLINE) / cells;
+        let between_outlines = between_outlines
+            .min((2.0 * (clearance.strictly_aside - TO_OUTLINE) / cells).max(LEAST_PITCH_IN_OVAL));
         let pitch = pitch.min(above_outline.min(between_outlines).max(least_pitch));
         // A row with more cells than usual may grow up to this width. Then its cells shrink.
         let whole = (cells * pitch).max((0.95 * room).min(WHOLE_WIDTH * radius));

@@ -1,7 +1,7 @@
 //! Turns a subject into a picture. [`frame`] takes the subject from a run, and [`logged`] from a log.
 //!
 //! Only this file knows these two sources. The others read the subject, and each makes one kind of mark. The marks are in
-//! drawing order, from the back to the front: hulls, lines and cuts, messages, nodes and logs, labels. The lines are made
+//! drawing order, from the back to the front: hulls, islands, lines and cuts, logs, messages, nodes, labels. The lines are made
 //! after the labels, because they leave gaps for words.
 
 mod alone;
@@ -20,14 +20,17 @@ mod flights;
 mod halos;
 mod headers;
 mod hulls;
+mod islands;
 mod labels;
 mod lines;
+mod links;
 mod logs;
 mod lost;
 mod manager;
 mod message_labels;
 mod moves;
 mod nodes;
+mod obstacles;
 mod parting;
 mod pointers;
 mod quorum;
@@ -46,7 +49,7 @@ use recraft_sim::world::World;
 use crate::board::Board;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
-use crate::scene::{Mark, Scene, VoteArrow};
+use crate::scene::{LinkKind, Mark, Scene, VoteArrow};
 use crate::subject::of_log::LogSource;
 pub use crate::subject::of_log::Logged;
 use crate::subject::of_run::RunSource;
@@ -56,6 +59,7 @@ use crate::view::{Grip, View};
 pub use card::{CARD_SIZE, CardWords, card};
 use cut::Division;
 use labels::Placer;
+use links::Links;
 pub(crate) use message_labels::LabelSides;
 use space::Space;
 
@@ -88,7 +92,7 @@ pub fn frame_with(
     motion: &mut Motion,
     dt_s: f32,
 ) -> Scene {
-    let source = RunSource::new(world, proposal, view, cue, motion.chosen_key());
+    let source = RunSource::new(world, proposal, view, cue, motion.chosen_key(), motion.membership());
     compose(&source.subject(), view, motion, dt_s)
 }
 
@@ -128,15 +132,17 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     let after_hulls = scene.marks.len();
     manager::manager(subject, motion, &mut scene);
     clients::answers(subject, motion, &mut scene);
-    nodes::nodes(subject, view, motion, &mut scene);
-    // Draw logs after the nodes, so that no ring covers their cells.
     logs::logs(subject, view, motion, &mut scene);
+    nodes::nodes(subject, view, motion, &mut scene);
+    let islands = islands::islands(subject, motion, &mut scene);
     clients::clients(subject, view, motion, &mut placer);
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();
     headers::key_line(subject, view, motion, &mut scene);
     titles::titles(subject, view, motion, &mut placer);
     quorum::quorums(subject, motion, &scene, &mut placer);
+    let links = Links::of(subject, motion.seen());
+    links.explain(&mut placer);
     bridge::bridges(subject, motion.seen(), &mut placer);
     headers::title_of_spares(subject, view, motion, &mut placer);
     regions::disks(subject, motion, &scene, &mut placer);
@@ -153,9 +159,10 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     you::mark(subject, &[], &mut scene, &mut placer);
     let mut space = Space::around(&scene, &arrows, view, motion);
     placer.place(&mut space, &mut scene);
+    obstacles::pass(view, &mut scene);
     message_labels::place(space, view, motion.label_sides(), &mut scene);
-    let lines = all_lines(subject, motion, division.as_ref(), arrows, &scene);
-    scene.marks.splice(after_hulls..after_hulls, lines);
+    let lines = all_lines(subject, motion, division.as_ref(), &links, arrows, &scene);
+    scene.marks.splice(after_hulls..after_hulls, islands.into_iter().chain(lines));
     motion.show_changes(subject.now_us, view, dt_s, &mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene
@@ -166,6 +173,7 @@ fn all_lines(
     subject: &Subject,
     motion: &Motion,
     division: Option<&Division>,
+    links: &Links,
     arrows: Vec<VoteArrow>,
     scene: &Scene,
 ) -> Vec<Mark> {
@@ -174,8 +182,9 @@ fn all_lines(
     if let Some(division) = division {
         marks.extend(cut::cut(subject, motion, division, scene));
     }
-    marks.extend(lines::follows(subject, motion, scene));
-    marks.extend(lines::cut_links(&subject.cut_links, motion));
+    marks.extend(lines::follows(subject, links, motion, scene));
+    marks.extend(lines::links(&links.cut, LinkKind::Severed, motion));
+    marks.extend(lines::links(&links.working, LinkKind::Working, motion));
     marks.extend(lines::votes(arrows, scene));
     marks
 }
@@ -184,7 +193,7 @@ fn all_lines(
 fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
     let mut placer = Placer::default();
-    scene.marks.extend(lines::cut_links(&board.cut_links, motion));
+    scene.marks.extend(lines::links(&board.cut_links, LinkKind::Severed, motion));
     nodes::nodes(subject, view, motion, &mut scene);
     board.draw(&subject.harm, motion, view, &mut scene, subject.names);
     clients::clients(subject, view, motion, &mut placer);

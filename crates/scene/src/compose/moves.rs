@@ -45,9 +45,7 @@ pub(super) fn glow(scene: &mut Scene) {
         halos.push(Mark::Halo(Halo { shape: shape(GAP), ink: Ink::Accent, width: RING, alpha: 1.0 }));
     }
     // A crown stays in front of the ring.
-    let is_above = |mark: &Mark| matches!(mark, Mark::Node(_) | Mark::Flight(_) | Mark::Swarm(_));
-    let place = scene.marks.iter().position(is_above).unwrap_or(scene.marks.len());
-    scene.marks.splice(place..place, halos);
+    scene.add_to_ground(halos);
     if let Some(place) = scene.marks.iter().position(|mark| matches!(mark, Mark::Cut(_))) {
         scene.marks.splice(place..place, behind_cut);
     }

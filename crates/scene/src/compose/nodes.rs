@@ -113,7 +113,7 @@ fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool, terms: &
         Role::Spare if node.member_of.is_some() => {
             // A node that was removed and is added again still has its log.
             let has_entries = node.log.as_ref().is_some_and(|log| log.last > 0);
-            let text = if has_entries { t!("returning") } else { t!("no data") };
+            let text = if has_entries { t!("joining") } else { t!("no data") };
             Badge { full: text.to_owned(), brief: String::new() }
         }
         Role::Down | Role::Spare => Badge::default(),

@@ -43,7 +43,7 @@ fn frames<'a>(around: &'a Environment, motion: &Motion) -> impl Iterator<Item = 
 
 /// The outlines. They are behind the nodes.
 pub(super) fn columns(subject: &Subject, motion: &Motion) -> Vec<Mark> {
-    let Some(around) = subject.with_regions() else { return Vec::new() };
+    let Some(around) = shown_regions(subject, motion) else { return Vec::new() };
     frames(around, motion)
         .map(|(region, frame)| Mark::Region(frame, is_down(subject, &region.nodes)))
         .collect()
@@ -113,4 +113,9 @@ pub(super) fn names(subject: &Subject, motion: &Motion, placer: &mut Placer) {
             fitting.map(|text| Mark::Words(Words::new(text, at(0.85), size, Ink::Muted))),
         );
     }
+}
+
+/// The regions and disks, if the nodes stand in their regions.
+const fn shown_regions<'a>(subject: &Subject<'a>, motion: &Motion) -> Option<&'a Environment> {
+    if motion.seen().has_regions { subject.environment } else { None }
 }

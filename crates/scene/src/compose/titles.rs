@@ -7,7 +7,7 @@ use recraft_words::t;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::hit::inside;
-use crate::layout::{LEAST_LETTERS, Outline, Places, Reach};
+use crate::layout::{LEAST_LETTERS, Outline, Places};
 use crate::motion::Motion;
 use crate::scene::{Align, Mark, Status, Title};
 use crate::subject::{Cluster, Subject};
@@ -18,8 +18,6 @@ use super::labels::{Placer, Rank};
 
 /// The distance between the middles of the title and of a status below it, relative to the text size.
 const LINE: f32 = 1.25;
-/// A cluster with many nodes has its title above one of the first.
-const NODES_MAX: usize = 4;
 
 pub(super) fn titles<'a>(subject: &'a Subject, view: &'a View, motion: &'a Motion, placer: &mut Placer<'a>) {
     if !subject.has_titles() && !subject.cue.writes_cluster_name {
@@ -27,17 +25,31 @@ pub(super) fn titles<'a>(subject: &'a Subject, view: &'a View, motion: &'a Motio
     }
     let places = motion.seen();
     let stage = Rect::new(0.0, 0.0, view.width, view.height);
-    let mut titled = Vec::new();
-    for (outline, (id, now)) in places.outlines.iter().zip(motion.hulls()) {
-        let Some(cluster) = subject.cluster(id) else { continue };
-        if titled.contains(&id) || !stage.overlaps(&outline.frame) {
+    let hulls: Vec<_> = motion.hulls().collect();
+    for outline in places.outlines.iter().filter(|outline| stage.overlaps(&outline.frame)) {
+        let Some(cluster) = subject.cluster(outline.cluster) else { continue };
+        // A title travels with the corner of an outline that moves. In a ring, it waits until the nodes have left the middle.
+        if places.is_ring() && !motion.is_shaped(cluster.id) {
             continue;
         }
-        titled.push(id);
-        // A title travels with the corner of an outline that changes.
-        let now = Rect::around(&now);
-        let aside = pt(now.x - outline.frame.x, now.y - outline.frame.y);
-        let choices = Heading { cluster, outline, places, view }.choices();
+        let mut pieces = hulls.iter().filter(|(id, _)| *id == cluster.id).map(|(_, points)| points);
+        let now = pieces
+            .clone()
+            .map(|points| Rect::around(points))
+            .reduce(|a, b| a.joined(&b))
+            .unwrap_or(outline.frame);
+        let aside = if now.contains(&outline.frame, 1.0) {
+            Point::default()
+        } else {
+            pt(now.x - outline.frame.x, now.y - outline.frame.y)
+        };
+        let heading = Heading { cluster, outline, places, view };
+        // An oval that is becoming a box has no corner for it yet.
+        let start = pt(outline.frame.x, outline.frame.y).plus(aside).plus(heading.margin().times(0.8));
+        if !motion.is_shaped(cluster.id) && !pieces.any(|points| inside(points, start)) {
+            continue;
+        }
+        let choices = heading.choices();
         placer.offer_lazily(Rank::Title, choices.map(move |title| Mark::Title(moved(title, aside))));
     }
 }
@@ -61,11 +73,7 @@ struct Heading<'a> {
 impl Heading<'_> {
     /// The forms and places of the title, the best first. Its status is left out before its epoch is.
     fn choices(self) -> impl Iterator<Item = Title> {
-        // A wide box has a band for its title. Other shapes need more tries.
-        let is_wide_box =
-            self.outline.ledges.len() == 1 && self.outline.frame.w > 16.0 * self.places.title_size;
-        let tries = if is_wide_box { 3 } else { usize::MAX };
-        let with_status = self.bare_titles().take(tries).flat_map(move |title| self.with_status(&title));
+        let with_status = self.bare_titles().flat_map(move |title| self.with_status(&title));
         with_status.chain(self.bare_titles()).chain(once_with(move || self.last_resorts()).flatten())
     }
 
@@ -83,11 +91,12 @@ impl Heading<'_> {
     /// The outline of one small node has room only for the name, or not even for this.
     fn last_resorts(&self) -> Vec<Title> {
         let mut choices = Vec::new();
-        for ledge in self.ledges().take(2) {
-            let name = Title { epoch: String::new(), ..self.title(Point::default(), LEAST_LETTERS) };
+        let name = Title { epoch: String::new(), ..self.title(Point::default(), LEAST_LETTERS) };
+        if !self.places.is_ring() {
+            let edge = self.upper_edge();
             let half = name.room().w / 2.0 + 0.3 * self.places.corner;
-            for x in [ledge.x + half, ledge.right() - half] {
-                choices.push(Title { at: pt(x, ledge.y + 0.8 * LEAST_LETTERS), ..name.clone() });
+            for x in [edge.x + half, edge.right() - half] {
+                choices.push(Title { at: pt(x, edge.y + 0.8 * LEAST_LETTERS), ..name.clone() });
             }
         }
         let frame = self.outline.frame;
@@ -122,58 +131,49 @@ impl Heading<'_> {
         pt(if self.has_two_lines() { 1.7 * size } else { size.max(0.6 * corner) }, down)
     }
 
-    /// The upper edges of the outline. If the camera cuts them off, the edge of the stage takes their place.
-    fn ledges(&self) -> impl Iterator<Item = Rect> {
-        self.outline.ledges.iter().map(|ledge| {
-            let (left, right) = (ledge.x.max(0.0), ledge.right().min(self.view.width));
-            Rect::new(left, ledge.y.max(self.view.covered.top), right - left, 0.0)
-        })
+    /// The upper edge of the outline, as a box without a height. If the camera cuts it off, the edge of the stage takes its place.
+    fn upper_edge(&self) -> Rect {
+        let frame = self.outline.frame;
+        let (left, right) = (frame.x.max(0.0), frame.right().min(self.view.width));
+        Rect::new(left, frame.y.max(self.view.covered.top), right - left, 0.0)
     }
 
     fn holds(&self, area: Rect) -> bool {
         area.corners().iter().all(|corner| inside(&self.outline.points, *corner))
     }
 
-    /// The titles without a status that are inside the outline: below a ledge, or else above a node.
+    /// The titles without a status that are inside the outline.
     fn bare_titles(self) -> impl Iterator<Item = Title> {
-        let groups = [Self::large_titles, Self::small_titles];
-        groups.into_iter().flat_map(move |group| group(&self)).filter(move |title| self.holds(title.room()))
+        let titles = if self.places.is_ring() { self.titles_in_ring() } else { self.titles_in_box() };
+        titles.into_iter().filter(move |title| self.holds(title.room()))
     }
 
-    fn large_titles(&self) -> Vec<Title> {
-        if self.outline.ledges.is_empty() {
-            // An oval has no corner, but the middle of its ring is free.
-            return vec![self.title(self.outline.frame.centre(), self.places.title_size)];
-        }
-        self.below_ledges(self.places.title_size, self.margin().y)
-    }
-
-    fn below_ledges(&self, size: f32, down: f32) -> Vec<Title> {
-        let title = self.title(Point::default(), size);
-        let wide = title.room().w;
-        let below = |ledge: Rect| {
-            let left = self.margin().x.min((ledge.w - wide) / 2.0);
-            Title { at: pt(ledge.x + left + wide / 2.0, ledge.y + down), ..title.clone() }
-        };
-        self.ledges().map(below).collect()
-    }
-
-    fn small_titles(&self) -> Vec<Title> {
-        let mut titles = self.below_ledges(LEAST_LETTERS, self.margin().y);
-        titles.extend(self.below_ledges(LEAST_LETTERS, 0.9 * LEAST_LETTERS));
-        let own = self.places.spots.iter().filter(|spot| inside(&self.outline.points, spot.at));
-        for spot in own.take(NODES_MAX) {
-            // The higher place leaves a line for the status.
-            for lines in [0.7 + LINE, 0.7] {
-                let above = pt(0.0, Reach::FULL.up * spot.radius + lines * LEAST_LETTERS);
-                titles.push(self.title(spot.at.minus(above), LEAST_LETTERS));
+    /// An oval has no corner, but the middle of its ring is free. A log can reach into it from above.
+    fn titles_in_ring(&self) -> Vec<Title> {
+        let mut titles = Vec::new();
+        for size in [self.places.title_size, LEAST_LETTERS] {
+            for lines in [0.0, -1.0, 1.0, -2.0, 2.0] {
+                titles.push(self.title(self.outline.frame.centre().plus(pt(0.0, lines * size)), size));
             }
         }
-        for ledge in self.ledges().take(2) {
-            let at = pt(ledge.centre().x, ledge.y + 1.6 * LEAST_LETTERS);
-            titles.push(Title { is_stacked: true, ..self.title(at, LEAST_LETTERS) });
-        }
         titles
+    }
+
+    fn titles_in_box(&self) -> Vec<Title> {
+        let edge = self.upper_edge();
+        let at_the_left = |size: f32, down: f32| {
+            let title = self.title(Point::default(), size);
+            let wide = title.room().w;
+            let left = self.margin().x.min((edge.w - wide) / 2.0);
+            Title { at: pt(edge.x + left + wide / 2.0, edge.y + down), ..title }
+        };
+        let middle = pt(edge.centre().x, edge.y + 1.6 * LEAST_LETTERS);
+        vec![
+            at_the_left(self.places.title_size, self.margin().y),
+            at_the_left(LEAST_LETTERS, self.margin().y),
+            at_the_left(LEAST_LETTERS, 0.9 * LEAST_LETTERS),
+            Title { is_stacked: true, ..self.title(middle, LEAST_LETTERS) },
+        ]
     }
 
     /// The places for a status inside the outline: below the title, at the right end of its line, or at the lower edge.
@@ -182,13 +182,18 @@ impl Heading<'_> {
         let status = |at: Point, align: Align| Status { text: text.to_owned(), at, align, size };
         let (margin, room) = (self.margin(), title.room());
         let wide = status(title.at, Align::Start).room().w;
-        let at_the_end = |ledge: Rect| {
-            status(pt(ledge.right() - margin.x.min((ledge.w - wide) / 2.0), title.at.y), Align::End)
+        let next_line = room.bottom() + (LINE - 0.6) * title.size;
+        let edge = self.upper_edge();
+        let at_the_end =
+            status(pt(edge.right() - margin.x.min((edge.w - wide) / 2.0), title.at.y), Align::End);
+        let below = status(pt(room.x, next_line), Align::Start);
+        let mut statuses = if self.places.is_ring() {
+            vec![status(pt(title.at.x, next_line), Align::Middle)]
+        } else if self.has_two_lines() {
+            vec![below, at_the_end]
+        } else {
+            vec![at_the_end, below]
         };
-        let is_above = |ledge: &Rect| (0.0..=margin.y + 1.0).contains(&(title.at.y - ledge.y));
-        let mut statuses: Vec<Status> = self.ledges().filter(is_above).map(at_the_end).collect();
-        let below = status(pt(room.x, room.bottom() + (LINE - 0.6) * title.size), Align::Start);
-        statuses.insert(if self.has_two_lines() { 0 } else { statuses.len() }, below);
         statuses.push(status(pt(title.at.x, self.outline.frame.bottom() - size), Align::Middle));
         let beside_title = Rect { w: room.w + 0.5 * size, ..room };
         statuses.retain(|status| self.holds(status.room()) && !status.room().overlaps(&beside_title));

@@ -44,9 +44,7 @@ pub(super) fn mark(subject: &Subject, arrows: &[Bow], scene: &mut Scene, placer:
     choices.order_by_key(|words| (is_crossed(words, &lines), !is_in_a_hull(words)));
     placer.offer(Rank::Title, choices.into_iter().map(Mark::Words));
     // Behind the nodes, the ring does not cross a crown.
-    let is_above = |mark: &Mark| matches!(mark, Mark::Node(_) | Mark::Flight(_) | Mark::Swarm(_));
-    let behind = scene.marks.iter().position(is_above).unwrap_or(0);
-    scene.marks.insert(behind, Mark::You(YouMark::Ring { at, radius }));
+    scene.add_to_ground([Mark::You(YouMark::Ring { at, radius })]);
 }
 
 /// A red ring fits between it and the node.

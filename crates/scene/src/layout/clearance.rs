@@ -21,6 +21,8 @@ const LEGIBLE: Point = pt(57.0, 28.0);
 pub(crate) struct Clearance {
     /// To the left or right, at the height of its log.
     pub(crate) aside: f32,
+    /// The same in an oval, without the extra room that keeps a full log readable.
+    pub(crate) strictly_aside: f32,
     pub(crate) below: f32,
     /// The share of `aside` that is left at the height of large terms. An oval is narrower there.
     pub(crate) share_at_terms: f32,
@@ -28,7 +30,12 @@ pub(crate) struct Clearance {
 
 impl Default for Clearance {
     fn default() -> Self {
-        Self { aside: f32::INFINITY, below: f32::INFINITY, share_at_terms: 1.0 }
+        Self {
+            aside: f32::INFINITY,
+            strictly_aside: f32::INFINITY,
+            below: f32::INFINITY,
+            share_at_terms: 1.0,
+        }
     }
 }
 
@@ -51,6 +58,10 @@ impl Clearance {
         let aside = aside_at(LOG);
         Self {
             aside,
+            strictly_aside: spots
+                .iter()
+                .map(|spot| distance_aside(border, spot.at.plus(pt(0.0, LOG * spot.radius))))
+                .fold(f32::MAX, f32::min),
             below: spots.iter().map(below).fold(f32::INFINITY, f32::min),
             share_at_terms: aside_at(LOG_WITH_TERMS) / aside,
         }

@@ -3,10 +3,10 @@
 //!
 //! All places are the same before and after clusters part or join. Only the outlines are different.
 
-use crate::geometry::{Point, Rect, pt};
+use crate::geometry::{Point, Rect, limited, pt};
 
 use super::groups::{Block, NodeGroup};
-use super::{Home, Places, Reach, Spot};
+use super::{Home, ISLAND_LABEL, Places, Reach, Spot};
 
 /// The room for columns, and the sizes that they need.
 #[derive(Clone, Copy)]
@@ -22,7 +22,7 @@ pub(super) struct Columns {
     pub(super) foot: f32,
     /// The distance between the sides of a block and the area of its nodes.
     pub(super) margin: f32,
-    /// The height between two rows of nodes. A cluster that has nodes only in the lower row has its title there.
+    /// The height between two rows of nodes. The label of an island can stand there.
     pub(super) between_rows: f32,
     /// The largest radius of a node's ring.
     pub(super) most: f32,
@@ -36,8 +36,8 @@ pub(super) struct Spacing {
     pub(super) gap: Point,
     /// The height for the title, above the nodes.
     pub(super) title: f32,
-    /// The height below the nodes, in which the outline of another cluster can pass.
-    pub(super) lane: f32,
+    /// The height below the nodes, for a word at a log.
+    pub(super) below: f32,
 }
 
 /// Half the width of a long log with the dots before it, in radii.
@@ -70,7 +70,7 @@ impl Columns {
         let fewest = if self.stacks && blocks == 2 { 2 } else { 1 };
         for rows in fewest..=blocks {
             let cells = self.cells(groups, rows);
-            if !are_apart(&cells) {
+            if !are_apart(groups, &cells) {
                 continue;
             }
             let seated = groups.iter().zip(&cells).flat_map(|(group, own)| group.blocks.iter().zip(own));
@@ -83,8 +83,8 @@ impl Columns {
             }
         }
         let (radius, cells) = best;
-        let Spacing { title, lane, .. } = self.spacing;
-        let corner = (0.72 * radius).min(2.0 * lane + 6.0);
+        let Spacing { title, below, .. } = self.spacing;
+        let corner = (0.72 * radius).min(2.0 * below + 6.0);
         let mut places = Places {
             radius,
             title_band: title,
@@ -140,8 +140,8 @@ impl Columns {
     /// The area for the nodes of a cell.
     fn field(&self, cell: &Cell) -> Rect {
         let frame = self.frame(cell.room);
-        let Spacing { title, lane, .. } = self.spacing;
-        let (w, h) = (frame.w - 2.0 * self.margin, frame.h - title - lane);
+        let Spacing { title, below, .. } = self.spacing;
+        let (w, h) = (frame.w - 2.0 * self.margin, frame.h - title - below);
         Rect::new(frame.x + self.margin, frame.y + title, w.max(0.0), h.max(0.0))
     }
 
@@ -172,7 +172,11 @@ impl Columns {
         // In a straight row, the lines between the outer nodes must bend around the others.
         let spare = field.h - (self.reach.up + self.reach.down) * radius;
         let staggers = rows == 1 && count > 2 && !self.stacks && spare > LEAST_STAGGER * radius;
-        let stagger = if staggers { spare.min(STAGGER * radius) } else { 0.0 };
+        let stagger = if staggers {
+            limited(spare - 2.0 * ISLAND_LABEL, LEAST_STAGGER * radius, STAGGER * radius)
+        } else {
+            0.0
+        };
         let mut seats = Vec::with_capacity(count);
         for row in 0..rows {
             let here = (count - seats.len()).div_ceil(rows - row);
@@ -213,13 +217,16 @@ impl Columns {
     }
 }
 
-/// Whether no group is in several rows together with another group.
-fn are_apart(cells: &[Vec<Cell>]) -> bool {
-    let rows = |own: &[Cell]| (own.first().map_or(0, |cell| cell.row), own.last().map_or(0, |cell| cell.row));
-    cells.iter().enumerate().all(|(place, own)| {
-        let (first, last) = rows(own);
-        let others = cells.iter().enumerate().filter(|(other, _)| *other != place);
-        first == last || others.flat_map(|(_, other)| other).all(|cell| cell.row < first || cell.row > last)
+/// Whether each cluster that has several rows has them for itself. Otherwise, its box would cover another cluster.
+fn are_apart(groups: &[NodeGroup], cells: &[Vec<Cell>]) -> bool {
+    let mut rows = Vec::new();
+    for (group, own) in groups.iter().zip(cells) {
+        rows.extend(own.iter().map(|cell| (group.shell, cell.row)));
+    }
+    rows.chunk_by(|one, next| one.0 == next.0).all(|own| {
+        let (cluster, first) = own[0];
+        let (_, last) = own[own.len() - 1];
+        first == last || rows.iter().all(|(other, row)| *other == cluster || !(first..=last).contains(row))
     })
 }
 

@@ -29,6 +29,8 @@ pub struct Seat {
 
 /// The width that a client needs, relative to its text size.
 const SPEECH: f32 = 12.9;
+/// Two clients manage with this width each. Many captions are about both, and a narrow phone has no more.
+const BRIEF_SPEECH: f32 = 11.2;
 /// The width that it uses if there is room.
 const LONG_SPEECH: f32 = 18.0;
 /// The clients that speak at one door.
@@ -44,7 +46,9 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         let mut here: Vec<ClientId> =
             plan.clients.iter().filter(|(_, door)| *door == group).map(|(client, _)| *client).collect();
         let is_oval = home.is_oval;
-        let most = ((row.w / (SPEECH * voice)) as usize).clamp(1, if is_oval { 2 } else { SPEAKERS_MAX });
+        let fewest = if row.w >= 2.0 * BRIEF_SPEECH * voice { 2 } else { 1 };
+        let most =
+            ((row.w / (SPEECH * voice)) as usize).clamp(fewest, if is_oval { 2 } else { SPEAKERS_MAX });
         // Clients that have their answer just leave if there is no room for them.
         let is_crowded = plan.loaded || here.iter().skip(most).any(|client| plan.waiting.contains(client));
         // A crowd needs a place in the row, too, except below the corner of an oval.

@@ -9,7 +9,6 @@
 //!
 //! The same structure always has the same places. Nothing moves because of a partition, a crash, a new leader or a message.
 
-mod apart;
 mod clearance;
 mod columns;
 mod doors;
@@ -17,15 +16,14 @@ mod groups;
 mod outlines;
 mod oval;
 mod pack;
-mod patchwork;
 pub(crate) mod regions;
 mod ring;
 mod rooms;
 mod row;
 
 use recraft_history::lesson::{Kind, Shown};
-use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
+use recraft_telling::membership::Membership;
 
 use crate::board::grid::Grid;
 use crate::geometry::{Point, Rect, pt};
@@ -33,7 +31,6 @@ use crate::order::Order;
 use crate::subject::{Client, Group, Subject};
 use crate::view::{Covered, View};
 
-pub(crate) use apart::Apart;
 pub(crate) use clearance::Clearance;
 use columns::{Columns, Spacing};
 pub use doors::{Guest, Seat};
@@ -104,11 +101,15 @@ pub struct Places {
     pub radius: f32,
     /// Whether there are so many nodes that there is no room for their logs.
     pub crowded: bool,
+    /// Whether the nodes stand in the columns of their regions.
+    pub(crate) has_regions: bool,
+    /// Whether logs can appear below the nodes.
+    pub(crate) has_logs: bool,
     /// The members and spare nodes, sorted by name.
     pub spots: Vec<Spot>,
     /// The groups, in the order of the stage.
     pub homes: Vec<Home>,
-    /// One for each cluster that has nodes, or several if its nodes cannot be joined.
+    /// One for each cluster to which some nodes belong.
     pub outlines: Vec<Outline>,
     /// The box of each block of nodes, in the order of the stage. A ring has none.
     pub(crate) blocks: Vec<Rect>,
@@ -116,7 +117,7 @@ pub struct Places {
     pub(crate) tiles: Vec<Rect>,
     /// The height for the title of a cluster, above its nodes.
     pub(crate) title_band: f32,
-    /// The height for a title between two rows of nodes.
+    /// The height for the label of an island, between two rows of nodes.
     pub(crate) between_rows: f32,
     /// The radius of an outline's corners.
     pub(crate) corner: f32,
@@ -144,6 +145,14 @@ impl Places {
     /// The text size of what clients say.
     pub(crate) fn voice(&self) -> f32 {
         (0.4 * self.head.state).max(LEAST_LETTERS)
+    }
+
+    pub(crate) fn outline(&self, cluster: ClusterId) -> Option<&Outline> {
+        self.outlines.iter().find(|outline| outline.cluster == cluster)
+    }
+
+    pub(crate) fn is_ring(&self) -> bool {
+        self.homes.first().is_some_and(|home| home.is_oval)
     }
 
     pub(crate) fn home(&self, cluster: ClusterId) -> Option<&Home> {
@@ -185,10 +194,13 @@ impl Reach {
 /// The smallest text on the stage, in pixels.
 pub const LEAST_LETTERS: f32 = 13.0;
 
+/// The height of the label of an island, with the room around it.
+pub(crate) const ISLAND_LABEL: f32 = LEAST_LETTERS + 5.0;
+
 /// With more nodes than this, the stage shows no logs.
 const CROWD: usize = 40;
 
-/// More nodes than this need the room that ballots, and titles between their rows, would take.
+/// More nodes than this need the room that ballots, and labels between their rows, would take.
 const FEW: usize = 9;
 
 /// A stage that is narrower than this has less room between its items.
@@ -209,6 +221,8 @@ const ABOVE_NOTES: f32 = 3.0;
 
 /// From this height on, a narrow stage has two groups above each other.
 const STACKS: f32 = 300.0;
+/// The same height if keys and clients share a row. No story has less on a phone, so its groups never turn between two steps.
+const STACKS_IN_STORY: f32 = 260.0;
 
 /// The distance between the picture and the edge of the stage.
 const MARGIN: f32 = 12.0;
@@ -235,7 +249,7 @@ impl Scale {
             ring,
             title: (0.3 * ring).clamp(if view.large && width >= SMALL { 22.0 } else { 15.0 }, 24.0),
             word: (0.22 * ring).max(LEAST_LETTERS),
-            spare: 1.02 * ring,
+            spare: if plan.has_unaware_spare { 2.5 } else { 1.02 } * ring,
             margin: MARGIN.min(0.035 * width.min(height)),
         }
     }
@@ -271,11 +285,12 @@ pub fn is_wide((width, height): (f32, f32)) -> bool {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
     pub(crate) groups: Vec<NodeGroup>,
-    /// The cluster in which each node of a group is now.
-    clusters: Table<NodeId, ClusterId>,
-    /// What keeps the outlines of a merged cluster apart for a moment. Only a moving picture has this.
-    pub(crate) apart: Option<Apart>,
+    pub(crate) membership: Membership,
+    /// Whether the nodes of a merged cluster leave their columns, and form a ring again.
+    pub(crate) is_reunited: bool,
     spares: Vec<NodeId>,
+    /// Whether one of them still believes that it is a member. It can disturb its cluster, so it needs room for its term and its log.
+    has_unaware_spare: bool,
     /// The nodes of each column, if there are regions.
     regions: Vec<NodeSet>,
     /// The user's clients, each with the number of the group that it asks. Those that a caption names come first, then the latest request.
@@ -344,46 +359,35 @@ impl UpperRow {
 }
 
 impl Plan {
-    /// Whether there is only a plain Raft cluster. Then its nodes are in a ring.
-    fn is_ring(&self) -> bool {
-        self.regions.is_empty() && !self.titled && self.groups.len() == 1
-    }
-
-    /// Whether the clusters are in columns. There, nodes keep their places in a merge.
-    pub(crate) fn has_columns(&self) -> bool {
-        self.regions.is_empty() && !self.is_ring()
-    }
-
-    /// The nodes that are in a cluster now.
-    pub(crate) fn nodes_in(&self, cluster: ClusterId) -> NodeSet {
-        self.clusters.iter().filter(|(_, own)| **own == cluster).map(|(node, _)| *node).collect()
-    }
-
-    /// The nodes of each group. The future subclusters of a cluster count as one.
-    pub(crate) fn shells(&self) -> Vec<NodeSet> {
-        let mut shells: Table<ClusterId, NodeSet> = Table::new();
-        for group in &self.groups {
-            let shell = shells.or_default(group.shell);
-            *shell = shell.union(&group.nodes().collect());
-        }
-        shells.values().cloned().collect()
+    /// Whether the nodes are in a ring: there is only a plain Raft cluster, or one that has settled after a merge.
+    pub(crate) fn is_ring(&self) -> bool {
+        self.regions.is_empty() && (!self.titled || self.is_reunited) && self.groups.len() == 1
     }
 }
 
 /// Everything that needs a place.
-pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
+pub(crate) fn plan(subject: &Subject, view: &View) -> Plan {
     let shown = &subject.groups;
     let groups: Vec<NodeGroup> = shown.iter().map(|group| group.nodes.clone()).collect();
     let members: NodeSet = groups.iter().flat_map(NodeGroup::nodes).collect();
     let clients = || subject.clients.iter();
     let is_named = |client: &&Client| subject.cue.names(Shown::Client(client.id));
     let by_importance = clients().filter(is_named).chain(clients().filter(|client| !is_named(client)));
+    let mut regions = subject.environment.map(|around| regions::of(around, &groups)).unwrap_or_default();
+    if groups.len() > 1 && view.height < regions::LEAST_BAND * groups.len() as f32 {
+        regions.clear();
+    }
     Plan {
-        clusters: subject.nodes.iter().filter_map(|node| Some((node.id, node.member_of?))).collect(),
-        apart: None,
-        // Spare nodes, and nodes that a merge has left out.
+        membership: subject.nodes.iter().filter_map(|node| Some((node.id, node.member_of?))).collect(),
+        // The title needs the middle of the ring, which one or two nodes do not leave free.
+        is_reunited: subject.is_merge_settled && members.len() > 2,
+        // Spare nodes, removed nodes, and nodes that a merge has left out.
         spares: subject.nodes.iter().map(|node| node.id).filter(|node| !members.contains(*node)).collect(),
-        regions: subject.environment.map(|around| regions::of(around, &groups)).unwrap_or_default(),
+        has_unaware_spare: subject
+            .nodes
+            .iter()
+            .any(|node| node.member_of.is_none() && node.island().is_some()),
+        regions,
         clients: by_importance.map(|client| (client.id, door(client, shown))).collect(),
         waiting: clients().filter(|client| client.is_waiting).map(|client| client.id).collect(),
         named: clients().filter_map(|client| Some((client.id, client.chosen_node?))).collect(),
@@ -393,7 +397,7 @@ pub(crate) fn plan(subject: &Subject, captions: bool) -> Plan {
         uses: Uses::of(subject),
         upper_row: UpperRow::of(subject),
         titled: subject.has_titles(),
-        captions,
+        captions: view.captions,
         groups,
     }
 }
@@ -449,9 +453,11 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let bands = regions::Bands { area, head: head.total(), title, below, word: scale.word, most, reach };
         whole(bands.places(&plan.groups, &plan.regions))
     } else {
+        let has_low_heads =
+            size.1 >= STACKS_IN_STORY && plan.upper_row != UpperRow::Both && !plan.has_manager;
         let in_columns = |head: Head, spacing: Spacing, between_rows: f32| {
             let margin = if size.0 < SMALL { 3.0 } else { 10.0 };
-            let stacks = size.0 < SMALL && size.1 >= STACKS;
+            let stacks = size.0 < SMALL && (size.1 >= STACKS || has_low_heads);
             let columns = Columns {
                 area,
                 stacks,
@@ -468,8 +474,7 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let blocks = plan.groups.iter().map(|group| group.blocks.len()).sum();
         let [roomy @ .., tight] = spacings(size.0, blocks, scale.title);
         let between_rows = if count <= FEW && size.1 >= LOW { 2.0 * LEAST_LETTERS } else { 0.0 };
-        // Only on a narrow stage is there no room for a title beside a node.
-        let mut largest = in_columns(head, tight, if size.0 < SMALL { between_rows } else { 0.0 });
+        let mut largest = in_columns(head, tight, 0.0);
         if !plan.has_clients() && size.1 < LOW {
             // A low stage cannot afford an empty row.
             largest = in_columns(Head { state: 0.0, ..head }, tight, 0.0);
@@ -478,18 +483,31 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         roomy.find(|places| places.radius >= FOR_SPACING * largest.radius).unwrap_or(largest)
     };
     if !plan.is_ring() {
-        add_outlines(plan, reach, &mut places);
+        add_tiles(reach, &mut places);
+        outlines::add_boxes(&plan.groups, reach, &mut places);
     }
-    let length = if beside.h > beside.w { beside.h - 3.2 * scale.word } else { beside.w };
-    let spare_radius = (0.62 * places.radius).max(11.0).min(beside.w.min(beside.h) * 0.4);
-    let spare_radius = spare_radius.min((length / (2.2 * spares.len() as f32)).max(6.0));
-    for (number, &node) in spares.iter().enumerate() {
-        let at = along(beside, number, spares.len(), spare_radius * 2.6, scale.word * 1.6);
-        places.spots.push(Spot { node, at, radius: spare_radius });
-    }
+    add_spares(plan, beside, &scale, &mut places);
     places.spots.order_by_key(|spot| spot.node);
     places.seats = doors::seats(plan, &places);
-    Places { ballots, manager, ..places }
+    Places { ballots, manager, has_logs: reach == Reach::FULL, ..places }
+}
+
+/// Places the nodes that belong to no cluster in a strip beside the clusters.
+fn add_spares(plan: &Plan, strip: Rect, scale: &Scale, places: &mut Places) {
+    let count = plan.spares.len();
+    let length = if strip.h > strip.w { strip.h - 3.2 * scale.word } else { strip.w };
+    let breadth = strip.w.min(strip.h);
+    let mut radius = (0.62 * places.radius).max(11.0).min(0.4 * breadth);
+    let (mut least_pitch, mut pitch) = (2.2, 2.6);
+    if plan.has_unaware_spare {
+        radius = places.radius.min(0.29 * breadth);
+        (least_pitch, pitch) = (3.2, 3.8);
+    }
+    radius = radius.min((length / (least_pitch * count as f32)).max(6.0));
+    for (number, &node) in plan.spares.iter().enumerate() {
+        let at = along(strip, number, count, pitch * radius, scale.word * 1.6);
+        places.spots.push(Spot { node, at, radius });
+    }
 }
 
 /// The height below the clusters, for what they wait for or for their quorums.
@@ -522,7 +540,7 @@ const TIGHT_TITLE: f32 = 1.5;
 /// The spacings for columns on a stage of this width, from the most generous to the tightest.
 fn spacings(width: f32, blocks: usize, title_size: f32) -> [Spacing; 4] {
     let spacing =
-        |across, down, title: f32, lane| Spacing { gap: pt(across, down), title: title * title_size, lane };
+        |across, down, title: f32, below| Spacing { gap: pt(across, down), title: title * title_size, below };
     if width < SMALL {
         let tight = spacing(8.0, 8.0, TIGHT_TITLE, 4.0);
         return [
@@ -539,7 +557,7 @@ fn spacings(width: f32, blocks: usize, title_size: f32) -> [Spacing; 4] {
     [spacing(wide, 60.0, 3.5, 34.0), spacing(wide, 14.0, 1.9, 10.0), spacing(22.0, 14.0, 2.4, 34.0), tight]
 }
 
-fn add_outlines(plan: &Plan, reach: Reach, places: &mut Places) {
+fn add_tiles(reach: Reach, places: &mut Places) {
     // Most of the room between two rows belongs to the lower one.
     let up = pt(0.0, 0.35 * places.between_rows);
     let middle = |spot: &Spot| reach.footprint(spot.at, spot.radius).centre().minus(up);
@@ -549,13 +567,10 @@ fn add_outlines(plan: &Plan, reach: Reach, places: &mut Places) {
     };
     let rooms: Vec<Rect> = places.blocks.iter().flat_map(rooms_of).collect();
     places.tiles = rooms::tiles(&rooms, places.head.total());
-    let districts = match &plan.apart {
-        Some(apart) => apart.districts(&rooms, places),
-        None => vec![rooms.clone()],
-    };
-    outlines::Shaper { clusters: &plan.clusters, rooms: &rooms, districts: &districts, reach }.shape(places);
-    if let Some(cluster) = plan.apart.as_ref().and_then(|apart| apart.closing) {
-        apart::close_gaps(cluster, places);
+    // A log stays in the room of its node, so that it fits on an island.
+    for room in &rooms {
+        places.clearance.aside =
+            places.clearance.aside.min((0.46 * room.w).max(reach.side * places.radius + 3.0));
     }
 }
 

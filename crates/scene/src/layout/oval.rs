@@ -46,7 +46,8 @@ fn stretched(places: &Places, area: Rect, below: f32) -> Places {
     let new = Rect::new(old.x - aside, old.y, old.w + 2.0 * aside, old.h + down);
     let moved =
         |at: &Point| pt(new.x + (at.x - old.x) * new.w / old.w, new.y + (at.y - old.y) * new.h / old.h);
-    let outline = Outline::of(outline.cluster, outline.points.iter().map(moved).collect());
+    let outline =
+        Outline::of(outline.cluster, outline.nodes.clone(), outline.points.iter().map(moved).collect());
     let mut home = Home { cell: area, frame: outline.frame, ..places.homes[0] };
     home.cell = doors::above_oval(&home, places.voice());
     Places { homes: vec![home], outlines: vec![outline], ..places.clone() }

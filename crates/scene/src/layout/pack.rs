@@ -48,7 +48,8 @@ const fn pad(count: usize) -> f32 {
 
 /// Places a cluster in the middle of the stage, if `area` allows it.
 pub(super) fn pack(group: &NodeGroup, area: Rect, stage: (f32, f32), room: &Room) -> Places {
-    let nodes: Vec<_> = group.nodes().collect();
+    let mut nodes: Vec<_> = group.nodes().collect();
+    nodes.sort_unstable();
     let radius = largest(nodes.len(), area, room);
     let field = field(area, room, radius, nodes.len());
     let (half, offsets) = candidates(nodes.len(), field, room, radius).unwrap_or_else(|| {
@@ -58,7 +59,8 @@ pub(super) fn pack(group: &NodeGroup, area: Rect, stage: (f32, f32), room: &Room
     let centre = centred(half, field, stage);
     let lift = pt(0.0, room.reach.lift() * radius);
     let spot = |(&node, at): (&_, Point)| Spot { node, at: centre.plus(at).minus(lift), radius };
-    let outline = Outline::of(group.cluster, oval(centre, half, pad(nodes.len()) * radius));
+    let outline =
+        Outline::of(group.shell, group.nodes().collect(), oval(centre, half, pad(nodes.len()) * radius));
     let home = Home { cluster: group.cluster, cell: area, frame: outline.frame, is_oval: true };
     let spots = nodes.iter().zip(offsets).map(spot).collect();
     Places { radius, spots, homes: vec![home], outlines: vec![outline], ..Places::default() }

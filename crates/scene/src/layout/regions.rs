@@ -10,6 +10,8 @@ use super::{Home, Places, Reach, Spot};
 
 /// The height of the names below the columns, in small words.
 pub(crate) const FOOT: f32 = 3.2;
+/// With less height for each cluster, its nodes would vanish. Then the picture leaves out the regions.
+pub(super) const LEAST_BAND: f32 = 140.0;
 /// The distance between two bands, and between a hull and its nodes.
 const GAP: f32 = 8.0;
 
@@ -89,7 +91,7 @@ impl Bands {
                 }));
             }
         }
-        Places { radius, ..places }
+        Places { radius, has_regions: true, ..places }
     }
 
     /// The largest radius at which this number of nodes fits, and the number of rows that it needs.

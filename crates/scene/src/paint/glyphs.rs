@@ -6,7 +6,7 @@
 
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::Ink;
-use crate::scene::{Fare, FlightMark, Swarm};
+use crate::scene::{Fare, FlightMark, Obstacle, Swarm};
 use recraft_telling::glyph::Glyph;
 
 use super::things::{Place, thing};
@@ -20,6 +20,10 @@ pub(super) fn flight(flight: &FlightMark, brush: &mut dyn Brush) {
         Fare::Broken(left) => broken(flight, left, brush),
         Fare::Flying => {
             way(flight, brush);
+            if flight.obstacle == Some(Obstacle::Log) && flight.glyph != Glyph::Heartbeat {
+                let radius = if flight.glyph == Glyph::Ack { 0.75 } else { 1.3 } * flight.size;
+                brush.disc(flight.at, radius, Ink::Stage, 0.9);
+            }
             if !flight.things.is_empty() {
                 things(flight, brush);
             } else if matches!(flight.glyph, Glyph::Append | Glyph::PulledLog) {

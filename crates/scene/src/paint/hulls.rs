@@ -1,7 +1,7 @@
-//! Draws the hulls of clusters, and the seams of clusters that will split.
+//! Draws the hulls of clusters, the islands of nodes, and the seams of clusters that will split.
 
 use crate::palette::{Ink, Tone};
-use crate::scene::{Hull, Mark, Scene, Seam};
+use crate::scene::{Hull, Island, Mark, Scene, Seam};
 
 use super::{Brush, Faint, Stroke};
 
@@ -25,6 +25,11 @@ fn hull(hull: &Hull, brush: &mut dyn Brush) {
     } else if hull.hovered {
         brush.stroke(Stroke::new(Ink::Text, LINE + 3.0).alpha(0.6));
     }
+    if hull.is_unknown {
+        brush.fill(Ink::Stage, 1.0);
+        brush.stroke(line.dashed(4.0 * LINE, 4.0 * LINE));
+        return;
+    }
     brush.fill(Ink::cluster(hull.hue, 2, Tone::Tint), 1.0);
     if !hull.idle.is_empty() {
         brush.begin();
@@ -34,6 +39,15 @@ fn hull(hull: &Hull, brush: &mut dyn Brush) {
         brush.smooth(&hull.outline);
     }
     brush.stroke(line);
+}
+
+pub(super) fn island(island: &Island, brush: &mut dyn Brush) {
+    let tint = Ink::cluster(island.hue, 2, Tone::Tint);
+    match island.corner {
+        Some(corner) => brush.plate(island.frame, corner, tint, 1.0),
+        None => brush.disc(island.frame.centre(), island.frame.w / 2.0, tint, 1.0),
+    }
+    brush.stroke(Stroke::new(Ink::cluster(island.hue, 4, Tone::Line), 0.7 * LINE));
 }
 
 /// The seam of a split. It is dashed while the split is proposed, and solid when it is committed.

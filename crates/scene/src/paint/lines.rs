@@ -60,6 +60,7 @@ pub(super) fn link(link: &Link, unit: f32, brush: &mut dyn Brush) {
         // If there are very many nodes, these lines must be thin and pale.
         LinkKind::Follows if unit < 18.0 => brush.stroke(Stroke::new(line, 1.0).alpha(0.16)),
         LinkKind::Follows => brush.stroke(Stroke::new(line, (0.024 * unit).max(1.0))),
+        LinkKind::Working => brush.stroke(Stroke::new(Ink::Text, (0.08 * unit).max(2.5)).alpha(0.75)),
         LinkKind::Severed => {
             brush.stroke(Stroke::new(Ink::Muted, 1.5).alpha(0.8).dashed(2.0, 6.0));
             severed(link, unit, brush);

@@ -183,12 +183,17 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
     for cell in cells.iter().filter(|cell| is_whole(strip, cell)) {
         let aside =
             if has_corner_term(strip, cell) && strip.h >= LEAST_WITH_PLATE { 0.1 * strip.h } else { 0.0 };
-        let middle = pt(cell.x + cell.w / 2.0, strip.y + strip.h / 2.0 - aside);
+        // A small term is inside the cell, so the face leaves that corner to it.
+        let shares_cell =
+            aside > 0.0 && strip.terms == CellTerms::Small && !matches!(cell.face, Some(CellFace::Value(_)));
+        let scale = if shares_cell { 0.8 } else { 1.0 };
+        let left = if shares_cell { 1.2 * aside } else { 0.0 };
+        let middle = pt(cell.x + cell.w / 2.0 - left, strip.y + strip.h / 2.0 - aside);
         let mut write = |text: &str, wished: f32| {
             let size = wished.min((cell.w - 2.0) / (BOLD * width(text, 1.0)));
             brush.text(text, middle, Face::middle(ink_on(cell), size).bold());
         };
-        let large = (0.62 * strip.h).max(LEAST_LETTERS.min(strip.h));
+        let large = (0.62 * scale * strip.h).max(LEAST_LETTERS.min(strip.h));
         match (&cell.face, cell.term) {
             (None, _) => {}
             (Some(CellFace::Letter(letter)), _) => write(&letter.to_string(), large),
@@ -197,7 +202,7 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
             (Some(CellFace::Dot), _) => dotted.push((ink_on(cell), Rect::square(middle, 0.09 * strip.h))),
             (Some(CellFace::Diamond), _) => {
                 brush.begin();
-                brush.polygon(&diamond(middle, 0.26 * strip.h));
+                brush.polygon(&diamond(middle, 0.26 * scale * strip.h));
                 brush.fill(ink_on(cell), 1.0);
             }
             (Some(CellFace::Value(value)), _) => {
@@ -206,7 +211,7 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
                 write(&shortened(value, 0.85 * size, cell.w - 3.0), size);
             }
             (Some(CellFace::Fruit(fruit)), _) => {
-                let place = Place::new(middle, 0.76 * strip.h, 0.9 * cell.w);
+                let place = Place::new(middle, 0.76 * scale * strip.h, 0.9 * cell.w);
                 let alpha = if cell.is_foreign { 0.6 } else { 1.0 };
                 thing(&fruit.initial(), Place { alpha, ..place }, brush);
             }

@@ -282,6 +282,7 @@ fn draw(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
 fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
     match mark {
         Mark::Hull(_) => hulls::hulls(scene, std::slice::from_ref(mark), brush),
+        Mark::Island(island) => hulls::island(island, brush),
         Mark::Board(mark) => board::mark(mark, brush),
         Mark::Ballots(ballots) => ballots::ballots(ballots, brush),
         Mark::VoteArrow(arrow) => ballots::vote_arrow(arrow, scene.unit, brush),

@@ -2,6 +2,7 @@
 
 use std::f32::consts::{FRAC_PI_2, TAU};
 
+use recraft_history::lesson::Kind;
 use recraft_words::t;
 
 use crate::geometry::{Point, Rect, pt};
@@ -69,7 +70,12 @@ pub(super) fn moving(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     for node in nodes() {
         Faint::when(scene.light.node_steps_back(node.id), brush, |brush| {
             if let Some(text) = on_rim(node) {
-                tag(text, node.at.plus(pt(0.0, node.radius - 0.45 * LEAST_LETTERS)), line(node), brush);
+                let mut down = node.radius - 0.45 * LEAST_LETTERS;
+                if shows_data(node) && !scene.cue.shows(Kind::Entries) {
+                    // On a small node, the tag would cover the fruit. It moves into the free room of the log.
+                    down = down.max(0.68 * node.radius + 0.6 * LEAST_LETTERS);
+                }
+                tag(text, node.at.plus(pt(0.0, down)), line(node), brush);
             }
             extras(node, brush);
         });
@@ -268,7 +274,11 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
 }
 
 fn shows_data(node: &NodeMark) -> bool {
-    !node.things.is_empty() && node.radius >= NodeMark::TINY
+    // A fruit has a shape and a colour, so it needs less room than a written value.
+    let has_few_fruits = node.things.len() <= 2 && node.things.iter().all(|thing| thing.fruit.is_some());
+    let least =
+        if has_few_fruits && node.name_size.is_none() { NodeMark::LEAST_WITH_FRUIT } else { NodeMark::TINY };
+    !node.things.is_empty() && node.radius >= least
 }
 
 /// How far below its middle the last line inside a node is, with its text and size.
@@ -304,6 +314,8 @@ fn tag(text: &str, at: Point, line: Ink, brush: &mut dyn Brush) {
 
 impl NodeMark {
     /// Below this radius, a node shows only its name.
+    pub const LEAST_WITH_FRUIT: f32 = 16.0;
+    /// Below this radius, a node shows at most two fruits, and no written value.
     pub(crate) const TINY: f32 = 22.0;
     /// From this radius on, a node has room for a text below its data.
     pub(crate) const ROOMY: f32 = 52.0;

@@ -7,8 +7,8 @@ use crate::subject::Subject;
 use crate::view::{Target, View};
 
 use super::{
-    Ballots, Bridge, ClientMark, FlightMark, Hull, Keys, Light, Link, ManagerMark, Mark, NodeMark, Scene,
-    Seam, Speck, Strip, Title, Words,
+    Ballots, Bridge, ClientMark, FlightMark, Hull, Island, Keys, Light, Link, ManagerMark, Mark, NodeMark,
+    Scene, Seam, Speck, Strip, Title, Words,
 };
 
 impl Scene {
@@ -48,6 +48,10 @@ impl Scene {
 
     pub fn hulls(&self) -> impl Iterator<Item = &Hull> {
         self.marks.iter().filter_map(|mark| if let Mark::Hull(hull) = mark { Some(hull) } else { None })
+    }
+
+    pub fn islands(&self) -> impl Iterator<Item = &Island> {
+        self.marks.iter().filter_map(|mark| if let Mark::Island(it) = mark { Some(it) } else { None })
     }
 
     pub fn ballots(&self) -> impl Iterator<Item = &Ballots> {

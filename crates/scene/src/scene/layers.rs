@@ -1,5 +1,5 @@
 //! The layers of a picture. Clusters, nodes and some labels stay the same from frame to frame, so a renderer can keep them.
-//! Messages fly between them. Logs change all the time under load, so they are in front.
+//! Messages and logs change all the time. They are between the clusters and the nodes, and messages pass over logs.
 
 use super::{Fare, Mark, NodeMark, Scene, Voice};
 
@@ -7,6 +7,7 @@ use super::{Fare, Mark, NodeMark, Scene, Voice};
 pub(crate) struct Layers<'a> {
     /// Clusters, and lines between nodes.
     pub(crate) ground: &'a [Mark],
+    /// The logs below the nodes, and then the messages.
     pub(crate) messages: &'a [Mark],
     pub(crate) nodes: &'a [Mark],
     /// Its [steady](Mark::is_steady) marks are painted with the nodes.
@@ -32,8 +33,8 @@ impl Mark {
     }
 }
 
-const fn is_message(mark: &Mark) -> bool {
-    matches!(mark, Mark::Flight(_) | Mark::Swarm(_))
+const fn is_above_ground(mark: &Mark) -> bool {
+    matches!(mark, Mark::Strip(_) | Mark::Flight(_) | Mark::Swarm(_) | Mark::Node(_))
 }
 
 const fn is_node(mark: &Mark) -> bool {
@@ -46,12 +47,18 @@ impl Scene {
         let end = self.marks.iter().rposition(is_node).map_or(0, |last| last + 1);
         let (below, front) = self.marks.split_at(end);
         let (below, nodes) = below.split_at(first);
-        let ground = below.iter().position(is_message).unwrap_or(below.len());
+        let ground = below.iter().position(is_above_ground).unwrap_or(below.len());
         let (ground, messages) = below.split_at(ground);
         Layers { ground, messages, nodes, front }
     }
 
-    /// Moves messages behind the nodes, so that they do not cover names, crowns and logs. Only those that the user
+    /// Adds marks in front of the clusters, but behind all logs, messages and nodes.
+    pub(crate) fn add_to_ground(&mut self, marks: impl IntoIterator<Item = Mark>) {
+        let end = self.marks.iter().position(is_above_ground).unwrap_or(self.marks.len());
+        self.marks.splice(end..end, marks);
+    }
+
+    /// Moves messages behind the nodes, so that they do not cover names and crowns. Only those that the user
     /// looks at stay in front.
     pub(crate) fn sink_messages(&mut self) {
         let sinks = |mark: &mut Mark| match mark {

@@ -9,7 +9,7 @@ use crate::palette::Theme;
 use crate::subject::{Decision, Log, Subject};
 use crate::view::{Target, View};
 
-use super::{Cell, LinkKind, Mark, Scene, Voice};
+use super::{Cell, LinkKind, Mark, Obstacle, Scene, Voice};
 
 /// A letter is looked for among so many entries at the end of each log.
 const SEARCHED: u64 = 16;
@@ -38,7 +38,10 @@ impl Light {
         }
         let mut light = Self::default();
         for node in &subject.nodes {
-            let is_in_named_cluster = node.cluster.is_some_and(|own| cue.names(Shown::Cluster(own)));
+            let is_in_named_cluster = [node.cluster, node.member_of]
+                .into_iter()
+                .flatten()
+                .any(|own| cue.names(Shown::Cluster(own)));
             if cue.names(Shown::Node(node.id)) || is_in_named_cluster {
                 light.nodes.insert(node.id);
             }
@@ -95,7 +98,7 @@ impl Light {
     /// A cluster is lit if all its nodes are.
     fn add_clusters(&mut self, subject: &Subject) {
         for cluster in &subject.clusters {
-            let mut own = subject.nodes.iter().filter(|node| node.cluster == Some(cluster.id)).peekable();
+            let mut own = subject.nodes.iter().filter(|node| node.member_of == Some(cluster.id)).peekable();
             let are_all_lit = own.peek().is_some() && own.all(|node| self.nodes.contains(node.id));
             if are_all_lit || subject.cue.names(Shown::Cluster(cluster.id)) {
                 self.clusters.push(cluster.id);
@@ -183,12 +186,16 @@ impl Scene {
     #[must_use]
     pub fn steps_back(&self, mark: &Mark) -> bool {
         let Self { light, cue, .. } = self;
+        if matches!(mark, Mark::Flight(flight) if flight.obstacle == Some(Obstacle::Text)) {
+            return true;
+        }
         if !light.dims {
             return false;
         }
         match mark {
             Mark::Node(node) => light.node_steps_back(node.id),
             Mark::Hull(hull) => light.cluster_steps_back(hull.cluster),
+            Mark::Island(island) => light.node_steps_back(island.node),
             Mark::Title(title) => light.cluster_steps_back(title.cluster),
             Mark::Ballots(ballots) => {
                 let is_lit = ballots.candidate.is_some_and(|node| !light.node_steps_back(node));

@@ -30,12 +30,14 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
             signs.insert(Sign::Ballots);
             signs.extend((ballots.trays.len() > 1).then_some(Sign::Joint));
         }
+        Mark::Island(_) => _ = signs.insert(Sign::Island),
         Mark::Seam(_) => _ = signs.insert(Sign::Proposed),
         Mark::Cut(_) => _ = signs.insert(Sign::Cut),
         Mark::Link(link) => {
             signs.insert(match link.kind {
                 LinkKind::Follows => Sign::Follows,
                 LinkKind::Severed => Sign::Severed,
+                LinkKind::Working => Sign::WorkingLink,
             });
         }
         Mark::Strip(strip) => add_log(signs, strip),

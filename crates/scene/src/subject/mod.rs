@@ -50,6 +50,8 @@ pub(crate) struct Subject<'a> {
     pub groups: Vec<Group<'a>>,
     /// Whether there are, or have been, several clusters. Plain Raft with one cluster needs no titles.
     pub is_titled: bool,
+    /// Whether a merge has left only one cluster, which all its members have entered, and which has committed an entry.
+    pub is_merge_settled: bool,
     /// Whether the source can say which keys each cluster owns.
     pub knows_keys: bool,
     /// Whether the reader follows the values of some keys.
@@ -65,6 +67,8 @@ pub(crate) struct Subject<'a> {
     pub partition: Option<&'a [NodeSet]>,
     /// Messages from the first node to the second are lost.
     pub cut_links: Vec<(NodeId, NodeId)>,
+    /// Whether all other links are known to work. A log cannot prove this.
+    pub knows_all_cuts: bool,
     /// One for each candidate, and for each joint phase without a candidate.
     pub elections: Vec<Election>,
     /// The merges that are not complete.
@@ -101,7 +105,7 @@ pub(crate) struct Node<'a> {
     pub role: Role,
     /// The cluster that it has entered.
     pub cluster: Option<ClusterId>,
-    /// The cluster in which it counts for the quorum. A new member counts before it has entered the cluster.
+    /// The cluster to which it belongs, even if it does not know this yet. It stands in the outline of this cluster.
     pub member_of: Option<ClusterId>,
     pub epoch: Epoch,
     /// The terms of other programs can be larger than a [`Term`].
@@ -131,6 +135,11 @@ pub(crate) struct Node<'a> {
 }
 
 impl Node<'_> {
+    /// The cluster that it has entered, if it does not belong to that one.
+    pub(crate) fn island(&self) -> Option<ClusterId> {
+        if self.cluster == self.member_of { None } else { self.cluster }
+    }
+
     /// A node of which only the name is known.
     pub(crate) const fn named(id: NodeId, name: String) -> Self {
         Self {
@@ -229,8 +238,6 @@ pub(crate) struct Cluster {
     pub name: String,
     pub hue: u16,
     pub epoch: Option<Epoch>,
-    /// The clusters that have merged into it. Empty if it did not come from a merge.
-    pub merged_from: Vec<ClusterId>,
     /// The highest index in the logs of its nodes. `None` if it has no nodes.
     pub log_end: Option<Index>,
     /// The highest index that one of its nodes has ever committed.
@@ -257,7 +264,6 @@ impl Cluster {
             name,
             hue,
             epoch: None,
-            merged_from: Vec::new(),
             log_end: None,
             committed: None,
             lacks_leader: false,
@@ -273,8 +279,6 @@ impl Cluster {
 /// Nodes that stand together: a cluster, or a future one.
 pub(crate) struct Group<'a> {
     pub nodes: NodeGroup,
-    /// The cluster in which most of these nodes are now.
-    pub resident: ClusterId,
     /// Whether they are still in the cluster that will split.
     pub is_future: bool,
     /// What they become in the split that the user is planning.
@@ -464,6 +468,11 @@ impl<'a> Subject<'a> {
         self.clusters.iter().find(|cluster| cluster.id == id)
     }
 
+    /// Whether no node has entered this cluster.
+    pub(crate) fn is_unknown(&self, cluster: ClusterId) -> bool {
+        self.nodes.iter().all(|node| node.cluster != Some(cluster))
+    }
+
     pub(crate) fn name(&self, cluster: ClusterId) -> String {
         self.cluster(cluster).map_or_else(|| cluster.to_string(), |cluster| cluster.name.clone())
     }
@@ -493,11 +502,6 @@ impl<'a> Subject<'a> {
     pub(crate) fn sides(&self, nodes: &NodeSet) -> Vec<NodeSet> {
         let Some(sides) = self.partition else { return vec![nodes.clone()] };
         sides.iter().map(|side| side.intersection(nodes)).filter(|side| !side.is_empty()).collect()
-    }
-
-    /// The regions and disks, if there are regions.
-    pub(crate) fn with_regions(&self) -> Option<&'a Environment> {
-        self.environment.filter(|environment| !environment.regions.is_empty())
     }
 
     /// The number of lines that name rules which are off or changed.

@@ -1,7 +1,7 @@
 //! The picture for people who see no colours, little contrast or a small stage, or who want less motion. These tests look
 //! at what is painted.
 
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::color::Rgb;
 use recraft_scene::compose::still;
 use recraft_scene::geometry::Point;
@@ -199,6 +199,10 @@ fn on_a_phone_two_groups_are_always_above_each_other() {
     for name in ["watch-a-split", "17-merging-clusters"] {
         let story = script(name);
         for world in (2..story.beats.len()).map(|place| at_beat(&story, place)) {
+            if world.clusters().len() == 1 && world.committed_up_to(ClusterId(3)) > 1 {
+                // The merge has settled, so there is one ring.
+                continue;
+            }
             for height in [300.0, 340.0, 510.0] {
                 let scene = still(&world, &view((390.0, height)));
                 let y = |node| scene.node(NodeId(node)).unwrap().at.y;

@@ -120,15 +120,15 @@ fn arrows(scene: &Scene) -> Vec<&VoteArrow> {
 fn a_status_moves_out_of_the_way_of_a_vote() {
     let scene = answer("16-laggard", 0, STAGES[0]);
     assert_eq!(arrows(&scene).iter().map(|arrow| arrow.gap).collect::<Vec<_>>(), [None]);
-    assert_eq!(scene.titles().filter(|title| title.status.is_some()).count(), 3);
+    assert_eq!(scene.titles().filter(|title| title.status.is_some()).count(), 2);
 }
 
 #[test]
-fn all_arrows_stay_if_a_title_has_no_other_place() {
+fn nodes_on_islands_have_all_their_arrows_on_a_phone() {
     let scene = answer("14-split-cut", 3, STAGES[1]);
     let mut gaps: Vec<_> = arrows(&scene).iter().map(|arrow| (arrow.voter.0, arrow.gap.is_some())).collect();
     gaps.sort_unstable();
-    assert_eq!(gaps, [(1, false), (2, false), (4, true)]);
+    assert_eq!(gaps, [(1, false), (2, false), (4, false)]);
     assert_eq!(scene.titles().filter(|title| title.status.is_some()).count(), 2);
 }
 

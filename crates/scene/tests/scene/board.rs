@@ -547,7 +547,7 @@ fn a_lit_column_does_not_hide_the_band() {
 
 #[test]
 fn the_client_that_a_caption_names_gets_the_only_seat() {
-    let scene = step("04-replication.16").picture((390.0, 600.0));
+    let scene = step("04-replication.16").picture((300.0, 600.0));
     let name = |mark: &Mark| if let Mark::Client(client) = mark { Some(client.name.clone()) } else { None };
     assert_eq!(scene.marks.iter().filter_map(name).collect::<Vec<_>>(), ["k2"]);
 }

@@ -86,7 +86,9 @@ fn only_outlines_move_when_the_clusters_part() {
         seen.extend(picture.hulls().map(|hull| hull.cluster.0));
         for node in picture.nodes() {
             let around = picture.hulls().filter(|hull| hit::inside(&hull.outline, node.at));
-            assert_eq!(around.map(|hull| hull.hue).collect::<Vec<_>>(), [node.hue], "{}", node.id);
+            let island = picture.islands().find(|island| island.node == node.id);
+            let grounds: Vec<u16> = around.map(|hull| island.map_or(hull.hue, |island| island.hue)).collect();
+            assert_eq!(grounds, [node.hue], "{}", node.id);
         }
     }
     assert!(seen.starts_with(&[1, 1]) && seen.ends_with(&[2, 3, 4]), "{seen:?}");
@@ -97,36 +99,23 @@ fn places_of(picture: &Scene) -> Vec<Point> {
 }
 
 #[test]
-fn a_seam_stays_until_most_nodes_on_one_of_its_sides_have_left() {
+fn the_seams_stay_until_the_cluster_has_ended() {
     let mut stage = splitting();
-    let mut has_outlasted_a_node = false;
     while let Some(old) = stage.world.cluster(ClusterId(1)) {
-        let stays = |third: u32| old.nodes.iter().filter(|node| (node.0 - 1) / 3 == third).count() >= 2;
-        let expected = (0..2).filter(|third| stays(*third) && stays(third + 1)).count();
-        has_outlasted_a_node |= expected == 2 && old.nodes.len() < 9;
         let lines: usize = stage.picture().seams().map(|seam| seam.lines.len()).sum();
-        assert_eq!(lines, expected, "with {} in c1", old.nodes);
+        assert_eq!(lines, if old.ended { 0 } else { 2 }, "with {} in c1", old.nodes);
         stage.run_ms(1);
     }
-    assert!(has_outlasted_a_node);
-    assert_eq!(stage.picture().seams().count(), 0);
 }
 
 #[test]
-fn an_outline_takes_its_time_to_follow_a_node() {
+fn an_island_shrinks_away_when_its_node_has_crossed() {
     let mut stage = splitting();
-    let before = stage.frame();
     stage.until(|world| world.clusters().len() > 1);
-    let old =
-        |picture: &Scene| picture.hulls().find(|hull| hull.cluster == ClusterId(1)).cloned().expect("c1");
-    let holds_all = |picture: &Scene| picture.nodes().all(|node| hit::inside(&old(picture).outline, node.at));
-    assert!(holds_all(&stage.frame()) && !stage.motion.is_settled());
-    for _ in 0..40 {
-        stage.frame();
-    }
-    let after = stage.frame();
-    assert!(!holds_all(&after) && places_of(&after) == places_of(&before));
-    assert_eq!(old(&after), old(&stage.picture()));
+    stage.frame();
+    stage.until(|world| world.cluster(ClusterId(1)).is_none());
+    let widths: Vec<f32> = (0..60).map_while(|_| Some(stage.frame().islands().next()?.frame.w)).collect();
+    assert!((30..40).contains(&widths.len()) && widths[30] < 0.7 * widths[0], "{widths:?}");
 }
 
 #[test]
@@ -142,7 +131,7 @@ fn the_groups_say_who_waits_and_who_answers() {
         stage.run_ms(2);
     }
     let all: Vec<&String> = told.iter().flatten().collect();
-    for text in ["is ending", "has no leader", "answers clients"] {
+    for text in ["no node knows yet", "1 of 3 knows", "has no leader", "answers clients"] {
         assert!(all.iter().any(|told| *told == text), "{text}: {told:?}");
     }
     assert_eq!(
@@ -186,7 +175,7 @@ fn a_boundary_bar_separates_the_epochs_in_each_log() {
 }
 
 #[test]
-fn a_lagging_node_stays_in_the_outline_of_its_old_cluster() {
+fn a_lagging_node_stands_on_an_island_of_its_old_cluster() {
     let mut stage = Stage::with_leader(9);
     stage.run_ms(200);
     stage.command(Command::Crash { node: NodeId(5) });
@@ -197,12 +186,12 @@ fn a_lagging_node_stays_in_the_outline_of_its_old_cluster() {
     let picture = stage.picture();
     let (behind, other) = (picture.node(NodeId(5)).expect("n5"), picture.node(NodeId(4)).expect("n4"));
     assert_ne!(behind.hue, other.hue);
-    let hull = picture.hulls().find(|hull| hull.cluster == ClusterId(1)).expect("the old outline");
-    assert!(hit::inside(&hull.outline, behind.at) && picture.hulls().count() == 4);
+    let island = picture.islands().find(|island| island.cluster == ClusterId(1)).expect("an island");
+    assert!(island.frame.holds(behind.at) && picture.hulls().count() == 3);
     stage.until(|world| world.cluster(ClusterId(1)).is_none());
     let picture = stage.picture();
     let (behind, other) = (picture.node(NodeId(5)).expect("n5"), picture.node(NodeId(4)).expect("n4"));
-    assert!(behind.hue == other.hue && picture.hulls().count() == 3);
+    assert!(behind.hue == other.hue && picture.islands().count() == 0);
 }
 
 #[test]

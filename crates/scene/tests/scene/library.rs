@@ -11,7 +11,7 @@ use recraft_history::lesson::Cue;
 
 use crate::check::Check;
 use crate::steps::{self, STAGES};
-use crate::{ballots, board, labels, light, lines, names, outlines, overlaps, plain, truth};
+use crate::{ballots, board, labels, light, lines, members, names, outlines, overlaps, phones, plain, truth};
 
 /// A check lists so many complaints, unless `CHECK` names it.
 const LISTED_MAX: usize = 25;
@@ -41,12 +41,14 @@ impl Pass {
                 lines::no_cut_crosses_the_terms_of_a_log(),
                 names::captions_and_questions_call_an_entry_by_its_letter(),
                 names::figures_call_an_entry_by_its_letter(),
-                outlines::each_cluster_has_one_outline_around_exactly_its_nodes(),
+                members::each_cluster_has_one_outline_around_exactly_its_members(),
                 outlines::each_of_several_clusters_has_one_title_inside_its_outline_and_a_status(),
+                outlines::each_row_of_the_board_is_with_the_cluster_of_its_log(),
                 outlines::no_status_is_ahead_of_its_cluster(),
                 outlines::no_outline_of_several_crosses_a_cell(),
                 outlines::no_arrow_of_a_vote_crosses_a_title_or_a_status(),
                 overlaps::no_text_covers_anything(),
+                phones::the_path_shows_what_it_names(),
                 plain::no_message_of_a_lesson_speaks_of_what_is_not_shown(),
             ],
             Self::AllMarks => vec![
@@ -63,8 +65,11 @@ impl Pass {
                 board::no_step_folds_an_entry_that_its_caption_names(),
                 lines::no_seam_crosses_a_title_or_a_status(),
                 overlaps::no_text_covers_anything(),
+                phones::the_path_shows_what_it_names(),
             ],
-            Self::Chinese => vec![overlaps::no_text_covers_anything()],
+            Self::Chinese => {
+                vec![overlaps::no_text_covers_anything(), phones::the_path_shows_what_it_names()]
+            }
         }
     }
 

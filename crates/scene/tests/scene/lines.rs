@@ -1,14 +1,16 @@
 //! Outlines, cuts, the lines of followers and the ways of messages keep clear of what the reader must read.
 
+use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hit::inside;
-use recraft_scene::scene::{CellTerms, Link, Mark, Scene, Strip, Title};
+use recraft_scene::scene::{CellTerms, Link, LinkKind, Mark, Scene, Strip, Title};
 use recraft_scene::view::View;
+use recraft_sim::command::Command;
 
 use crate::access::painted;
 use crate::check::Check;
-use crate::stage::played;
+use crate::stage::{Stage, played};
 use crate::steps::STAGES;
 
 /// A figure in a document, a laptop and a phone.
@@ -94,4 +96,27 @@ fn the_line_of_a_follower_crosses_no_title_and_no_status() {
             assert!(!scene.titles().flat_map(Title::areas).any(is_crossed), "at {width}");
         }
     }
+}
+
+#[test]
+fn if_half_of_the_links_are_cut_the_picture_has_those_that_work() {
+    let mut stage = Stage::with_leader(4);
+    let mut cut = |links: &[(u32, u32)]| {
+        for &(from, to) in links {
+            stage.command(Command::CutLink { from: NodeId(from), to: NodeId(to) });
+        }
+        stage.picture()
+    };
+    let ends = |scene: &Scene, kind| -> Vec<(u32, u32)> {
+        scene.links().filter(|link| link.kind == kind).map(|link| (link.ends.0.0, link.ends.1.0)).collect()
+    };
+    let few = cut(&[(2, 3), (3, 2), (3, 4), (4, 3)]);
+    assert!(ends(&few, LinkKind::Severed).len() == 4 && ends(&few, LinkKind::Working).is_empty());
+    let hub = cut(&[(2, 4), (4, 2)]);
+    assert_eq!(ends(&hub, LinkKind::Working), [(1, 2), (1, 3), (1, 4)]);
+    assert_eq!(hub.links().count(), 3);
+    assert!(hub.words().any(|words| words.text == "All other links are cut"));
+    let one_way = cut(&[(4, 1)]);
+    assert_eq!(ends(&one_way, LinkKind::Working), [(1, 2), (1, 3)]);
+    assert_eq!(ends(&one_way, LinkKind::Severed), [(4, 1)]);
 }

@@ -1,4 +1,4 @@
-//! Each cluster has one outline around exactly its nodes, one title, and a status that is true.
+//! Each cluster has one title and a status that is true, and its outline leaves room for what is inside.
 
 use recraft_history::lesson::{Cue, Kind, Kinds};
 use recraft_protocol::config::ConfigEntry;
@@ -7,13 +7,14 @@ use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::{Bow, Rect, pt};
-use recraft_scene::hit::{cluster_at, inside};
-use recraft_scene::scene::{Hull, Mark, Scene};
+use recraft_scene::hit::inside;
+use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::view::View;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::world::World;
 
-use crate::check::{Check, Found};
+use crate::check::Check;
+use crate::members::{faults, outline_of};
 use crate::stage::{Stage, at_beat, played, script};
 use crate::steps::STAGES;
 
@@ -21,30 +22,18 @@ fn on_stage((width, height): (f32, f32)) -> View {
     View { width, height, ..View::default() }
 }
 
-/// A complaint or `None` for each node and each outline.
-fn check_outlines(world: &World, scene: &Scene, found: &mut Found) {
-    let clusters = world.clusters();
-    for mark in scene.nodes() {
-        // A new member counts for its cluster before it has entered it.
-        let counts = clusters.iter().find(|view| !view.ended && view.configuration.includes(mark.id));
-        let own = world.server(mark.id).expect("it exists").node_or_disk().cluster();
-        let is: Vec<ClusterId> = own.or(counts.map(|view| view.cluster)).into_iter().collect();
-        let around = scene.hulls().filter(|hull| inside(&hull.outline, mark.at));
-        let drawn: Vec<ClusterId> = around.map(|hull| hull.cluster).collect();
-        found.push((drawn != is).then(|| format!("{} is in {is:?}, and drawn in {drawn:?}", mark.id)));
-    }
-    // Between many nodes on a phone, there may be no room for a lane, and no node moves to make room.
-    if scene.width < 500.0 && scene.nodes().count() > 6 {
-        return;
-    }
-    for hull in scene.hulls() {
-        let count = scene.hulls().filter(|other| other.cluster == hull.cluster).count();
-        found.push((count > 1).then(|| format!("{} has {count} outlines", hull.cluster)));
-    }
-}
-
-pub(crate) fn each_cluster_has_one_outline_around_exactly_its_nodes() -> Check {
-    Check::of_pictures(5_000, |step, scene, found| check_outlines(&step.world, scene, found))
+/// The board groups logs that can be compared, so each row is with the cluster that its node has entered.
+pub(crate) fn each_row_of_the_board_is_with_the_cluster_of_its_log() -> Check {
+    Check::of_pictures(200, |step, scene, found| {
+        for node in scene.nodes().filter(|_| step.view.board.is_some()) {
+            let Some(own) = step.world.server(node.id).expect("it exists").node_or_disk().cluster() else {
+                continue;
+            };
+            found.push(
+                (outline_of(scene, node.id) != Some(own)).then(|| format!("{} is not with {own}", node.id)),
+            );
+        }
+    })
 }
 
 pub(crate) fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_status() -> Check {
@@ -52,9 +41,7 @@ pub(crate) fn each_of_several_clusters_has_one_title_inside_its_outline_and_a_st
         if step.view.board.is_some() || scene.hulls().count() < 2 {
             return;
         }
-        // If a cluster has several outlines, the first has its title.
-        let is_first = |hull: &&Hull| scene.hulls().find(|it| it.cluster == hull.cluster) == Some(hull);
-        for hull in scene.hulls().filter(is_first) {
+        for hull in scene.hulls() {
             let name = hull.cluster.to_string();
             let epoch = format!("epoch {}", step.world.lineage().get(hull.cluster).expect("it exists").epoch);
             let titles: Vec<_> = scene.titles().filter(|title| title.name == name).collect();
@@ -104,7 +91,11 @@ pub(crate) fn no_status_is_ahead_of_its_cluster() -> Check {
                 "is splitting" => has_committed(|entry| matches!(entry, ConfigEntry::SplitJoint(_))),
                 "answers clients" | "answers" | "has a leader" | "plans a split" => has_leader,
                 "has no leader" | "no leader" | "collects its data" => !has_leader,
-                "is ending" | "has ended" => world.lineage().has_ended(title.cluster),
+                "no node knows yet" | "not known yet" => nodes().count() == 0,
+                text if text.contains(" know") => text.starts_with(&format!("{} of ", nodes().count())),
+                text if text.starts_with("waits for") => {
+                    world.lineage().live().any(|old| text == format!("waits for {}", old.cluster))
+                }
                 "is stopped" => nodes().all(|(is_up, node)| !is_up && world.manager().has_stopped(node.id())),
                 "clients wait" | "has voted no" => continue,
                 _ => false,
@@ -143,39 +134,35 @@ fn split_with_laggards(count: u32, parts: u32, down: &NodeSet, size: (f32, f32))
 }
 
 #[test]
-fn the_outline_of_any_two_laggards_needs_no_node_to_move() {
+fn no_node_moves_for_any_two_laggards() {
     for size in STAGES {
         for (left, right) in (1..=3).flat_map(|left| (4..=6).map(move |right| (left, right))) {
             let Lagging { planned, later } = split_with_laggards(6, 2, &NodeSet::from([left, right]), size);
             for (scene, world) in &later {
-                let mut found = Vec::new();
-                check_outlines(world, scene, &mut found);
-                assert_eq!(found.into_iter().flatten().next(), None, "n{left}, n{right}, {size:?}");
+                assert_eq!(faults(world, scene), [""; 0], "n{left}, n{right}, {size:?}");
                 assert!(scene.nodes().map(|node| node.at).eq(planned.nodes().map(|node| node.at)));
             }
-            assert_eq!(later.last().map(|(scene, _)| scene.hulls().count()), Some(3));
+            assert_eq!(later.last().map(|(scene, _)| scene.hulls().count()), Some(2));
         }
     }
 }
 
 #[test]
-fn no_node_moves_even_if_no_simple_outline_can_hold_the_laggards() {
+fn no_node_moves_for_laggards_in_a_large_cluster() {
     for size in [STAGES[0], STAGES[1], (390.0, 345.0)] {
         for (count, parts, down) in [(9, 3, [1, 5, 9]), (9, 3, [2, 4, 8]), (18, 2, [5, 1, 14])] {
             let Lagging { planned, later } = split_with_laggards(count, parts, &NodeSet::from(down), size);
             for (scene, world) in later {
                 for node in scene.nodes() {
                     assert_eq!(Some(node.at), planned.node(node.id).map(|it| it.at), "{down:?}, {size:?}");
-                    // An outline can lie on top of another one, like an island.
-                    let own = world.server(node.id).expect("it exists").node_or_disk().cluster();
-                    assert_eq!(cluster_at(&scene, node.at), own, "{} with {down:?}, {size:?}", node.id);
                 }
+                assert_eq!(faults(&world, &scene), [""; 0], "{down:?}, {size:?}");
             }
         }
     }
 }
 
-const TWO_CLUSTERS: &str = "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\nuntil everything is settled";
+pub(crate) const TWO_CLUSTERS: &str = "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m\nuntil everything is settled";
 
 #[test]
 fn a_story_keeps_no_room_for_what_it_never_shows() {
@@ -209,11 +196,11 @@ fn each_voter_has_its_own_column_on_a_wide_stage_and_a_phone_has_three_in_a_row(
 fn a_cut_between_clusters_runs_between_their_outlines() {
     let world = played(
         "nodes 6\nn1 times out\nuntil everything is settled\nsplit c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m\n\
-         until c1 stage split-leaving\npartition n1 n2\nafter 2s",
+         until c1 stage split-leaving\npartition n1 n2 n3\nafter 2s",
     );
     for size in STAGES {
         let scene = still(&world, &on_stage(size));
-        assert_eq!(scene.titles().map(|title| title.name.as_str()).collect::<Vec<_>>(), ["c2", "c1"]);
+        assert_eq!(scene.titles().map(|title| title.name.as_str()).collect::<Vec<_>>(), ["c2", "c3"]);
         let cut =
             scene.marks.iter().find_map(|mark| if let Mark::Cut(cut) = mark { Some(cut) } else { None });
         let lines = &cut.expect("a cut").lines;
@@ -246,17 +233,17 @@ pub(crate) fn no_outline_of_several_crosses_a_cell() -> Check {
 }
 
 #[test]
-fn the_seam_stays_inside_the_old_cluster_until_a_subcluster_has_left_it() {
+fn the_seam_stays_inside_the_old_cluster_until_it_parts() {
     let lesson = script("15-splitting-a-cluster");
     for size in STAGES {
-        // Only n1 has left c1.
-        let scene = still(&at_beat(&lesson, 14), &on_stage(size));
+        let scene = still(&at_beat(&lesson, 12), &on_stage(size));
         let old = scene.hulls().find(|hull| hull.cluster == ClusterId(1)).expect("c1");
         let lines: Vec<_> = scene.seams().flat_map(|seam| seam.lines.clone()).collect();
         let [(from, to)] = lines[..] else { panic!("{lines:?}") };
-        assert_eq!(scene.hulls().count(), 2);
         assert!([0.02, 0.5, 0.98].iter().all(|share| inside(&old.outline, from.towards(to, *share))));
-        assert_eq!(still(&at_beat(&lesson, 17), &on_stage(size)).seams().count(), 0);
+        assert_eq!(scene.keys().filter(|keys| !inside(&old.outline, keys.frame.centre())).count(), 2);
+        // Only n1 has left c1.
+        assert_eq!(still(&at_beat(&lesson, 14), &on_stage(size)).seams().count(), 0);
     }
 }
 

@@ -205,13 +205,11 @@ fn titles_stay_in_their_outlines_if_a_node_has_not_crossed() {
             stage.view.covered = Covered { corner: covered, top: 0.0 };
             let scene = at_size(&mut stage, size);
             let (hulls, titles): (Vec<_>, Vec<_>) = (scene.hulls().collect(), scene.titles().collect());
-            assert_eq!((hulls.len(), titles.len()), (3, 3), "{size:?}, n{down} is down");
+            assert_eq!((hulls.len(), titles.len()), (2, 2), "{size:?}, n{down} is down");
             for (hull, title) in hulls.into_iter().zip(titles) {
                 let (frame, room) = (Rect::around(&hull.outline), title.room());
                 assert_eq!(hull.cluster, title.cluster);
-                // On the smallest stage, the outline of one node is narrower than its title.
-                let slack = if size.1 < 400.0 { 2.0 * title.size } else { 0.0 };
-                assert!(frame.contains(&room, slack), "{size:?}, n{down} is down: {title:?} {frame:?}");
+                assert!(frame.contains(&room, 0.0), "{size:?}, n{down} is down: {title:?} {frame:?}");
             }
         }
     }

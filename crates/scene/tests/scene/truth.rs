@@ -196,7 +196,7 @@ fn a_copy_and_the_advice_to_ask_the_leader_have_labels() {
 #[test]
 fn labels_claim_only_what_has_happened() {
     let cases = [
-        ("12-one-at-a-time-and-joint.15", ">returning<", ">no data<"),
+        ("12-one-at-a-time-and-joint.15", ">joining<", ">no data<"),
         ("21-puzzle-the-lost-write.09", ">(none)<", ">nothing<"),
         ("merge-coordinator-dies-before-prepare.01", ">c1<", ">Merge?<"),
     ];

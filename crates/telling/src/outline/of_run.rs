@@ -4,6 +4,7 @@ use crate::data::Says;
 use crate::facts::{Facts, NodeFacts, Standing};
 use crate::harm::HarmedEntry;
 use crate::managing::Managing;
+use crate::membership::Membership;
 use crate::node_log::NodeLog;
 use crate::promise::Forbidden;
 use crate::words::environment::span;
@@ -41,7 +42,13 @@ impl Outline {
     pub fn of_run<'a>(world: &World, facts: &Facts<'a>, asked: &[&'a Key], stage: OnStage) -> Self {
         let OnStage { is_moving, shows_quorum } = stage;
         let harm = facts.harmed_entries();
-        let item = |id: NodeId| node(world, facts, asked, &harm, facts.node(id)?, is_moving);
+        let membership = facts.membership();
+        let item = |id: NodeId| {
+            let own = facts.node(id)?;
+            let mut item = node(world, facts, asked, &harm, own, is_moving)?;
+            item.details.extend(island(facts, own, &membership));
+            Some(item)
+        };
         let client = |mut says: Says| {
             if is_moving {
                 // A counter would change too fast to read.
@@ -110,6 +117,19 @@ fn node<'a>(
         details,
         disk: Some(Disk { cluster: node.cluster, epoch: node.at.epoch, progress }),
     })
+}
+
+/// What the island of a node says: it belongs somewhere else than it believes.
+fn island(facts: &Facts, node: &NodeFacts, membership: &Membership) -> Option<String> {
+    let own = node.cluster?;
+    match membership.get(&node.id) {
+        None => Some(t!("does not know that it is no longer a member").into()),
+        Some(&cluster) if cluster == own => None,
+        Some(&cluster) if facts.is_end_disputed(cluster) => {
+            Some(t!("believes that {cluster} has ended, but other nodes disagree", cluster))
+        }
+        Some(&cluster) => Some(t!("does not know yet that it belongs to {cluster}", cluster)),
+    }
 }
 
 /// What a node has, lacks and has lost of the keys that clients asked for.

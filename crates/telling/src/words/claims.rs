@@ -91,7 +91,8 @@ impl Claim {
                 )
             }
             Self::CarriedAcross { .. } => {
-                t!("It led the split, and stayed leader without an election.").into()
+                t!("It led the split, and stayed leader without an election. Each epoch starts at term 0.")
+                    .into()
             }
             Self::OtherLeader { node, at, is_powerless: true } => {
                 t!(

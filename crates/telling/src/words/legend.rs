@@ -47,6 +47,8 @@ pub enum Mark {
     Fold,
     Follows,
     Hull,
+    /// The ground below a node that is not in the cluster to which it belongs.
+    Island,
     /// The line along which a cluster will split.
     Proposed,
     /// What a new leader needs during a split.
@@ -65,6 +67,8 @@ pub enum Mark {
     Cut,
     /// A link that is cut in one direction.
     Severed,
+    /// A link that works, among many that are cut.
+    WorkingLink,
     Lost,
     Selected,
     Violated,
@@ -92,7 +96,7 @@ pub fn legend() -> Vec<Item> {
         title: messages::title(glyph),
         meaning: messages::meaning(glyph),
     });
-    nodes_and_logs().into_iter().chain(board()).chain(clusters_and_faults()).chain(messages).collect()
+    nodes_and_logs().into_iter().chain(board()).chain(clusters()).chain(faults()).chain(messages).collect()
 }
 
 fn item(mark: Mark, title: &'static str, meaning: &'static str) -> Item {
@@ -235,14 +239,21 @@ fn board() -> [Item; 5] {
     ]
 }
 
-fn clusters_and_faults() -> [Item; 16] {
+fn clusters() -> [Item; 11] {
     [
         item(Mark::Follows, t!("Follows"), t!("A thin line from a follower to its leader.")),
         item(
             Mark::Hull,
             t!("Cluster"),
             t!(
-                "An outline around the nodes that are in it now. A part without a majority is grey. Among several clusters, each has a title and a status."
+                "An outline around its members. It parts or joins when N is committed. It is dashed while none of its nodes knows about it. A part without a majority is grey."
+            ),
+        ),
+        item(
+            Mark::Island,
+            t!("Island"),
+            t!(
+                "This node believes that it is in the cluster of this colour. Usually, it has not yet learned of a split, a merge or its own removal."
             ),
         ),
         item(
@@ -297,12 +308,24 @@ fn clusters_and_faults() -> [Item; 16] {
             t!("Pulling"),
             t!("The node is waiting for the entries that it missed in an epoch that has ended."),
         ),
+    ]
+}
+
+fn faults() -> [Item; 7] {
+    [
         item(
             Mark::Cut,
             t!("Partition"),
             t!("A red zigzag line, or a dashed red border around nodes. No message can cross it."),
         ),
         item(Mark::Severed, t!("Cut link"), t!("Messages in the direction of the arrow are lost.")),
+        item(
+            Mark::WorkingLink,
+            t!("Working link"),
+            t!(
+                "A thick line. If at least half of a cluster’s links are cut, the picture shows those that still work."
+            ),
+        ),
         item(Mark::Lost, t!("Lost message"), t!("It breaks apart and fades at the point where it was lost.")),
         item(
             Mark::Selected,

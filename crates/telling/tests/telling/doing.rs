@@ -11,7 +11,7 @@ use crate::run::{Run, leader, split_into_thirds, three_clusters};
 /// What c2, c3 and c4 do.
 fn texts(run: &Run) -> [String; 3] {
     let facts = Facts::of(&run.world);
-    [2, 3, 4].map(|id| Doing::of(&facts, facts.cluster(ClusterId(id)).unwrap()).texts().remove(0))
+    [2, 3, 4].map(|id| Doing::of(&facts, ClusterId(id)).texts().remove(0))
 }
 
 #[test]

@@ -16,8 +16,11 @@ use crate::view::{Labels, View};
 
 use super::cut::Division;
 use super::labels::Placer;
+use super::links::Links;
 use super::space::Space;
-use super::{all_lines, ballots, bridge, flights, hulls, nodes, regions, titles, traces, you};
+use super::{
+    all_lines, ballots, bridge, flights, hulls, islands, nodes, obstacles, regions, titles, traces, you,
+};
 
 use arrows::Ways;
 
@@ -38,6 +41,7 @@ pub(super) fn picture(
     hulls::hulls(subject, view, motion, division.as_ref(), &mut scene);
     let after_hulls = scene.marks.len();
     plain_nodes(subject, view, motion, &mut scene);
+    let islands = islands::islands(subject, motion, &mut scene);
     let messages = subject.messages.iter().filter(|message| decision.messages.contains(&message.id));
     flights::only(messages.collect(), subject, &View { labels: Labels::Few, ..*view }, motion, &mut scene);
     scene.sink_messages();
@@ -45,6 +49,8 @@ pub(super) fn picture(
 
     let mut placer = Placer::default();
     titles::titles(subject, view, motion, &mut placer);
+    let links = Links::of(subject, motion.seen());
+    links.explain(&mut placer);
     bridge::bridges(subject, motion.seen(), &mut placer);
     regions::names(subject, motion, &mut placer);
     if subject.elections.iter().any(|election| tags::count_of(election, you).is_none()) {
@@ -55,12 +61,13 @@ pub(super) fn picture(
     let mut space = Space::around(&scene, &[], view, motion);
     placer.place(&mut space, &mut scene);
 
-    let mut lines = all_lines(subject, motion, division.as_ref(), Vec::new(), &scene);
+    obstacles::pass(view, &mut scene);
+    let mut lines = all_lines(subject, motion, division.as_ref(), &links, Vec::new(), &scene);
     if is_veiled && !decision.is_splitting {
         lines.retain(|line| !matches!(line, Mark::Seam(_)));
     }
     lines.extend(arrows.into_iter().map(|arrow| Mark::You(YouMark::Arrow(arrow))));
-    scene.marks.splice(after_hulls..after_hulls, lines);
+    scene.marks.splice(after_hulls..after_hulls, islands.into_iter().chain(lines));
     motion.show_changes(subject.now_us, view, dt_s, &mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene

@@ -22,20 +22,23 @@ pub(super) fn tags(subject: &Subject, you: NodeId, decision: &Decision, scene: &
         Some(Tag { node: node.id, frame, text, size, look })
     };
     let mut tags: Vec<Tag> = scene.nodes().filter_map(tag).collect();
-    push_apart(&mut tags);
+    push_apart(&mut tags, scene.width);
     scene.marks.extend(tags.into_iter().map(|tag| Mark::You(YouMark::Tag(tag))));
 }
 
-/// A tag can be wider than its node, and reach that of a neighbour.
-fn push_apart(tags: &mut [Tag]) {
+/// A tag can be wider than its node, and reach that of a neighbour. A tag at the edge of the stage stays there.
+fn push_apart(tags: &mut [Tag], stage_width: f32) {
     const GAP: f32 = 6.0;
     tags.order_by(|a, b| a.frame.centre().x.total_cmp(&b.frame.centre().x));
     for right in 0..tags.len() {
         for left in 0..right {
             if tags[left].frame.grown(GAP).overlaps(&tags[right].frame) {
-                let half = (tags[left].frame.right() + GAP - tags[right].frame.x) / 2.0;
-                tags[left].frame.x -= half;
-                tags[right].frame.x += half;
+                let overlap = tags[left].frame.right() + GAP - tags[right].frame.x;
+                let free_at_left = tags[left].frame.x - 1.0;
+                let free_at_right = stage_width - 1.0 - tags[right].frame.right();
+                let to_right = limited(overlap / 2.0, overlap - free_at_left, free_at_right);
+                tags[left].frame.x -= (overlap - to_right).min(free_at_left);
+                tags[right].frame.x += to_right;
             }
         }
     }

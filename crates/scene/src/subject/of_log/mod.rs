@@ -67,7 +67,7 @@ impl<'a> LogSource<'a> {
         };
         Subject {
             nodes: self.states().map(|(node, state)| self.node(node, state)).collect(),
-            clusters: groups.iter().map(|group| self.cluster(group.resident)).collect(),
+            clusters: groups.iter().map(|group| self.cluster(group.nodes.cluster)).collect(),
             groups,
             clients: clients::all(&self.moment),
             elections: elections::all(self),
@@ -104,7 +104,6 @@ impl<'a> LogSource<'a> {
         }
         let group = |(cluster, nodes)| Group {
             nodes: NodeGroup::of(cluster, nodes),
-            resident: cluster,
             is_future: false,
             proposed: None,
             keys: None,

@@ -4,6 +4,7 @@ use recraft_protocol::config::Stage;
 use recraft_protocol::types::ClusterId;
 use recraft_telling::account::yes_votes;
 use recraft_telling::doing::{has_agreed_to_split, has_promised};
+use recraft_telling::membership::Membership;
 use recraft_telling::waiting::waiting_for;
 
 use crate::facts::{ClusterFacts, Facts};
@@ -19,11 +20,8 @@ pub(super) fn all(facts: &Facts, view: &View) -> Vec<Cluster> {
 
 /// What is known of any cluster, even before it exists and after it has ended.
 fn named(facts: &Facts, id: ClusterId) -> Cluster {
-    let record = facts.lineage.get(id);
-    let merged = record.filter(|record| record.parents.len() > 1);
     Cluster {
-        epoch: record.map(|record| record.epoch),
-        merged_from: merged.map(|record| record.parents.clone()).unwrap_or_default(),
+        epoch: facts.lineage.get(id).map(|record| record.epoch),
         ..Cluster::named(id, id.to_string(), facts.hue(id))
     }
 }
@@ -42,6 +40,17 @@ fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
         waiting: if has_rings && view.captions { waiting_for(facts.world, id) } else { None },
         ..named(facts, id)
     }
+}
+
+/// Whether all members have entered one merged cluster, and a leader has committed an entry there. No crash undoes this.
+pub(super) fn is_merge_settled(facts: &Facts, membership: &Membership) -> bool {
+    let Some(&cluster) = membership.values().next() else { return false };
+    let is_merged = facts.lineage.get(cluster).is_some_and(|record| record.parents.len() > 1);
+    let mut members = membership.keys().filter_map(|id| facts.node(*id));
+    // The first entry of a merged cluster is committed from the start.
+    is_merged
+        && facts.committed_up_to(cluster) > 1
+        && members.all(|node| node.cluster.is_none_or(|own| own == cluster))
 }
 
 /// The merges that are not complete. They come from the configurations, which survive crashes. So a merge stays until there

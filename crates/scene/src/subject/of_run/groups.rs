@@ -1,78 +1,40 @@
 //! Decides which nodes stand together.
 //!
 //! First the nodes sort themselves, and then the clusters part. So the nodes of each subcluster stand together
-//! as soon as the cluster plans the split. A merge is the opposite: every node stays where it is. The outlines do not
-//! depend on the groups, but on the cluster in which each node is now.
+//! as soon as the cluster plans the split. A merge is the opposite: every node stays where it is.
 
-use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{Configuration, SplitPlan, Stage, SubCluster};
 use recraft_protocol::keys::KeyRanges;
+use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_telling::membership::Membership;
 
-use crate::facts::{ClusterFacts, Facts, NodeFacts};
+use crate::facts::{ClusterFacts, Facts};
 use crate::layout::{Block, NodeGroup};
 use crate::order::Order;
 use crate::subject::Group;
 
 /// The groups of all clusters, in the order of their keys.
-pub(super) fn all<'a>(facts: &Facts) -> Vec<Group<'a>> {
+pub(super) fn all<'a>(facts: &Facts, membership: &Membership) -> Vec<Group<'a>> {
     let group = |nodes: NodeGroup| Group {
-        resident: resident(facts, &nodes),
-        is_future: facts.proposal.is_none() && facts.lineage.get(nodes.cluster).is_none(),
+        is_future: facts.proposal.is_none() && nodes.cluster != nodes.shell,
         proposed: facts.proposal.and_then(|proposal| proposal.part(nodes.cluster)),
         keys: Some(ranges(facts, &nodes)),
         service: None,
         nodes,
     };
-    node_groups(facts).into_iter().map(group).collect()
+    node_groups(facts, membership).into_iter().map(group).collect()
 }
 
-/// The cluster with which a node is drawn: the one to which it moves next. Clusters that merge stay separate
-/// until most of their nodes have left them.
-fn home(facts: &Facts, node: &NodeFacts) -> Option<ClusterId> {
-    let own = facts.seat(node)?;
-    let came_from = |parent: &&ClusterId| node.disk.passed.contains_key(*parent);
-    let first = match facts.lineage.get(own).filter(|record| !has_joined(facts, record)) {
-        Some(record) => *record.parents.iter().find(came_from).or(record.parents.first())?,
-        None => own,
-    };
-    let next = |&from: &ClusterId| {
-        let heir = facts.lineage.children(from).find(|heir| heir.members.contains(node.id));
-        // A merge can leave a node out. Until the node knows this, it stays where it is.
-        let merged = || facts.lineage.children(from).find(|heir| heir.parents.len() > 1);
-        heir.or_else(merged).filter(|heir| has_joined(facts, heir)).map(|heir| heir.cluster)
-    };
-    std::iter::successors(Some(first), next).last()
-}
-
-/// Whether most running nodes of each parent have left it. Clusters that did not come from a merge have always
-/// joined.
-fn has_joined(facts: &Facts, record: &ClusterRecord) -> bool {
-    let left = |parent: &ClusterId| {
-        let running = |node: &&NodeFacts| node.node.is_some() && node.cluster == Some(*parent);
-        let members = facts.lineage.get(*parent).map_or(0, |parent| parent.members.len());
-        2 * facts.nodes.iter().filter(running).count() <= members
-    };
-    record.parents.len() < 2 || record.parents.iter().all(left)
-}
-
-fn node_groups(facts: &Facts) -> Vec<NodeGroup> {
-    let mut all: Vec<(ClusterId, NodeSet)> = Vec::new();
-    for node in &facts.nodes {
-        let Some(home) = home(facts, node) else { continue };
-        match all.iter_mut().find(|(cluster, _)| *cluster == home) {
-            Some((_, nodes)) => _ = nodes.insert(node.id),
-            None => all.push((home, NodeSet::from_iter([node.id]))),
-        }
+fn node_groups(facts: &Facts, membership: &Membership) -> Vec<NodeGroup> {
+    let mut members: Table<ClusterId, NodeSet> = Table::new();
+    for (node, cluster) in membership.iter() {
+        members.or_default(*cluster).insert(*node);
     }
-    let mut groups: Vec<(Place, NodeGroup)> =
-        all.into_iter().flat_map(|(cluster, nodes)| parts(facts, cluster, &nodes)).collect();
-    groups.order_by(|a, b| a.0.cmp(&b.0));
-    groups.into_iter().map(|(_, group)| group).collect()
+    let mut clusters: Vec<(ClusterId, NodeSet)> = members.into_iter().collect();
+    clusters.sort_by_cached_key(|(cluster, _)| first_key(&owned_ranges(facts, *cluster)));
+    clusters.iter().flat_map(|(cluster, nodes)| parts(facts, *cluster, nodes)).collect()
 }
-
-/// The place of a group in the order of the keys: its first key, and its number.
-type Place = (Option<String>, ClusterId);
 
 fn first_key(ranges: &KeyRanges) -> Option<String> {
     ranges.ranges().first().map(|range| range.start.clone())
@@ -97,37 +59,38 @@ pub(crate) fn split_plan<'a>(facts: &Facts<'a>, cluster: &ClusterFacts<'a>) -> O
 
 /// The keys of a cluster, or of a future one.
 fn ranges(facts: &Facts, group: &NodeGroup) -> KeyRanges {
-    let planned = || {
-        let plan = split_plan(facts, facts.cluster(group.shell)?)?;
-        plan.subs.iter().find(|sub| sub.cluster == group.cluster).map(|sub| sub.ranges.clone())
-    };
-    let own = facts.cluster(group.cluster).map(|cluster| cluster.configuration.ranges.clone());
-    let born = || Some(facts.lineage.get(group.cluster)?.ranges.clone());
-    own.or_else(born).or_else(planned).unwrap_or_default()
+    let plan = facts.cluster(group.shell).and_then(|cluster| split_plan(facts, cluster));
+    match plan.and_then(|plan| plan.subs.iter().find(|sub| sub.cluster == group.cluster)) {
+        Some(sub) => sub.ranges.clone(),
+        None => owned_ranges(facts, group.cluster),
+    }
+}
+
+/// The keys of a cluster. In a merge, each old cluster keeps its keys until it has ended.
+fn owned_ranges(facts: &Facts, cluster: ClusterId) -> KeyRanges {
+    let Some(record) = facts.lineage.get(cluster) else { return KeyRanges::default() };
+    if record.parents.iter().all(|parent| facts.lineage.has_ended(*parent)) {
+        return record.ranges.clone();
+    }
+    let parents = record.parents.iter().filter_map(|parent| facts.lineage.get(*parent));
+    let ended = parents.filter(|parent| parent.ended_us.is_some());
+    KeyRanges::of(ended.flat_map(|parent| parent.ranges.ranges().iter().cloned()))
 }
 
 /// The groups of a cluster: one, or one for each subcluster of a planned split.
-fn parts(facts: &Facts, cluster: ClusterId, nodes: &NodeSet) -> Vec<(Place, NodeGroup)> {
-    let config = facts.cluster(cluster).map(|cluster| cluster.configuration);
-    let ranges = config.map(|config| &config.ranges).or_else(|| Some(&facts.lineage.get(cluster)?.ranges));
-    let own = ranges.and_then(first_key);
-    let splits = facts.cluster(cluster).and_then(|cluster| split_plan(facts, cluster));
-    match splits {
-        Some(plan) => {
-            let everyone: NodeSet = plan.subs.iter().flat_map(|sub| sub.members.iter()).collect();
-            let blocks = dealt(nodes, &plan.subs.iter().map(|sub| sub.members.clone()).collect::<Vec<_>>());
-            let part = |(sub, nodes): (&SubCluster, Vec<NodeId>)| {
-                let key = first_key(&sub.ranges);
-                let blocks = vec![block_after_split(facts, cluster, nodes, &everyone)];
-                ((key, sub.cluster), NodeGroup { cluster: sub.cluster, blocks, shell: cluster })
-            };
-            plan.subs.iter().zip(blocks).map(part).filter(|(_, group)| group.len() > 0).collect()
-        }
-        None => {
-            let blocks = blocks(facts, cluster, nodes);
-            vec![((own, cluster), NodeGroup { cluster, blocks, shell: cluster })]
-        }
-    }
+fn parts(facts: &Facts, cluster: ClusterId, nodes: &NodeSet) -> Vec<NodeGroup> {
+    let Some(plan) = facts.cluster(cluster).and_then(|cluster| split_plan(facts, cluster)) else {
+        return vec![NodeGroup { cluster, blocks: blocks(facts, cluster, nodes), shell: cluster }];
+    };
+    let mut subs: Vec<&SubCluster> = plan.subs.iter().collect();
+    subs.order_by_key(|sub| (first_key(&sub.ranges), sub.cluster));
+    let members: Vec<NodeSet> = subs.iter().map(|sub| sub.members.clone()).collect();
+    let everyone: NodeSet = members.iter().flat_map(NodeSet::iter).collect();
+    let part = |(sub, nodes): (&SubCluster, Vec<NodeId>)| {
+        let blocks = vec![block_after_split(facts, cluster, nodes, &everyone)];
+        NodeGroup { cluster: sub.cluster, blocks, shell: cluster }
+    };
+    subs.into_iter().zip(dealt(nodes, &members)).map(part).filter(|group| group.len() > 0).collect()
 }
 
 /// The blocks of a cluster. They depend only on its lineage, so no node moves when clusters merge.
@@ -160,9 +123,14 @@ fn origins(facts: &Facts, cluster: ClusterId) -> Vec<(ClusterId, NodeSet)> {
 
 /// Divides nodes into these sets. Nodes that joined later go to the smallest set.
 fn dealt(nodes: &NodeSet, sets: &[NodeSet]) -> Vec<Vec<NodeId>> {
-    let mut dealt: Vec<NodeSet> = sets.iter().map(|set| set.intersection(nodes)).collect();
-    let known: NodeSet = sets.iter().flat_map(NodeSet::iter).collect();
-    for node in nodes.without(&known).iter() {
+    let mut dealt: Vec<NodeSet> = Vec::new();
+    let mut rest = nodes.clone();
+    for set in sets {
+        // A node that has moved from one cluster to another can be in two sets.
+        dealt.push(set.intersection(&rest));
+        rest = rest.without(set);
+    }
+    for node in rest.iter() {
         if let Some(smallest) = dealt.iter_mut().min_by_key(|set| set.len()) {
             smallest.insert(node);
         }
@@ -172,25 +140,13 @@ fn dealt(nodes: &NodeSet, sets: &[NodeSet]) -> Vec<Vec<NodeId>> {
 
 /// Whether the nodes of a cluster stood in a ring before it split. This is so if there was no other cluster.
 fn is_ring(facts: &Facts, cluster: ClusterId) -> bool {
-    let roots = || facts.lineage.iter().filter(|record| record.parents.is_empty());
-    roots().count() == 1 && roots().all(|root| root.cluster == cluster)
+    let mut roots = facts.lineage.iter().filter(|record| record.parents.is_empty());
+    let owns_all_keys =
+        facts.lineage.get(cluster).is_some_and(|record| record.ranges == KeyRanges::everything());
+    owns_all_keys || roots.all(|root| root.cluster == cluster)
 }
 
 /// A block of nodes. If they stood in the ring of `everyone` before `old` split, it remembers their places.
 fn block_after_split(facts: &Facts, old: ClusterId, nodes: Vec<NodeId>, everyone: &NodeSet) -> Block {
     if is_ring(facts, old) { Block::from_ring(nodes, everyone) } else { Block::of(nodes) }
-}
-
-/// The cluster in which most of these nodes are now. If there are two, it is the older one.
-fn resident(facts: &Facts, group: &NodeGroup) -> ClusterId {
-    let mut counts: Vec<(ClusterId, usize)> = Vec::new();
-    for cluster in group.nodes().filter_map(|node| facts.node(node)?.cluster) {
-        match counts.iter_mut().find(|(id, _)| *id == cluster) {
-            Some((_, count)) => *count += 1,
-            None => counts.push((cluster, 1)),
-        }
-    }
-    let most = counts.iter().map(|(_, count)| *count).max();
-    let largest = counts.iter().filter(|(_, count)| Some(*count) == most).map(|(id, _)| *id).min();
-    largest.unwrap_or(group.cluster)
 }

@@ -18,6 +18,7 @@ use recraft_sim::world::World;
 use recraft_telling::doing::Doing;
 use recraft_telling::harm::HarmedEntry;
 use recraft_telling::managing::Managing;
+use recraft_telling::membership::Membership;
 use recraft_telling::promise::Forbidden;
 use recraft_telling::words::quorum;
 use recraft_telling::words::settings::missing_rule;
@@ -45,16 +46,19 @@ pub(crate) struct RunSource<'a> {
     /// `None` unless the picture shows only what one node knows.
     knowledge: Option<Knowledge<'a>>,
     cue: &'a Cue,
+    membership: Membership,
 }
 
 impl<'a> RunSource<'a> {
-    /// `chosen_key` is a key that the reader follows although no client has asked for it.
+    /// `chosen_key` is a key that the reader follows although no client has asked for it. `seen` has the outlines of the
+    /// previous frame. If they are true, a reader who is a node keeps them.
     pub(crate) fn new(
         world: &'a World,
         proposal: Option<&'a Proposal>,
         view: &'a View,
         cue: &'a Cue,
         chosen_key: Option<&str>,
+        seen: &Membership,
     ) -> Self {
         let mut facts = Facts::with(world, proposal);
         if let Some(you) = view.you.filter(|_| view.board.is_none()) {
@@ -66,11 +70,19 @@ impl<'a> RunSource<'a> {
         if let Some(told) = view.told {
             facts.tell(told);
         }
-        Self { world, view, facts, knowledge: Knowledge::of(world, view), cue }
+        let knowledge = Knowledge::of(world, view);
+        let mut membership = facts.membership();
+        let has_seen_truth = membership == *seen;
+        if let Some(knowledge) = &knowledge
+            && !has_seen_truth
+        {
+            veil::apply_belief(&mut membership, &facts, knowledge.me());
+        }
+        Self { world, view, facts, knowledge, cue, membership }
     }
 
     pub(crate) fn subject(&self) -> Subject<'_> {
-        let Self { world, view, facts, knowledge, cue } = self;
+        let Self { world, view, facts, knowledge, cue, membership } = self;
         let mut mistakes = world.settings().mistakes;
         let are_rules_on = mistakes.is_empty();
         if are_rules_on && let Some(your_move) = &cue.your_move {
@@ -78,10 +90,11 @@ impl<'a> RunSource<'a> {
         }
         let mut subject = Subject {
             now_us: facts.now_us,
-            nodes: nodes::all(facts, cue),
+            nodes: nodes::all(facts, membership, cue),
             names: facts.names,
             clusters: clusters::all(facts, view),
-            groups: groups::all(facts),
+            groups: groups::all(facts, membership),
+            is_merge_settled: clusters::is_merge_settled(facts, membership),
             is_titled: facts.is_titled(),
             knows_keys: true,
             shows_data: !facts.asked.is_empty(),
@@ -91,6 +104,7 @@ impl<'a> RunSource<'a> {
             messages: messages::all(facts, view, cue),
             partition: facts.partition,
             cut_links: facts.cut_links.clone(),
+            knows_all_cuts: true,
             elections: elections::all(facts, view),
             merges: clusters::merges(facts),
             forbidden: Forbidden::of(world),
@@ -118,7 +132,9 @@ impl<'a> RunSource<'a> {
         // To find out what a cluster does takes long, and only the rings show it.
         if subject.board.is_none() && subject.has_titles() && !view.asks {
             for cluster in &mut subject.clusters {
-                cluster.doing = facts.cluster(cluster.id).map(|own| Doing::of(facts, own));
+                if subject.groups.iter().any(|group| group.nodes.shell == cluster.id) {
+                    cluster.doing = Some(Doing::of(facts, cluster.id));
+                }
             }
         }
         if cue.shows_quorum() {

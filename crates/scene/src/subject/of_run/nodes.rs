@@ -8,6 +8,7 @@ use recraft_protocol::node as protocol;
 use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_telling::data::Held;
+use recraft_telling::membership::Membership;
 
 use crate::face::CellFace;
 use crate::facts::{Facts, NodeFacts, Standing};
@@ -15,12 +16,18 @@ use crate::short_names::ShortNames;
 use crate::subject::{Entry, Log, Node, Origin, Role};
 use crate::thing::{Presence, Thing};
 
-pub(super) fn all<'a>(facts: &'a Facts<'a>, cue: &Cue) -> Vec<Node<'a>> {
+pub(super) fn all<'a>(facts: &'a Facts<'a>, membership: &Membership, cue: &Cue) -> Vec<Node<'a>> {
     let names = ShortNames::usual(facts.names);
-    facts.nodes.iter().map(|one| node(facts, one, &names, cue)).collect()
+    facts.nodes.iter().map(|one| node(facts, one, membership, &names, cue)).collect()
 }
 
-fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames, cue: &Cue) -> Node<'a> {
+fn node<'a>(
+    facts: &'a Facts<'a>,
+    node: &'a NodeFacts<'a>,
+    membership: &Membership,
+    names: &ShortNames,
+    cue: &Cue,
+) -> Node<'a> {
     let held = facts.held(node, &facts.asked);
     let mut things: Vec<Thing> =
         held.iter().map(|(key, held)| Thing::held(facts.requests, key, held)).collect();
@@ -40,7 +47,7 @@ fn node<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>, names: &ShortNames, c
         name: names.of(node.id),
         role: role(node),
         cluster: node.cluster,
-        member_of: facts.seat(node),
+        member_of: membership.get(&node.id).copied(),
         epoch: node.at.epoch,
         term: Some(node.at.term.into()),
         follows: follows(facts, node),

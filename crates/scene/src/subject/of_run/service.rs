@@ -14,7 +14,7 @@ const KEYS_MAX: usize = 8;
 
 pub(super) fn add_to<'a>(groups: &mut [Group<'a>], facts: &'a Facts<'a>, view: &View) {
     for group in groups {
-        let cluster = speaks_for(facts, group);
+        let cluster = group.nodes.shell;
         let is_served = group.proposed.is_none() && is_served(facts, cluster, view);
         let mut service = Service { cluster, is_served, values: Vec::new(), stored: 0 };
         if let Some(ranges) = &group.keys {
@@ -22,14 +22,6 @@ pub(super) fn add_to<'a>(groups: &mut [Group<'a>], facts: &'a Facts<'a>, view: &
         }
         group.service = Some(service);
     }
-}
-
-/// The cluster that is responsible for the keys of a group. A leader serves its clients as soon as it is in its new cluster, even if the
-/// others are still in the old one.
-fn speaks_for(facts: &Facts, group: &Group) -> ClusterId {
-    let own = group.nodes.cluster;
-    let has_leader = facts.cluster(own).is_some_and(|cluster| cluster.leader.is_some());
-    if has_leader { own } else { group.resident }
 }
 
 /// Whether a cluster answers the requests for its keys.
@@ -40,9 +32,13 @@ fn is_served(facts: &Facts, cluster: ClusterId, view: &View) -> bool {
     can_commit && !cluster.configuration.is_leaving()
 }
 
-/// A future cluster has the data of the old one.
+/// A cluster that no node has entered has the data of the one in which its nodes still are.
 fn owner_of_data(facts: &Facts, group: &Group) -> ClusterId {
-    if facts.cluster(group.nodes.cluster).is_some() { group.nodes.cluster } else { group.nodes.shell }
+    let own = group.nodes.shell;
+    if facts.cluster(own).is_some() {
+        return own;
+    }
+    group.nodes.nodes().find_map(|node| facts.node(node)?.cluster).unwrap_or(own)
 }
 
 /// Adds the keys in these ranges, as the best informed node of a cluster has them.

@@ -4,16 +4,26 @@ use recraft_protocol::config::Stage;
 use recraft_protocol::node as protocol;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_telling::data::Held;
+use recraft_telling::membership::Membership;
 
 use crate::facts::Facts;
 use crate::subject::{Merge, MergePhase, Node, Role, Subject};
 use crate::thing::Thing;
 
+/// Moves each node into the cluster in which the reader's node believes it to be.
+pub(super) fn apply_belief(membership: &mut Membership, facts: &Facts, me: &protocol::Node) {
+    for node in &facts.nodes {
+        if let Some(cluster) = known_cluster(me, node.id) {
+            membership.insert(node.id, cluster);
+        }
+    }
+}
+
 /// The nodes in `told` stay as they are.
 pub(super) fn draw_over(subject: &mut Subject, facts: &Facts, me: &protocol::Node, told: &NodeSet) {
     for node in &mut subject.nodes {
         if node.id != me.id() && !told.contains(node.id) {
-            *node = as_known(node, facts, me);
+            *node = as_known(node, facts);
         }
         // Only someone outside the nodes can know this, even of the reader's own node.
         node.is_alarmed = false;
@@ -23,11 +33,6 @@ pub(super) fn draw_over(subject: &mut Subject, facts: &Facts, me: &protocol::Nod
         cluster.doing = None;
         cluster.quorum.clear();
         cluster.can_forget_split = true;
-    }
-    for group in &mut subject.groups {
-        if let Some(cluster) = group.nodes.nodes().find_map(|node| known_cluster(me, node)) {
-            group.resident = cluster;
-        }
     }
     subject.cut_links.clear();
     subject.merges = known_merges(me);
@@ -41,12 +46,11 @@ pub(super) fn show_as_candidate(subject: &mut Subject, candidate: NodeId) {
     }
 }
 
-/// Another node is a member of the cluster in which the reader's node believes it to be. It keeps the saved data of this cluster:
+/// Another node looks like a plain member of the cluster around it. It keeps the saved data of this cluster:
 /// an empty node would seem to have lost it. And it stays down, or it would seem to have restarted. Neither decides an answer.
-fn as_known<'a>(node: &Node, facts: &Facts, me: &protocol::Node) -> Node<'a> {
+fn as_known<'a>(node: &Node, facts: &Facts) -> Node<'a> {
     let unknown = Node::named(node.id, node.name.clone());
-    let Some(seat) = node.member_of else { return Node { role: Role::Spare, ..unknown } };
-    let cluster = known_cluster(me, node.id).unwrap_or(seat);
+    let Some(cluster) = node.member_of else { return Node { role: Role::Spare, ..unknown } };
     let mut things = Vec::new();
     for (key, held) in facts.node(node.id).map(|own| facts.held(own, &facts.asked)).unwrap_or_default() {
         let is_own = facts.lineage.get(cluster).is_some_and(|record| record.ranges.contains(key));

@@ -1,0 +1,105 @@
+//! Draws an island below each node that does not know where it belongs. It has the colour of the node's old cluster, and its epoch
+//! if there is room.
+
+use recraft_words::t;
+
+use crate::geometry::{Rect, pt};
+use crate::layout::{ISLAND_LABEL, LEAST_LETTERS, Reach};
+use crate::motion::Motion;
+use crate::palette::{Ink, Tone};
+use crate::scene::{Face, Island, Mark, NodeMark, Scene, Words};
+use crate::subject::{Node, Subject};
+
+/// The distance between an island's edge and what stands on it, in radii.
+const SHORE: f32 = 0.26;
+/// The least distance between an island and the edge of its room, in pixels.
+const CLEAR: f32 = 2.0;
+
+/// Returns the islands, which belong behind the lines, and adds their labels to the scene. It must have its nodes and logs.
+pub(super) fn islands(subject: &Subject, motion: &Motion, scene: &mut Scene) -> Vec<Mark> {
+    let mut islands = Vec::new();
+    let mut labels = Vec::new();
+    for node in &subject.nodes {
+        let Some((cluster, size)) = motion.island_of(node.id) else { continue };
+        let Some(mark) = scene.node(node.id) else { continue };
+        let hue = subject.hue(cluster);
+        let mut frame = Rect::square(mark.at, (1.0 + SHORE) * mark.radius);
+        let mut corner = None;
+        if let Some(room) = room_of(node, mark, motion) {
+            frame = with_log(frame, mark, scene);
+            let epoch = subject.epoch(cluster).unwrap_or(node.epoch);
+            let ink = if scene.light.node_steps_back(node.id) {
+                Ink::Muted
+            } else {
+                Ink::cluster(hue, 2, Tone::Word)
+            };
+            let epoch = t!("epoch {epoch}", epoch);
+            let words = |text: String| Words { bold: true, ..Words::new(text, mark.at, LEAST_LETTERS, ink) };
+            let full = words(format!("{} \u{b7} {epoch}", subject.name(cluster)));
+            let words = if full.bounds().w <= 2.0 * mark.radius { full } else { words(epoch) };
+            if let Some(label) = placed(&words, mark, frame, room, subject) {
+                frame = frame.joined(&label.bounds().grown(2.0 * CLEAR));
+                // A node that has just crossed is no longer in this epoch.
+                if node.island().is_some() {
+                    labels.push(Mark::Words(label));
+                }
+            }
+            frame = Rect::around(&frame.corners().map(|at| room.nearest(at)));
+            corner = Some(0.5 * mark.radius);
+        }
+        islands.push(Mark::Island(Island {
+            node: node.id,
+            cluster,
+            frame: shrunk(frame, mark, size),
+            corner,
+            hue,
+        }));
+    }
+    scene.marks.extend(labels);
+    islands
+}
+
+/// The area that an island may take: the tile of its node, inside the outline and below the title. Only nodes in columns have one.
+fn room_of(node: &Node, mark: &NodeMark, motion: &Motion) -> Option<Rect> {
+    let places = motion.seen();
+    let home = motion.home_of(node.id)?;
+    let outline = places.outline(node.member_of?)?.frame;
+    let block = places.blocks.iter().find(|block| block.holds(home))?;
+    let tile = places.tiles.iter().find(|tile| tile.holds(home))?;
+    let title = if block.y < outline.y + 1.0 { places.title_band - 2.0 * CLEAR } else { 0.0 };
+    let field = Rect { y: block.y + title, h: block.h - title, ..*block }.grown(-CLEAR);
+    // The island travels with a node that glides.
+    let way = mark.at.minus(home);
+    Some(Rect::around(&tile.corners().map(|at| field.nearest(at).plus(way))).grown(-CLEAR))
+}
+
+fn with_log(mut frame: Rect, node: &NodeMark, scene: &Scene) -> Rect {
+    let log = scene.marks.iter().find(|mark| matches!(mark, Mark::Strip(strip) if strip.node == node.id));
+    for area in log.map(Mark::areas).unwrap_or_default() {
+        let half = (node.at.x - area.x).max(area.right() - node.at.x) + 3.0 * CLEAR;
+        frame = frame.joined(&Rect::new(node.at.x - half, area.y, 2.0 * half, area.h + CLEAR));
+    }
+    frame
+}
+
+/// The label above its node, or else below all that is in `frame`. `None` if it has no room.
+fn placed(label: &Words, node: &NodeMark, frame: Rect, room: Rect, subject: &Subject) -> Option<Words> {
+    let above = |radii: f32| node.at.y - radii * node.radius - ISLAND_LABEL / 2.0;
+    let mut heights = vec![above(Reach::FULL.up)];
+    let mut sides = subject.partition.into_iter().flatten();
+    let is_cut_off = sides.any(|side| side.contains(node.id) && 2 * side.len() <= subject.nodes.len());
+    // A crown, or the ring of a cut, needs the room right above the node.
+    if !matches!(node.face, Face::Leader { .. }) && !is_cut_off {
+        heights.push(above(1.06));
+    }
+    heights.push(frame.bottom() + ISLAND_LABEL / 2.0 - CLEAR);
+    let mut choices = heights.into_iter().map(|y| Words { at: pt(node.at.x, y), ..label.clone() });
+    choices.find(|label| label.bounds().w + 4.0 * CLEAR < room.w && room.contains(&label.bounds(), 0.0))
+}
+
+/// The frame of an island of which this share is left. At the end, its node hides it.
+fn shrunk(frame: Rect, node: &NodeMark, size: f32) -> Rect {
+    let [first, _, last, _] = frame.corners();
+    let [hidden_first, _, hidden_last, _] = Rect::square(node.at, 0.7 * node.radius).corners();
+    Rect::around(&[hidden_first.towards(first, size), hidden_last.towards(last, size)])
+}
