@@ -70,6 +70,58 @@ fn the_main_button_leads_from_the_first_screen_to_the_end_of_the_merge_on_a_phon
     });
 }
 
+/// Collects the faults of the layout at each step, just before the press that leaves it.
+const WATCH_LAYOUT: &str = "
+    window.faults = new Set();
+    window.steps = new Set();
+    addEventListener('click', () => {
+        const box = (selector) => document.querySelector(selector)?.getBoundingClientRect();
+        const [stage, words, button] = ['#stage', '.says', '#lesson-next'].map(box);
+        const text = document.querySelector('.says')?.textContent;
+        if (button && (button.bottom > innerHeight || button.right > innerWidth)) faults.add(`the button is cut: ${text}`);
+        if (!stage || !words) return;
+        steps.add(text);
+        if (stage.height < 260) faults.add(`the stage has ${stage.height} px: ${text}`);
+        if (words.top < stage.bottom - 1) faults.add(`the caption has scrolled away: ${text}`);
+        const isSummary = document.querySelector('.learnt');
+        if (!isSummary && words.bottom > box('.ways').top + 1) faults.add(`the caption is cut: ${text}`);
+    }, true);";
+
+/// `crates/scene/tests/scene/phones.rs` checks what the pictures show on a stage of this height.
+fn walk_the_path_on_short_phones(language: &str) {
+    in_each_browser_as(&without_motion(Size::PHONE), |page| {
+        for (width, height) in [(375, 553), (320, 568)] {
+            page.resize(Size { name: "short phone", width, height })?;
+            first_visit(page, &format!("scenario=chapter-1&lang={language}"))?;
+            page.script::<()>(WATCH_LAYOUT)?;
+            for _ in 1..=6 {
+                page.find("#lesson")?;
+                go_to_ending(page)?;
+                page.find("#lesson-next")?.click()?;
+            }
+            assert!(page.script::<String>("return document.documentElement.lang;")?.starts_with(language));
+            assert!(page.script::<usize>("return steps.size;")? > 120);
+            assert_eq!(page.script::<Vec<String>>("return [...faults];")?, [""; 0], "{width} × {height}");
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn the_whole_path_fits_short_phones_in_english() {
+    walk_the_path_on_short_phones("en");
+}
+
+#[test]
+fn the_whole_path_fits_short_phones_in_spanish() {
+    walk_the_path_on_short_phones("es");
+}
+
+#[test]
+fn the_whole_path_fits_short_phones_in_chinese() {
+    walk_the_path_on_short_phones("zh");
+}
+
 #[test]
 fn the_ending_and_the_map_keep_the_apple_that_the_reader_has_broken() {
     in_each_browser_as(&without_motion(Size::DESKTOP), |page| {
