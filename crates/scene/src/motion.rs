@@ -144,6 +144,7 @@ pub struct Motion {
     nodes: Table<NodeId, Glide>,
     hulls: Hulls,
     islands: Islands,
+    seen_membership: Membership,
     /// The index to which the logs of each cluster are scrolled.
     log_ends: Table<ClusterId, Spring>,
     clients: Table<Guest, Travel<2>>,
@@ -182,7 +183,7 @@ impl Motion {
 
     /// Lets `dt_s` seconds of real time pass, and moves everything towards its new place.
     pub(crate) fn advance(&mut self, world: &World, view: &View, cue: &Cue, dt_s: f32) {
-        let source = RunSource::new(world, None, view, cue, self.chosen_key(), self.membership());
+        let source = RunSource::new(world, None, view, cue, self.chosen_key(), self.seen_membership());
         self.advance_to(&source.subject(), view, dt_s);
     }
 
@@ -210,6 +211,10 @@ impl Motion {
         let resized = self.size != (view.width, view.height);
         let fades = view.reduced_motion && self.begun && !resized;
         let real = dt_s.clamp(0.0, LONGEST_STEP);
+        if view.you.is_none() {
+            self.seen_membership =
+                subject.nodes.iter().filter_map(|node| Some((node.id, node.member_of?))).collect();
+        }
         let mut plan = plan(subject, view);
         if self.keeps_columns(subject, view) {
             plan.is_reunited = false;
@@ -226,8 +231,7 @@ impl Motion {
             if have_new_places {
                 self.plan_routes();
             }
-            self.hulls
-                .aim_at(&self.places.outlines, have_new_places || self.nodes.values().any(Glide::is_moving));
+            self.hulls.aim_at(&self.places, have_new_places || self.nodes.values().any(Glide::is_moving));
             self.plan = plan;
             self.size = (view.width, view.height);
             self.covered = view.covered;
@@ -547,9 +551,9 @@ impl Motion {
         self.islands.of(node)
     }
 
-    /// In which outline each node stood in the latest frame.
-    pub(crate) const fn membership(&self) -> &Membership {
-        &self.plan.membership
+    /// The outline of each node in the latest frame in which the reader was not a node.
+    pub(crate) const fn seen_membership(&self) -> &Membership {
+        &self.seen_membership
     }
 
     /// The index to which the logs of a cluster are scrolled, counted after the [skipped ones](skipped_indexes).

@@ -214,6 +214,7 @@ impl Sampler {
             cluster: ClusterId(1),
             frame,
             corner: Some(0.2 * self.size),
+            selected: false,
             hue: self.hue,
         };
         vec![

@@ -118,6 +118,8 @@ pub struct Island {
     /// The radius of its corners. `None` if it is only a ring around the node.
     pub corner: Option<f32>,
     pub hue: u16,
+    /// Whether its cluster is selected.
+    pub selected: bool,
 }
 
 /// A soft edge around something that a caption names.

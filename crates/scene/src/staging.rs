@@ -1,5 +1,5 @@
 //! The one way from a step of a lesson to its picture. The page, films, strips, animations and stills all use it, so they agree on
-//! what a step shows and hides.
+//! what a step shows and hides. What the page saves or records starts from its own view.
 
 use recraft_history::lesson::{Beat, Cue, Layout, Lesson, MoveCue, Press, Says, Spot};
 use recraft_sim::world::World;

@@ -405,6 +405,7 @@ pub enum Note {
     Conflict,
     MissedEntries,
     MissedEpoch,
+    TermsRestart,
     TransferHoldsRequests,
     Held,
     Repetition,

@@ -105,7 +105,7 @@ impl Doing {
             }
             Self::VotesNo => all(&[t!("has voted no")]),
             Self::Collects => all(&[t!("collects its data")]),
-            Self::IsUnknown => all(&[t!("no node knows yet"), t!("not known yet")]),
+            Self::IsUnknown => all(&[t!("no node knows yet"), t!(in "status": "not known yet")]),
             Self::IsKnownToFew { entered, members } => {
                 vec![tn!(entered, "{count} of {members} knows", "{count} of {members} know", members)]
             }

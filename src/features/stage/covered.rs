@@ -9,7 +9,9 @@ use crate::page::Page;
 
 /// The style sheets hide some buttons on a stage that is narrower than this.
 const NARROW_PX: f32 = 640.0;
-/// They also hide these buttons on a stage that is lower than this.
+/// On a narrower stage than this, a column of buttons has no words.
+const WORDLESS_PX: f32 = 500.0;
+/// The style sheets also hide some buttons on a stage that is lower than this.
 const LOW_PX: f32 = 300.0;
 
 /// The sizes of the controls, which are larger for a finger than for a mouse.
@@ -71,6 +73,9 @@ fn toolbar(width: f32, height: f32, sizes: &Sizes, page: &Page) -> (f32, f32) {
     }
     let is_column = is_wide((width, height));
     if !page.places.panels && !page.session.has_lesson() {
+        if is_column && width < WORDLESS_PX {
+            return (sizes.toolbar_across, sizes.column_with_words.1);
+        }
         return if is_column { sizes.column_with_words } else { sizes.row_with_words };
     }
     let buttons = if width < NARROW_PX || height < LOW_PX { sizes.few_buttons } else { sizes.all_buttons };

@@ -81,9 +81,9 @@ const WATCH_LAYOUT: &str = "
         if (button && (button.bottom > innerHeight || button.right > innerWidth)) faults.add(`the button is cut: ${text}`);
         if (!stage || !words) return;
         steps.add(text);
-        if (stage.height < 260) faults.add(`the stage has ${stage.height} px: ${text}`);
-        if (words.top < stage.bottom - 1) faults.add(`the caption has scrolled away: ${text}`);
         const isSummary = document.querySelector('.learnt');
+        if (stage.height < (isSummary ? 190 : 260)) faults.add(`the stage has ${stage.height} px: ${text}`);
+        if (words.top < stage.bottom - 1) faults.add(`the caption has scrolled away: ${text}`);
         if (!isSummary && words.bottom > box('.ways').top + 1) faults.add(`the caption is cut: ${text}`);
     }, true);";
 

@@ -159,7 +159,8 @@ fn crowd(subject: &Subject, group: &Group, places: &Places) -> Option<Speaker> {
     let waiting: Vec<(ClientId, u64)> = silent.iter().filter_map(waits_long).collect();
     let speaker = |id, text, voice| Speaker { id, name: String::new(), says: vec![Part::Word(text)], voice };
     let Some(&(longest, since_us)) = waiting.iter().min_by_key(|(_, since_us)| *since_us) else {
-        return Some(speaker(silent.first()?.id, t!("more clients").to_owned(), Voice::Calm));
+        let text = if silent.len() < subject.all_clients.len() { t!("more clients") } else { t!("clients") };
+        return Some(speaker(silent.first()?.id, text.to_owned(), Voice::Calm));
     };
     let text = if subject.cue.is_sparing {
         tn!(waiting.len(), "{count} is waiting", "{count} are waiting")

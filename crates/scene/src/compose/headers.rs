@@ -53,6 +53,9 @@ impl Header<'_> {
     /// The room for a piece whose cluster has its subclusters in several rows. They share the line above the outline, because a
     /// second line would hide messages. A lesson shows keys only to say which half gets which, so there each half keeps its line.
     fn room_above_stack(&self, index: usize) -> Option<Rect> {
+        if self.groups[index].nodes.cluster == self.groups[index].nodes.shell {
+            return None;
+        }
         let is_sibling = |group: &Group| group.nodes.shell == self.groups[index].nodes.shell;
         let first = self.groups.iter().position(is_sibling)?;
         let last = self.groups.iter().rposition(is_sibling)?;

@@ -1,6 +1,7 @@
 //! Draws an island below each node that does not know where it belongs. It has the colour of the node's old cluster, and its epoch
 //! if there is room.
 
+use recraft_protocol::types::ClusterId;
 use recraft_words::t;
 
 use crate::geometry::{Rect, pt};
@@ -9,40 +10,50 @@ use crate::motion::Motion;
 use crate::palette::{Ink, Tone};
 use crate::scene::{Face, Island, Mark, NodeMark, Scene, Words};
 use crate::subject::{Node, Subject};
+use crate::view::{Target, View};
+
+use super::labels::{Placer, Rank};
 
 /// The distance between an island's edge and what stands on it, in radii.
 const SHORE: f32 = 0.26;
 /// The least distance between an island and the edge of its room, in pixels.
 const CLEAR: f32 = 2.0;
+/// Labels hang below so many islands at most. More would crowd the small stage that has no other room for them.
+const HANGING_MAX: usize = 2;
 
 /// Returns the islands, which belong behind the lines, and adds their labels to the scene. It must have its nodes and logs.
-pub(super) fn islands(subject: &Subject, motion: &Motion, scene: &mut Scene) -> Vec<Mark> {
+pub(super) fn islands(
+    subject: &Subject,
+    view: &View,
+    motion: &Motion,
+    scene: &mut Scene,
+    placer: &mut Placer,
+) -> Vec<Mark> {
     let mut islands = Vec::new();
     let mut labels = Vec::new();
+    let are_few = subject.nodes.iter().filter_map(Node::island).count() <= HANGING_MAX;
     for node in &subject.nodes {
         let Some((cluster, size)) = motion.island_of(node.id) else { continue };
         let Some(mark) = scene.node(node.id) else { continue };
-        let hue = subject.hue(cluster);
         let mut frame = Rect::square(mark.at, (1.0 + SHORE) * mark.radius);
         let mut corner = None;
-        if let Some(room) = room_of(node, mark, motion) {
+        if let Some(room) = room_of(mark, motion) {
+            // A node that has just crossed is no longer in this epoch.
+            let is_labelled = node.island().is_some();
+            let words = label(subject, cluster, node, mark, scene);
             frame = with_log(frame, mark, scene);
-            let epoch = subject.epoch(cluster).unwrap_or(node.epoch);
-            let ink = if scene.light.node_steps_back(node.id) {
-                Ink::Muted
-            } else {
-                Ink::cluster(hue, 2, Tone::Word)
-            };
-            let epoch = t!("epoch {epoch}", epoch);
-            let words = |text: String| Words { bold: true, ..Words::new(text, mark.at, LEAST_LETTERS, ink) };
-            let full = words(format!("{} \u{b7} {epoch}", subject.name(cluster)));
-            let words = if full.bounds().w <= 2.0 * mark.radius { full } else { words(epoch) };
             if let Some(label) = placed(&words, mark, frame, room, subject) {
                 frame = frame.joined(&label.bounds().grown(2.0 * CLEAR));
-                // A node that has just crossed is no longer in this epoch.
-                if node.island().is_some() {
+                if is_labelled {
                     labels.push(Mark::Words(label));
                 }
+            } else if is_labelled && are_few {
+                let below = |share: f32| pt(mark.at.x, frame.bottom() + share * ISLAND_LABEL);
+                placer.offer(
+                    Rank::Status,
+                    [0.35, 0.5]
+                        .map(|share| Mark::Words(Words { at: below(share), ground: true, ..words.clone() })),
+                );
             }
             frame = Rect::around(&frame.corners().map(|at| room.nearest(at)));
             corner = Some(0.5 * mark.radius);
@@ -52,18 +63,32 @@ pub(super) fn islands(subject: &Subject, motion: &Motion, scene: &mut Scene) -> 
             cluster,
             frame: shrunk(frame, mark, size),
             corner,
-            hue,
+            hue: subject.hue(cluster),
+            selected: view.selection == Some(Target::Cluster(cluster)),
         }));
     }
     scene.marks.extend(labels);
     islands
 }
 
+/// The epoch of an island. Beside a large node, it also has the name of its cluster.
+fn label(subject: &Subject, cluster: ClusterId, node: &Node, mark: &NodeMark, scene: &Scene) -> Words {
+    let ink = if scene.light.node_steps_back(node.id) {
+        Ink::Muted
+    } else {
+        Ink::cluster(subject.hue(cluster), 2, Tone::Word)
+    };
+    let words = |text: String| Words { bold: true, ..Words::new(text, mark.at, LEAST_LETTERS, ink) };
+    let epoch = t!("epoch {epoch}", epoch = subject.epoch(cluster).unwrap_or(node.epoch));
+    let full = words(format!("{} \u{b7} {epoch}", subject.name(cluster)));
+    if full.bounds().w <= 2.0 * mark.radius { full } else { words(epoch) }
+}
+
 /// The area that an island may take: the tile of its node, inside the outline and below the title. Only nodes in columns have one.
-fn room_of(node: &Node, mark: &NodeMark, motion: &Motion) -> Option<Rect> {
+fn room_of(mark: &NodeMark, motion: &Motion) -> Option<Rect> {
     let places = motion.seen();
-    let home = motion.home_of(node.id)?;
-    let outline = places.outline(node.member_of?)?.frame;
+    let home = motion.home_of(mark.id)?;
+    let outline = places.outlines.iter().find(|outline| outline.nodes.contains(mark.id))?.frame;
     let block = places.blocks.iter().find(|block| block.holds(home))?;
     let tile = places.tiles.iter().find(|tile| tile.holds(home))?;
     let title = if block.y < outline.y + 1.0 { places.title_band - 2.0 * CLEAR } else { 0.0 };

@@ -12,6 +12,9 @@ use crate::subject::Subject;
 
 use super::labels::{Placer, Rank, from_the_middle};
 
+/// So many cuts are easy to read, even in a small cluster.
+const FEW_CUTS: usize = 2;
+
 #[derive(Default)]
 pub(super) struct Links {
     /// The cuts that have a mark of their own.
@@ -52,7 +55,7 @@ impl Links {
                 }
             }
         }
-        if 2 * dead.len() < count || working.is_empty() {
+        if dead.len() <= FEW_CUTS || 2 * dead.len() < count || working.is_empty() {
             return;
         }
         self.cut.retain(|&(from, to)| dead.binary_search(&(from.min(to), from.max(to))).is_err());
@@ -64,8 +67,11 @@ impl Links {
     /// Says at the edge of each such cluster what its lines mean.
     pub(super) fn explain(&self, placer: &mut Placer) {
         for frame in &self.sparse_frames {
-            let rows = [frame.bottom(), frame.y];
-            let places = rows.into_iter().flat_map(|y| from_the_middle(pt(frame.x, y), pt(frame.right(), y)));
+            let rows = [frame.bottom(), frame.bottom() - 0.6 * LEAST_LETTERS, frame.y];
+            // An oval touches its box only in the middle.
+            let middles = rows.into_iter().map(|y| pt(frame.centre().x, y));
+            let places = middles
+                .chain(rows.into_iter().flat_map(|y| from_the_middle(pt(frame.x, y), pt(frame.right(), y))));
             let note = |at| Words {
                 ground: true,
                 ..Words::new(t!("All other links are cut"), at, LEAST_LETTERS, Ink::Text)

@@ -140,6 +140,9 @@ fn room(places: &[(Point, f32)]) -> f32 {
 
 /// The last cells of a node's log. Equal indexes are in the same column for all nodes of the cluster.
 fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motion) -> Option<Strip> {
+    if node.member_of.is_none() && !node.is_unaware_spare() {
+        return None;
+    }
     let log = node.log.as_ref()?;
     let cluster = subject.cluster(node.cluster.or(node.member_of)?)?;
     let newest = cluster.log_end.unwrap_or(log.last);

@@ -92,7 +92,7 @@ pub fn frame_with(
     motion: &mut Motion,
     dt_s: f32,
 ) -> Scene {
-    let source = RunSource::new(world, proposal, view, cue, motion.chosen_key(), motion.membership());
+    let source = RunSource::new(world, proposal, view, cue, motion.chosen_key(), motion.seen_membership());
     compose(&source.subject(), view, motion, dt_s)
 }
 
@@ -134,7 +134,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     clients::answers(subject, motion, &mut scene);
     logs::logs(subject, view, motion, &mut scene);
     nodes::nodes(subject, view, motion, &mut scene);
-    let islands = islands::islands(subject, motion, &mut scene);
+    let islands = islands::islands(subject, view, motion, &mut scene, &mut placer);
     clients::clients(subject, view, motion, &mut placer);
     flights::flights(subject, view, motion, &mut scene);
     scene.sink_messages();

@@ -1,4 +1,4 @@
-//! Writes the title of each cluster, and its status, inside its outline.
+//! Writes the title of each cluster, and its status, inside its outline or beside its ring.
 
 use std::iter::once_with;
 
@@ -54,6 +54,10 @@ pub(super) fn titles<'a>(subject: &'a Subject, view: &'a View, motion: &'a Motio
     }
 }
 
+fn status_size(title_size: f32) -> f32 {
+    (0.86 * title_size).max(LEAST_LETTERS + 1.0).min(title_size)
+}
+
 fn moved(mut title: Title, by: Point) -> Title {
     title.at = title.at.plus(by);
     if let Some(status) = &mut title.status {
@@ -74,7 +78,26 @@ impl Heading<'_> {
     /// The forms and places of the title, the best first. Its status is left out before its epoch is.
     fn choices(self) -> impl Iterator<Item = Title> {
         let with_status = self.bare_titles().flat_map(move |title| self.with_status(&title));
-        with_status.chain(self.bare_titles()).chain(once_with(move || self.last_resorts()).flatten())
+        self.beside_ring()
+            .into_iter()
+            .chain(with_status)
+            .chain(self.bare_titles())
+            .chain(once_with(move || self.last_resorts()).flatten())
+    }
+
+    /// The title of a merged cluster at the left of its ring. No line crosses it there, but only a wide stage has the room.
+    fn beside_ring(&self) -> Option<Title> {
+        if !self.places.is_ring() || self.cluster.epoch? == 0 {
+            return None;
+        }
+        let size = self.places.title_size;
+        let end = pt(self.outline.frame.x - 0.7 * size, self.outline.frame.centre().y - 0.5 * size);
+        let mut title = self.title(end, size);
+        title.at.x -= title.room().w / 2.0;
+        let text = self.cluster.doing.and_then(|doing| doing.texts().into_iter().next());
+        let at = end.plus(pt(0.0, LINE * size));
+        title.status = text.map(|text| Status { text, at, align: Align::End, size: status_size(size) });
+        Some(title)
     }
 
     /// This title with each form and place of its status.
@@ -152,7 +175,7 @@ impl Heading<'_> {
     fn titles_in_ring(&self) -> Vec<Title> {
         let mut titles = Vec::new();
         for size in [self.places.title_size, LEAST_LETTERS] {
-            for lines in [0.0, -1.0, 1.0, -2.0, 2.0] {
+            for lines in [0.0, -1.0, 1.0, -2.0, 2.0, 3.0, 4.0, 5.0] {
                 titles.push(self.title(self.outline.frame.centre().plus(pt(0.0, lines * size)), size));
             }
         }
@@ -178,7 +201,7 @@ impl Heading<'_> {
 
     /// The places for a status inside the outline: below the title, at the right end of its line, or at the lower edge.
     fn statuses(&self, title: &Title, text: &str) -> Vec<Status> {
-        let size = (0.86 * title.size).max(LEAST_LETTERS + 1.0).min(title.size);
+        let size = status_size(title.size);
         let status = |at: Point, align: Align| Status { text: text.to_owned(), at, align, size };
         let (margin, room) = (self.margin(), title.room());
         let wide = status(title.at, Align::Start).room().w;
@@ -187,14 +210,14 @@ impl Heading<'_> {
         let at_the_end =
             status(pt(edge.right() - margin.x.min((edge.w - wide) / 2.0), title.at.y), Align::End);
         let below = status(pt(room.x, next_line), Align::Start);
+        let at_the_bottom = status(pt(title.at.x, self.outline.frame.bottom() - size), Align::Middle);
         let mut statuses = if self.places.is_ring() {
             vec![status(pt(title.at.x, next_line), Align::Middle)]
         } else if self.has_two_lines() {
-            vec![below, at_the_end]
+            vec![below, at_the_end, at_the_bottom]
         } else {
-            vec![at_the_end, below]
+            vec![at_the_end, below, at_the_bottom]
         };
-        statuses.push(status(pt(title.at.x, self.outline.frame.bottom() - size), Align::Middle));
         let beside_title = Rect { w: room.w + 0.5 * size, ..room };
         statuses.retain(|status| self.holds(status.room()) && !status.room().overlaps(&beside_title));
         statuses

@@ -1,12 +1,12 @@
 //! Places clusters next to each other, in the order of their keys. Each cluster is a column that fills the stage
 //! from top to bottom. A tall stage can have several rows of columns.
 //!
-//! All places are the same before and after clusters part or join. Only the outlines are different.
+//! All places are the same before and after a split, or a merge of neighbours. Only the outlines are different.
 
 use crate::geometry::{Point, Rect, limited, pt};
 
 use super::groups::{Block, NodeGroup};
-use super::{Home, ISLAND_LABEL, Places, Reach, Spot};
+use super::{Head, Home, ISLAND_LABEL, Places, Reach, Spot};
 
 /// The room for columns, and the sizes that they need.
 #[derive(Clone, Copy)]
@@ -17,7 +17,7 @@ pub(super) struct Columns {
     pub(super) stacks: bool,
     pub(super) spacing: Spacing,
     /// The height of the key line and of the row of clients, above each block.
-    pub(super) head: f32,
+    pub(super) head: Head,
     /// The height of the caption below each block.
     pub(super) foot: f32,
     /// The distance between the sides of a block and the area of its nodes.
@@ -30,7 +30,7 @@ pub(super) struct Columns {
 }
 
 /// The free room around the nodes.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Spacing {
     /// The distances between blocks side by side, and above each other. The arrow of a merge is there.
     pub(super) gap: Point,
@@ -87,6 +87,7 @@ impl Columns {
         let corner = (0.72 * radius).min(2.0 * below + 6.0);
         let mut places = Places {
             radius,
+            head: self.head,
             title_band: title,
             between_rows: self.between_rows,
             corner,
@@ -134,7 +135,7 @@ impl Columns {
 
     /// The part of a cell that is inside outlines.
     fn frame(&self, cell: Rect) -> Rect {
-        Rect { y: cell.y + self.head, h: (cell.h - self.head - self.foot).max(0.0), ..cell }
+        Rect { y: cell.y + self.head.total(), h: (cell.h - self.head.total() - self.foot).max(0.0), ..cell }
     }
 
     /// The area for the nodes of a cell.

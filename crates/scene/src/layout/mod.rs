@@ -20,15 +20,15 @@ pub(crate) mod regions;
 mod ring;
 mod rooms;
 mod row;
+mod spacing;
 
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
-use recraft_telling::membership::Membership;
 
 use crate::board::grid::Grid;
 use crate::geometry::{Point, Rect, pt};
 use crate::order::Order;
-use crate::subject::{Client, Group, Subject};
+use crate::subject::{Client, Group, Node, Subject};
 use crate::view::{Covered, View};
 
 pub(crate) use clearance::Clearance;
@@ -219,15 +219,8 @@ pub(crate) const NOTE: f32 = 22.0;
 /// The background of such a line must not cover the outline above it.
 const ABOVE_NOTES: f32 = 3.0;
 
-/// From this height on, a narrow stage has two groups above each other.
-const STACKS: f32 = 300.0;
-/// The same height if keys and clients share a row. No story has less on a phone, so its groups never turn between two steps.
-const STACKS_IN_STORY: f32 = 260.0;
-
 /// The distance between the picture and the edge of the stage.
 const MARGIN: f32 = 12.0;
-/// Nodes may shrink to this share of their size, to give titles and arrows more room.
-const FOR_SPACING: f32 = 0.93;
 
 /// The sizes on a stage that do not depend on the number of nodes.
 #[derive(Clone, Copy, Debug)]
@@ -285,11 +278,10 @@ pub fn is_wide((width, height): (f32, f32)) -> bool {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
     pub(crate) groups: Vec<NodeGroup>,
-    pub(crate) membership: Membership,
     /// Whether the nodes of a merged cluster leave their columns, and form a ring again.
     pub(crate) is_reunited: bool,
     spares: Vec<NodeId>,
-    /// Whether one of them still believes that it is a member. It can disturb its cluster, so it needs room for its term and its log.
+    /// Whether one of them is running, and still believes that it is a member. It can disturb its cluster, so it needs room for its term and its log.
     has_unaware_spare: bool,
     /// The nodes of each column, if there are regions.
     regions: Vec<NodeSet>,
@@ -304,6 +296,8 @@ pub struct Plan {
     /// Whether there are clients that send requests all the time.
     loaded: bool,
     has_manager: bool,
+    /// Whether this is a lesson that shows only what it names.
+    is_sparing: bool,
     uses: Uses,
     upper_row: UpperRow,
     /// Whether clusters have titles.
@@ -374,19 +368,16 @@ pub(crate) fn plan(subject: &Subject, view: &View) -> Plan {
     let is_named = |client: &&Client| subject.cue.names(Shown::Client(client.id));
     let by_importance = clients().filter(is_named).chain(clients().filter(|client| !is_named(client)));
     let mut regions = subject.environment.map(|around| regions::of(around, &groups)).unwrap_or_default();
-    if groups.len() > 1 && view.height < regions::LEAST_BAND * groups.len() as f32 {
+    let caption = if view.captions { CAPTION * LEAST_LETTERS } else { 0.0 };
+    if groups.len() > 1 && view.height < (regions::LEAST_BAND + caption) * groups.len() as f32 {
         regions.clear();
     }
     Plan {
-        membership: subject.nodes.iter().filter_map(|node| Some((node.id, node.member_of?))).collect(),
         // The title needs the middle of the ring, which one or two nodes do not leave free.
         is_reunited: subject.is_merge_settled && members.len() > 2,
         // Spare nodes, removed nodes, and nodes that a merge has left out.
         spares: subject.nodes.iter().map(|node| node.id).filter(|node| !members.contains(*node)).collect(),
-        has_unaware_spare: subject
-            .nodes
-            .iter()
-            .any(|node| node.member_of.is_none() && node.island().is_some()),
+        has_unaware_spare: subject.nodes.iter().any(Node::is_unaware_spare),
         regions,
         clients: by_importance.map(|client| (client.id, door(client, shown))).collect(),
         waiting: clients().filter(|client| client.is_waiting).map(|client| client.id).collect(),
@@ -394,6 +385,7 @@ pub(crate) fn plan(subject: &Subject, view: &View) -> Plan {
         notes: subject.rule_notes(),
         loaded: subject.is_under_load,
         has_manager: subject.manager.is_some(),
+        is_sparing: subject.cue.is_sparing,
         uses: Uses::of(subject),
         upper_row: UpperRow::of(subject),
         titled: subject.has_titles(),
@@ -453,34 +445,19 @@ pub(crate) fn place(plan: &Plan, view: &View) -> Places {
         let bands = regions::Bands { area, head: head.total(), title, below, word: scale.word, most, reach };
         whole(bands.places(&plan.groups, &plan.regions))
     } else {
-        let has_low_heads =
-            size.1 >= STACKS_IN_STORY && plan.upper_row != UpperRow::Both && !plan.has_manager;
-        let in_columns = |head: Head, spacing: Spacing, between_rows: f32| {
-            let margin = if size.0 < SMALL { 3.0 } else { 10.0 };
-            let stacks = size.0 < SMALL && (size.1 >= STACKS || has_low_heads);
-            let columns = Columns {
-                area,
-                stacks,
-                spacing,
-                head: head.total(),
-                foot: below,
-                margin,
-                between_rows,
-                most,
-                reach,
-            };
-            Places { head, ..whole(columns.places(&plan.groups)) }
+        let columns = Columns {
+            area,
+            stacks: false,
+            spacing: Spacing::default(),
+            head,
+            foot: below,
+            margin: if size.0 < SMALL { 3.0 } else { 10.0 },
+            between_rows: 0.0,
+            most,
+            reach,
         };
-        let blocks = plan.groups.iter().map(|group| group.blocks.len()).sum();
-        let [roomy @ .., tight] = spacings(size.0, blocks, scale.title);
-        let between_rows = if count <= FEW && size.1 >= LOW { 2.0 * LEAST_LETTERS } else { 0.0 };
-        let mut largest = in_columns(head, tight, 0.0);
-        if !plan.has_clients() && size.1 < LOW {
-            // A low stage cannot afford an empty row.
-            largest = in_columns(Head { state: 0.0, ..head }, tight, 0.0);
-        }
-        let mut roomy = roomy.into_iter().map(|spacing| in_columns(head, spacing, between_rows));
-        roomy.find(|places| places.radius >= FOR_SPACING * largest.radius).unwrap_or(largest)
+        let places = spacing::best_columns(plan, size, scale.title, columns);
+        Places { head: places.head, ..whole(places) }
     };
     if !plan.is_ring() {
         add_tiles(reach, &mut places);
@@ -536,26 +513,6 @@ fn take_room_for_manager(area: &mut Rect, ballots: Option<Rect>) -> Rect {
 
 /// The least height for a title, relative to its text size.
 const TIGHT_TITLE: f32 = 1.5;
-
-/// The spacings for columns on a stage of this width, from the most generous to the tightest.
-fn spacings(width: f32, blocks: usize, title_size: f32) -> [Spacing; 4] {
-    let spacing =
-        |across, down, title: f32, below| Spacing { gap: pt(across, down), title: title * title_size, below };
-    if width < SMALL {
-        let tight = spacing(8.0, 8.0, TIGHT_TITLE, 4.0);
-        return [
-            spacing(8.0, 60.0, 2.6, 26.0),
-            spacing(8.0, 36.0, 2.0, 24.0),
-            spacing(8.0, 10.0, 1.8, 24.0),
-            tight,
-        ];
-    }
-    // Between many blocks, wide gaps would take too much of the stage.
-    let wide = if blocks <= 3 { 104.0 } else { 30.0 };
-    // Only the first has two lines for the title and the status.
-    let tight = spacing(22.0, 14.0, TIGHT_TITLE, 8.0);
-    [spacing(wide, 60.0, 3.5, 34.0), spacing(wide, 14.0, 1.9, 10.0), spacing(22.0, 14.0, 2.4, 34.0), tight]
-}
 
 fn add_tiles(reach: Reach, places: &mut Places) {
     // Most of the room between two rows belongs to the lower one.

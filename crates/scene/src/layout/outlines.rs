@@ -1,4 +1,5 @@
 //! Shapes one convex outline for each cluster. Its members stand together, so a box with round corners is enough.
+//! Only during a merge can another cluster stand between them. Then each side has a box.
 
 use recraft_protocol::types::{ClusterId, NodeSet};
 
@@ -27,8 +28,9 @@ impl Outline {
 /// Adds a box around the groups of each cluster, and measures the room that it leaves for logs.
 pub(super) fn add_boxes(groups: &[NodeGroup], reach: Reach, places: &mut Places) {
     let mut boxes = Vec::new();
+    let mut homes = places.homes.iter();
     for own in groups.chunk_by(|one, next| one.shell == next.shell) {
-        let frames = own.iter().filter_map(|group| places.home(group.cluster)).map(|home| home.frame);
+        let frames = homes.by_ref().take(own.len()).map(|home| home.frame);
         let corners = frames.reduce(|a, b| a.joined(&b)).unwrap_or_default().corners();
         if reach == Reach::FULL {
             places.clearance.add(&corners, &places.spots);

@@ -7,7 +7,7 @@ use recraft_protocol::types::{ClusterId, NodeSet};
 
 use crate::contour::Morph;
 use crate::geometry::{Point, Rect};
-use crate::layout::Outline;
+use crate::layout::{Outline, Places};
 
 /// The speed of a split or a merge, relative to other movements. It is the main event, so it takes its time.
 const SLOW: f32 = 0.5;
@@ -30,15 +30,16 @@ pub(super) struct Hulls {
 }
 
 impl Hulls {
-    /// Starts to change into these outlines. If the nodes move too, the outlines must keep up with them.
-    pub(super) fn aim_at(&mut self, outlines: &[Outline], do_nodes_move: bool) {
+    /// Starts to change into the outlines of these places. If the nodes move too, the outlines must keep up with them.
+    pub(super) fn aim_at(&mut self, places: &Places, are_nodes_moving: bool) {
+        let outlines = &places.outlines[..];
         if self.targets == outlines {
             return;
         }
         let before = std::mem::take(&mut self.pieces);
-        self.is_slow = !do_nodes_move && before.len() != outlines.len();
+        self.is_slow = !are_nodes_moving && before.len() != outlines.len();
         for outline in outlines {
-            self.pieces.extend(pieces_of(outline, outlines, &before));
+            self.pieces.extend(pieces_of(outline, places, &before));
         }
         self.targets = outlines.to_vec();
     }
@@ -70,17 +71,17 @@ impl Hulls {
 }
 
 /// The pieces that will become one of the new outlines.
-fn pieces_of(outline: &Outline, outlines: &[Outline], before: &[Piece]) -> Vec<Piece> {
+fn pieces_of(outline: &Outline, places: &Places, before: &[Piece]) -> Vec<Piece> {
     let share_nodes = |old: &Piece, new: &Outline| old.nodes.iter().any(|node| new.nodes.contains(node));
     let heirs = |old: &Piece| -> Vec<Rect> {
-        outlines.iter().filter(|new| share_nodes(old, new)).map(|new| new.frame).collect()
+        places.outlines.iter().filter(|new| share_nodes(old, new)).map(|new| new.frame).collect()
     };
     let sources: Vec<&Piece> = before.iter().filter(|old| share_nodes(old, outline)).collect();
     let is_only_heir = sources.iter().all(|old| heirs(old).len() == 1);
     let start = match sources[..] {
         [old] if is_only_heir => old.shape.clone(),
         [old] => Morph::at(cut_out(&old.shape.now(), outline.frame, &heirs(old))),
-        [_, _, ..] if is_only_heir => return joining(outline, &sources),
+        [_, _, ..] if is_only_heir => return joining(outline, &sources, places),
         // After a jump in time, the nodes can be mixed in any way.
         _ => Morph::at(outline.points.clone()),
     };
@@ -93,8 +94,8 @@ fn whole(outline: &Outline, mut shape: Morph) -> Piece {
 }
 
 /// Lets each old piece grow into its part of the merged outline.
-fn joining(outline: &Outline, sources: &[&Piece]) -> Vec<Piece> {
-    let frames: Vec<Rect> = sources.iter().map(|old| Rect::around(&old.shape.now())).collect();
+fn joining(outline: &Outline, sources: &[&Piece], places: &Places) -> Vec<Piece> {
+    let frames: Vec<Rect> = sources.iter().map(|old| future_frame(old, places)).collect();
     let mut pieces = Vec::new();
     for (&old, &frame) in sources.iter().zip(&frames) {
         let mut piece = Piece { cluster: outline.cluster, ..old.clone() };
@@ -102,6 +103,13 @@ fn joining(outline: &Outline, sources: &[&Piece]) -> Vec<Piece> {
         pieces.push(piece);
     }
     pieces
+}
+
+/// The box around the blocks in which the nodes of a piece will stand. A ring has no blocks, so there it is the present box.
+fn future_frame(piece: &Piece, places: &Places) -> Rect {
+    let spots = || piece.nodes.iter().filter_map(|node| places.spot(node));
+    let own = places.blocks.iter().copied().filter(|block| spots().any(|spot| block.holds(spot.at)));
+    own.reduce(|a, b| a.joined(&b)).unwrap_or_else(|| Rect::around(&piece.shape.now()))
 }
 
 /// The part of an outline that belongs to one of several boxes. It ends halfway to the others.

@@ -47,7 +47,11 @@ pub(super) fn island(island: &Island, brush: &mut dyn Brush) {
         Some(corner) => brush.plate(island.frame, corner, tint, 1.0),
         None => brush.disc(island.frame.centre(), island.frame.w / 2.0, tint, 1.0),
     }
-    brush.stroke(Stroke::new(Ink::cluster(island.hue, 4, Tone::Line), 0.7 * LINE));
+    if island.selected {
+        brush.stroke(Stroke::new(Ink::Accent, 2.0 * LINE));
+    } else {
+        brush.stroke(Stroke::new(Ink::cluster(island.hue, 4, Tone::Line), 0.7 * LINE));
+    }
 }
 
 /// The seam of a split. It is dashed while the split is proposed, and solid when it is committed.

@@ -140,6 +140,11 @@ impl Node<'_> {
         if self.cluster == self.member_of { None } else { self.cluster }
     }
 
+    /// Whether it is running, and does not know that it has been removed.
+    pub(crate) fn is_unaware_spare(&self) -> bool {
+        self.member_of.is_none() && self.cluster.is_some() && self.role != Role::Down
+    }
+
     /// A node of which only the name is known.
     pub(crate) const fn named(id: NodeId, name: String) -> Self {
         Self {

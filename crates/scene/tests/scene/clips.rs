@@ -60,6 +60,14 @@ pub(crate) fn all() -> Vec<Clip> {
             &format!("{merge}\nmerge c2 with c3\nuntil c4 has a leader\nafter 15ms"),
             "after 35ms",
         ),
+        Clip::new(
+            "merge-of-three",
+            9,
+            &format!(
+                "{thirds}\nuntil the new clusters serve\n{SETTLE}\nmerge c2 with c3 and c4\nuntil c2 stage merge-leaving\npartition n4 n5 n6"
+            ),
+            "until n7 epoch 2\nheal\nuntil n4 epoch 2\nafter 35ms",
+        ),
         Clip::new("removal", 5, "crash n2\nremove n2 from c1\nafter 15ms", "after 35ms"),
     ]
 }

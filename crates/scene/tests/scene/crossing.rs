@@ -101,11 +101,15 @@ fn places_of(picture: &Scene) -> Vec<Point> {
 #[test]
 fn the_seams_stay_until_the_cluster_has_ended() {
     let mut stage = splitting();
+    let mut counts = Vec::new();
     while let Some(old) = stage.world.cluster(ClusterId(1)) {
         let lines: usize = stage.picture().seams().map(|seam| seam.lines.len()).sum();
         assert_eq!(lines, if old.ended { 0 } else { 2 }, "with {} in c1", old.nodes);
+        counts.push(lines);
         stage.run_ms(1);
     }
+    counts.dedup();
+    assert_eq!(counts, [2, 0]);
 }
 
 #[test]

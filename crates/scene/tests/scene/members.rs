@@ -67,7 +67,12 @@ fn is_joining(world: &World, log: &Committed, node: NodeId) -> bool {
     })
 }
 
-pub(crate) fn is_convex(outline: &[Point]) -> bool {
+fn is_listed_by_leader(world: &World, cluster: ClusterId, node: NodeId) -> bool {
+    let Some(view) = world.cluster(cluster) else { return false };
+    view.leader.is_some_and(|leader| world.can_commit(leader)) && view.configuration.includes(node)
+}
+
+fn is_convex(outline: &[Point]) -> bool {
     let sides = outline.iter().zip(outline.iter().cycle().skip(1));
     sides.filter(|(from, to)| from.distance(**to) > 0.5).all(|(from, to)| {
         let outwards = to.minus(*from).direction().left();
@@ -77,11 +82,17 @@ pub(crate) fn is_convex(outline: &[Point]) -> bool {
 
 pub(crate) fn faults(world: &World, scene: &Scene) -> Vec<String> {
     let mut faults = Vec::new();
+    if scene.nodes().filter(|node| node.radius > 3.0).count() != world.servers().count() {
+        faults.push("a node is missing".into());
+    }
     for (index, hull) in scene.hulls().enumerate() {
         let frame = Rect::around(&hull.outline);
+        let parents = &world.lineage().get(hull.cluster).expect("it exists").parents;
+        let is_merging = parents.iter().any(|parent| !world.lineage().has_ended(*parent));
         let mut earlier = scene.hulls().take(index);
-        if earlier.any(|other| other.cluster == hull.cluster || Rect::around(&other.outline).overlaps(&frame))
-        {
+        if earlier.any(|other| {
+            (other.cluster == hull.cluster && !is_merging) || Rect::around(&other.outline).overlaps(&frame)
+        }) {
             faults.push(format!("{} has two outlines, or overlaps another one", hull.cluster));
         }
         if !is_convex(&hull.outline) {
@@ -102,7 +113,7 @@ pub(crate) fn faults(world: &World, scene: &Scene) -> Vec<String> {
             (None, Some(cluster)) => {
                 logs.iter().any(|log| log.record.cluster == cluster && is_joining(world, log, id))
             }
-            (None, None) => true,
+            (None, None) => !logs.iter().any(|log| is_listed_by_leader(world, log.record.cluster, id)),
         };
         // A broken rule can leave no single truth. `islands.rs` has these cases.
         if !is_right && world.checks().first_violation().is_none() {

@@ -26,6 +26,7 @@ fn the_outlines_part_or_join_once_and_slowly_while_the_nodes_stand_still() {
         ("cut-off-leader", [1, 2]),
         ("thirds", [1, 3]),
         ("lagging-merge", [2, 1]),
+        ("merge-of-three", [3, 1]),
     ];
     for (name, counts) in expected {
         let clip = clips::all().into_iter().find(|clip| clip.name == name).expect("a clip");

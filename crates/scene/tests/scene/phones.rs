@@ -1,10 +1,15 @@
 //! The pictures of the six chapters on short phones have what their captions name.
 
 use recraft_history::lesson::{Kind, Shown};
+use recraft_scene::compose::still;
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{NodeMark, Scene};
+use recraft_scene::view::View;
+use recraft_words::t;
 
 use crate::check::Check;
+use crate::outlines::TWO_CLUSTERS;
+use crate::stage::played;
 use crate::steps::{SHORT_STAGE, Step};
 
 /// The stage in a window of 320 × 568, and what a long caption leaves of it. See `styles/caption.css`.
@@ -31,6 +36,10 @@ fn missing(step: &Step, scene: &Scene) -> Option<String> {
     if let Some(words) = scene.words().find(|words| !stage.contains(&words.bounds(), 1.0)) {
         return Some(format!("“{}” is cut", words.text));
     }
+    let has_epoch = scene.words().any(|words| words.text.ends_with(&t!("epoch {epoch}", epoch = 0)));
+    if step.name.starts_with("why-an-epoch") && scene.islands().next().is_some() && !has_epoch {
+        return Some("the island has no epoch".into());
+    }
     // A caption can name what only its move will bring.
     let wide = step.picture((1280.0, 500.0));
     let lost = step.cue.named.iter().find(|shown| is_drawn(**shown, &wide) && !is_drawn(**shown, scene));
@@ -54,4 +63,11 @@ fn is_drawn(shown: Shown, scene: &Scene) -> bool {
         }
         _ => true,
     }
+}
+
+#[test]
+fn two_clusters_stand_side_by_side_if_a_stack_would_hide_their_nodes() {
+    let world = played(&format!("{TWO_CLUSTERS}\nk1 puts apple = red\nafter 300ms"));
+    let scene = still(&world, &View::sized(375.0, 320.0));
+    assert!(scene.nodes().count() == 6 && scene.unit > 20.0, "{}", scene.unit);
 }

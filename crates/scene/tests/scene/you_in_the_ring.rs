@@ -10,6 +10,7 @@ use recraft_scene::scene::{Arrow, Face, Mark, Scene, YouMark};
 use recraft_scene::thing::{Fruit, Presence};
 use recraft_scene::view::{Sees, View, You};
 use recraft_script::library::Entry;
+use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_sim::world::World;
 
@@ -264,4 +265,19 @@ fn no_text_covers_anything_in_the_ring_of_a_level() {
         }
     }
     assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn a_reader_who_waits_with_all_the_data_keeps_it() {
+    let can_start = |step: &Step| step.turn.as_ref().is_some_and(|turn| turn.right == Answer::Start(true));
+    let mut step = game(MERGE, 1).into_iter().find(can_start).expect("the last turn");
+    let flight = step.turn.take().and_then(|turn| turn.flight()).expect("the last snapshot");
+    step.world.command(Command::Decide { flight, answer: Answer::Start(false) }).expect("an answer");
+    step.world.command(Command::Deliver { flight, up_to: None }).expect("it is held");
+    step.sees = Sees::Answer;
+    assert!(step.node(YOU).exchange().is_some_and(|exchange| exchange.held == exchange.of));
+    let scene = step.picture(PHONE);
+    let fruits: Vec<Presence> =
+        scene.node(YOU).expect("you").things.iter().map(|thing| thing.presence).collect();
+    assert_eq!(fruits, [Presence::Kept; 2]);
 }

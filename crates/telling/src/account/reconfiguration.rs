@@ -101,6 +101,14 @@ impl Cluster<'_> {
             Topic::Merged { cluster, into }
         } else {
             claims.extend(leaders(self.world, &children));
+            // The number on the crown has just dropped.
+            if children
+                .iter()
+                .filter_map(|child| latest_leader(self.world, *child))
+                .any(|leader| leader.at().term == 0)
+            {
+                claims.push(Claim::Note(Note::TermsRestart));
+            }
             Topic::Split { cluster, into: children }
         };
         claims.extend(left_behind(self.world, &self.world.nodes_in(cluster).map(Node::id).collect()));

@@ -91,8 +91,7 @@ impl Claim {
                 )
             }
             Self::CarriedAcross { .. } => {
-                t!("It led the split, and stayed leader without an election. Each epoch starts at term 0.")
-                    .into()
+                t!("It led the split, and stayed leader without an election.").into()
             }
             Self::OtherLeader { node, at, is_powerless: true } => {
                 t!(
@@ -297,6 +296,7 @@ impl Note {
             Self::MissedEpoch => {
                 t!("A node that hears of a later epoch pulls the entries that ended its own.")
             }
+            Self::TermsRestart => t!("Terms restart at 0."),
             Self::TransferHoldsRequests => t!("New requests wait until the transfer has ended."),
             Self::Repetition => t!("The request has arrived again, so this is another entry for it."),
             Self::Risk => t!("Be careful: a node that lacks committed entries can then win."),

@@ -246,7 +246,7 @@ fn clusters() -> [Item; 11] {
             Mark::Hull,
             t!("Cluster"),
             t!(
-                "An outline around its members. It parts or joins when N is committed. It is dashed while none of its nodes knows about it. A part without a majority is grey."
+                "An outline around its members. It splits or merges when N is committed. It is dashed while none of its nodes knows about it. A part without a majority is grey."
             ),
         ),
         item(
@@ -323,7 +323,7 @@ fn faults() -> [Item; 7] {
             Mark::WorkingLink,
             t!("Working link"),
             t!(
-                "A thick line. If at least half of a cluster’s links are cut, the picture shows those that still work."
+                "A thick line. If many of a cluster’s links are cut, the picture shows those that still work."
             ),
         ),
         item(Mark::Lost, t!("Lost message"), t!("It breaks apart and fades at the point where it was lost.")),

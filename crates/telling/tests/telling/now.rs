@@ -202,7 +202,11 @@ fn after_a_split_the_text_names_the_cluster_that_has_a_leader() {
     let now = Now::of(&run.world);
     let (first, node) = [2, 3, 4].into_iter().find_map(|id| Some((id, leader(&run.world, id)?))).unwrap();
     assert_eq!(now.what, "c1 has split into c2, c3 and c4");
-    assert!(now.why.starts_with(&format!("{node} leads c{first}. c3 and c4 have no leader.")), "{}", now.why);
+    assert!(
+        now.why.starts_with(&format!("{node} leads c{first}. c3 and c4 have no leader. Terms restart at 0.")),
+        "{}",
+        now.why
+    );
 }
 
 #[test]

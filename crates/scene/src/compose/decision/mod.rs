@@ -41,13 +41,13 @@ pub(super) fn picture(
     hulls::hulls(subject, view, motion, division.as_ref(), &mut scene);
     let after_hulls = scene.marks.len();
     plain_nodes(subject, view, motion, &mut scene);
-    let islands = islands::islands(subject, motion, &mut scene);
+    let mut placer = Placer::default();
+    let islands = islands::islands(subject, view, motion, &mut scene, &mut placer);
     let messages = subject.messages.iter().filter(|message| decision.messages.contains(&message.id));
     flights::only(messages.collect(), subject, &View { labels: Labels::Few, ..*view }, motion, &mut scene);
     scene.sink_messages();
     tags::tags(subject, you, decision, &mut scene);
 
-    let mut placer = Placer::default();
     titles::titles(subject, view, motion, &mut placer);
     let links = Links::of(subject, motion.seen());
     links.explain(&mut placer);

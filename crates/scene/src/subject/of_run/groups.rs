@@ -1,7 +1,7 @@
 //! Decides which nodes stand together.
 //!
 //! First the nodes sort themselves, and then the clusters part. So the nodes of each subcluster stand together
-//! as soon as the cluster plans the split. A merge is the opposite: every node stays where it is.
+//! as soon as the cluster plans the split. A merge of neighbours is the opposite: no node moves until it has settled.
 
 use recraft_protocol::config::{Configuration, SplitPlan, Stage, SubCluster};
 use recraft_protocol::keys::KeyRanges;
@@ -14,26 +14,68 @@ use crate::layout::{Block, NodeGroup};
 use crate::order::Order;
 use crate::subject::Group;
 
+/// The nodes and the keys of one outline.
+struct Section {
+    cluster: ClusterId,
+    nodes: NodeSet,
+    keys: KeyRanges,
+}
+
 /// The groups of all clusters, in the order of their keys.
 pub(super) fn all<'a>(facts: &Facts, membership: &Membership) -> Vec<Group<'a>> {
-    let group = |nodes: NodeGroup| Group {
+    let group = |(nodes, keys): (NodeGroup, KeyRanges)| Group {
         is_future: facts.proposal.is_none() && nodes.cluster != nodes.shell,
         proposed: facts.proposal.and_then(|proposal| proposal.part(nodes.cluster)),
-        keys: Some(ranges(facts, &nodes)),
+        keys: Some(keys),
         service: None,
         nodes,
     };
-    node_groups(facts, membership).into_iter().map(group).collect()
+    sections(facts, membership).into_iter().flat_map(|section| parts(facts, section)).map(group).collect()
 }
 
-fn node_groups(facts: &Facts, membership: &Membership) -> Vec<NodeGroup> {
+fn sections(facts: &Facts, membership: &Membership) -> Vec<Section> {
     let mut members: Table<ClusterId, NodeSet> = Table::new();
     for (node, cluster) in membership.iter() {
         members.or_default(*cluster).insert(*node);
     }
-    let mut clusters: Vec<(ClusterId, NodeSet)> = members.into_iter().collect();
-    clusters.sort_by_cached_key(|(cluster, _)| first_key(&owned_ranges(facts, *cluster)));
-    clusters.iter().flat_map(|(cluster, nodes)| parts(facts, *cluster, nodes)).collect()
+    let mut all: Vec<Section> =
+        members.into_iter().flat_map(|(cluster, nodes)| sections_of(facts, cluster, nodes)).collect();
+    all.order_by_key(|section| first_key(&section.keys));
+    let mut joined: Vec<Section> = Vec::new();
+    for section in all {
+        match joined.last_mut() {
+            Some(last) if last.cluster == section.cluster => {
+                last.nodes = last.nodes.union(&section.nodes);
+                last.keys = last.keys.union(&section.keys);
+            }
+            _ => joined.push(section),
+        }
+    }
+    joined
+}
+
+/// A cluster is one section. But until all clusters of a merge have ended, it has one for each that has. So a cluster between them
+/// keeps its place.
+fn sections_of(facts: &Facts, cluster: ClusterId, nodes: NodeSet) -> Vec<Section> {
+    let record = facts.lineage.get(cluster);
+    let parents =
+        record.iter().flat_map(|record| &record.parents).filter_map(|parent| facts.lineage.get(*parent));
+    let (ended, pending): (Vec<_>, Vec<_>) = parents.partition(|parent| parent.ended_us.is_some());
+    if pending.is_empty() {
+        return vec![Section {
+            cluster,
+            nodes,
+            keys: record.map(|record| record.ranges.clone()).unwrap_or_default(),
+        }];
+    }
+    let members: Vec<NodeSet> = ended.iter().map(|parent| facts.checks.members().of(parent)).collect();
+    let mut sections = Vec::new();
+    for (parent, own) in ended.iter().zip(dealt(&nodes, &members)) {
+        if !own.is_empty() {
+            sections.push(Section { cluster, nodes: own.into_iter().collect(), keys: parent.ranges.clone() });
+        }
+    }
+    sections
 }
 
 fn first_key(ranges: &KeyRanges) -> Option<String> {
@@ -57,30 +99,10 @@ pub(crate) fn split_plan<'a>(facts: &Facts<'a>, cluster: &ClusterFacts<'a>) -> O
     running.find_map(|node| plan(node.configuration()))
 }
 
-/// The keys of a cluster, or of a future one.
-fn ranges(facts: &Facts, group: &NodeGroup) -> KeyRanges {
-    let plan = facts.cluster(group.shell).and_then(|cluster| split_plan(facts, cluster));
-    match plan.and_then(|plan| plan.subs.iter().find(|sub| sub.cluster == group.cluster)) {
-        Some(sub) => sub.ranges.clone(),
-        None => owned_ranges(facts, group.cluster),
-    }
-}
-
-/// The keys of a cluster. In a merge, each old cluster keeps its keys until it has ended.
-fn owned_ranges(facts: &Facts, cluster: ClusterId) -> KeyRanges {
-    let Some(record) = facts.lineage.get(cluster) else { return KeyRanges::default() };
-    if record.parents.iter().all(|parent| facts.lineage.has_ended(*parent)) {
-        return record.ranges.clone();
-    }
-    let parents = record.parents.iter().filter_map(|parent| facts.lineage.get(*parent));
-    let ended = parents.filter(|parent| parent.ended_us.is_some());
-    KeyRanges::of(ended.flat_map(|parent| parent.ranges.ranges().iter().cloned()))
-}
-
-/// The groups of a cluster: one, or one for each subcluster of a planned split.
-fn parts(facts: &Facts, cluster: ClusterId, nodes: &NodeSet) -> Vec<NodeGroup> {
+/// The groups of a section, with their keys: one, or one for each subcluster of a planned split.
+fn parts(facts: &Facts, Section { cluster, nodes, keys }: Section) -> Vec<(NodeGroup, KeyRanges)> {
     let Some(plan) = facts.cluster(cluster).and_then(|cluster| split_plan(facts, cluster)) else {
-        return vec![NodeGroup { cluster, blocks: blocks(facts, cluster, nodes), shell: cluster }];
+        return vec![(NodeGroup { cluster, blocks: blocks(facts, cluster, &nodes), shell: cluster }, keys)];
     };
     let mut subs: Vec<&SubCluster> = plan.subs.iter().collect();
     subs.order_by_key(|sub| (first_key(&sub.ranges), sub.cluster));
@@ -88,12 +110,12 @@ fn parts(facts: &Facts, cluster: ClusterId, nodes: &NodeSet) -> Vec<NodeGroup> {
     let everyone: NodeSet = members.iter().flat_map(NodeSet::iter).collect();
     let part = |(sub, nodes): (&SubCluster, Vec<NodeId>)| {
         let blocks = vec![block_after_split(facts, cluster, nodes, &everyone)];
-        NodeGroup { cluster: sub.cluster, blocks, shell: cluster }
+        (NodeGroup { cluster: sub.cluster, blocks, shell: cluster }, sub.ranges.clone())
     };
-    subs.into_iter().zip(dealt(nodes, &members)).map(part).filter(|group| group.len() > 0).collect()
+    subs.into_iter().zip(dealt(&nodes, &members)).map(part).filter(|(group, _)| group.len() > 0).collect()
 }
 
-/// The blocks of a cluster. They depend only on its lineage, so no node moves when clusters merge.
+/// The blocks of a cluster. They depend only on its lineage, so no node moves when neighbours merge.
 fn blocks(facts: &Facts, cluster: ClusterId, nodes: &NodeSet) -> Vec<Block> {
     let origins = origins(facts, cluster);
     let of = |(origin, nodes): (&(ClusterId, NodeSet), Vec<NodeId>)| {

@@ -50,8 +50,8 @@ pub(crate) struct RunSource<'a> {
 }
 
 impl<'a> RunSource<'a> {
-    /// `chosen_key` is a key that the reader follows although no client has asked for it. `seen` has the outlines of the
-    /// previous frame. If they are true, a reader who is a node keeps them.
+    /// `chosen_key` is a key that the reader follows although no client has asked for it. `seen` has the outlines that
+    /// the reader saw before they became a node. If these are still true, they stay.
     pub(crate) fn new(
         world: &'a World,
         proposal: Option<&'a Proposal>,
