@@ -115,7 +115,13 @@ fn saving_a_film_does_not_change_the_run() {
         let (now, words) = (now_us(page)?, outline(page)?);
         page.find("#record-span")?.choose("200 ms")?;
         let film = save(page, "#record-film")?;
-        assert!(film.text.starts_with("<svg ") && film.text.matches("<animate ").count() >= 20);
+        assert!(film.text.starts_with("<svg ") && film.text.contains("prefers-reduced-motion"));
+        // Each mark is written once, with its movement.
+        assert!(
+            film.text.contains("<animateTransform ") && film.text.len() < 150_000,
+            "{} bytes",
+            film.text.len()
+        );
         page.wait_until("the moment before", || Ok(now_us(page)? == now && outline(page)? == words))
     });
 }

@@ -44,7 +44,7 @@ const AROUND_VALUE: f32 = 4.0;
 const TO_OUTLINE: f32 = 3.0;
 /// How far large terms stand out below their cells, in pixels.
 const TERMS_BELOW: f32 = 0.9 * LEAST_LETTERS;
-/// A log rather touches an oval than has a smaller pitch than this.
+/// An oval shrinks the pitch only down to this. Beyond that, the log may touch it.
 const LEAST_PITCH_IN_OVAL: f32 = 14.0;
 /// The gap between two cells takes one pixel.
 const LEAST_PITCH: f32 = 2.0;

@@ -8,6 +8,7 @@
 //! from the start, so that nothing moves when they appear, unless a story never shows them.
 //!
 //! The same structure always has the same places. Nothing moves because of a partition, a crash, a new leader or a message.
+//! The one exception is a removed node that does not know it: it gets more room while it is running.
 
 mod clearance;
 mod columns;
@@ -109,7 +110,7 @@ pub struct Places {
     pub spots: Vec<Spot>,
     /// The groups, in the order of the stage.
     pub homes: Vec<Home>,
-    /// One for each cluster to which some nodes belong.
+    /// One for each cluster to which some nodes belong. During a merge, a cluster can have several.
     pub outlines: Vec<Outline>,
     /// The box of each block of nodes, in the order of the stage. A ring has none.
     pub(crate) blocks: Vec<Rect>,
@@ -281,7 +282,8 @@ pub struct Plan {
     /// Whether the nodes of a merged cluster leave their columns, and form a ring again.
     pub(crate) is_reunited: bool,
     spares: Vec<NodeId>,
-    /// Whether one of them is running, and still believes that it is a member. It can disturb its cluster, so it needs room for its term and its log.
+    /// Whether one of them is running, and still believes that it is a member. It can disturb its cluster, so it needs room
+    /// for its term and its log.
     has_unaware_spare: bool,
     /// The nodes of each column, if there are regions.
     regions: Vec<NodeSet>,

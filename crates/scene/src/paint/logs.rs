@@ -53,7 +53,9 @@ fn around_cells(scene: &Scene, strip: &Strip, brush: &mut dyn Brush) {
     let steps_back = |cell: &Cell| scene.cell_steps_back(strip.node, cell);
     for cell in strip.cells.iter().filter(|cell| scene.is_cell_named(strip.node, cell)) {
         brush.begin();
-        brush.pill(Rect::new(cell.x, strip.y, cell.w, strip.h), CORNER * strip.h);
+        // On a small cell, the edge moves outwards, so that it does not touch the letter.
+        let outwards = if strip.h < LEAST_ROUND { 1.5 } else { 0.0 };
+        brush.pill(Rect::new(cell.x, strip.y, cell.w, strip.h).grown(outwards), CORNER * strip.h);
         brush.stroke(Stroke::new(Ink::Text, (0.09 * strip.h).max(2.0)));
     }
     for cell in strip.cells.iter().filter(|cell| strip.terms == CellTerms::Large || !steps_back(cell)) {

@@ -398,8 +398,8 @@ fn extras(node: &NodeMark, brush: &mut dyn Brush) {
     // One box for each cluster that merges. It is filled when the node has the data of that cluster.
     let side = (r * 0.4).max(9.0);
     let left = node.at.x + r * 0.75 - side * node.parts.len() as f32 / 2.0;
-    // On a small node, they move up, so that they do not cover its name.
-    let top = node.at.y - (0.8 * r + side / 2.0).max(0.47 * r + 0.6 * LEAST_LETTERS + side);
+    // They stay above the name, which takes more of a small node.
+    let top = node.at.y - side - (0.7 * r).max(0.47 * r + 0.6 * LEAST_LETTERS);
     for (place, &(hue, held)) in node.parts.iter().enumerate() {
         let corner = pt(left + side * place as f32, top);
         let ink = Ink::cluster(hue, 1, Tone::Solid);

@@ -273,7 +273,7 @@ fn a_reader_who_waits_with_all_the_data_keeps_it() {
     let mut step = game(MERGE, 1).into_iter().find(can_start).expect("the last turn");
     let flight = step.turn.take().and_then(|turn| turn.flight()).expect("the last snapshot");
     step.world.command(Command::Decide { flight, answer: Answer::Start(false) }).expect("an answer");
-    step.world.command(Command::Deliver { flight, up_to: None }).expect("it is held");
+    step.world.run_until(step.world.now_us() + 25_000);
     step.sees = Sees::Answer;
     assert!(step.node(YOU).exchange().is_some_and(|exchange| exchange.held == exchange.of));
     let scene = step.picture(PHONE);

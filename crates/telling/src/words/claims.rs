@@ -204,8 +204,8 @@ impl Claim {
             }
             Self::NotLeft { nodes } => tn!(
                 nodes.len(),
-                "{nodes} has not moved to its new cluster yet.",
-                "{nodes} have not moved to their new clusters yet.",
+                "{nodes} has not entered its new cluster yet.",
+                "{nodes} have not entered their new clusters yet.",
                 nodes = list(nodes)
             ),
             Self::Removed { nodes } => tn!(
