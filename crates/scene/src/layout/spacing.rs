@@ -7,7 +7,7 @@ use super::{FEW, Head, LEAST_LETTERS, LOW, NodeGroup, Places, Plan, SMALL, TIGHT
 
 /// From this height on, a narrow stage has two groups above each other.
 const STACKS: f32 = 300.0;
-/// The same height in a story. A phone gives it at least this much, so its groups do not turn between two steps.
+/// The same height in a story. A phone gives it less only beside a summary or a very long question, so its groups seldom turn.
 const STACKS_IN_STORY: f32 = 260.0;
 /// If the nodes would have a smaller radius than this, two groups may stand side by side after all.
 const LEAST_STACKED: f32 = 16.0;
