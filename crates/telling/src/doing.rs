@@ -33,7 +33,7 @@ pub enum Doing {
     Collects,
     /// A committed entry has created it, but none of its members has entered it.
     IsUnknown,
-    /// It has come from a split, and only a minority of its members has entered it.
+    /// It has come from a split, and at most half of its members have entered it.
     IsKnownToFew {
         entered: usize,
         members: usize,

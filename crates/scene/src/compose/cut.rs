@@ -108,8 +108,8 @@ fn is_clear(parting: &Parting, sites: &[(NodeId, Site)], motion: &Motion, unit: 
     parting.keeps_groups_whole(&bare(sites), frame, PASSAGE * unit)
 }
 
-/// The ways to draw lines between the sides, the best first. Among blocks, lines run between the rooms of the nodes where
-/// they can.
+/// The ways to draw lines between the sides, the best first.
+/// Among blocks, lines run between the rooms of the nodes where they can.
 fn partings(subject: &Subject, motion: &Motion, sites: &[(NodeId, Site)], clear: f32) -> Vec<Parting> {
     let drawn = motion.drawn();
     let free = Parting::of(bare(sites), &drawn, clear);

@@ -8,7 +8,7 @@ use crate::view::{Grip, View};
 /// A message steps aside by these shares of its way. The nearest comes first.
 const STEPS: [f32; 10] = [0.08, -0.08, 0.16, -0.16, 0.24, -0.24, 0.32, -0.32, 0.4, -0.4];
 
-/// The scene must have its titles, but not yet the labels of its messages.
+/// Marks each message that crosses a log or a text. The scene must have its titles, but not yet the labels of its messages.
 pub(super) fn pass(view: &View, scene: &mut Scene) {
     let mut obstacles: Vec<(Rect, Obstacle)> = scene
         .titles()

@@ -146,7 +146,7 @@ pub(crate) fn each_cluster_has_one_outline_around_exactly_its_members() -> Check
     })
 }
 
-/// `RUNS=1000` plays more runs.
+/// Drawing is slow, so this plays few runs. Set `RUNS=400` after a change to the membership, to find rare cases.
 #[test]
 fn the_outlines_of_random_runs_contain_exactly_the_committed_members() {
     /// Regions on a low stage, an outdated leader that adds a node, and a node that is in both clusters of a merge.

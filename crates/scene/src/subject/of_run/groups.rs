@@ -54,8 +54,8 @@ fn sections(facts: &Facts, membership: &Membership) -> Vec<Section> {
     joined
 }
 
-/// A cluster is one section. But until all clusters of a merge have ended, it has one for each that has. So a cluster between them
-/// keeps its place.
+/// A cluster is one section. But until all clusters of a merge have ended, it has one for each that has.
+/// So a cluster between them keeps its place.
 fn sections_of(facts: &Facts, cluster: ClusterId, nodes: NodeSet) -> Vec<Section> {
     let record = facts.lineage.get(cluster);
     let parents =
