@@ -35,6 +35,10 @@ pub enum Circumstance {
     ReplacedMembers,
     TwoSplits,
     Merge,
+    /// A follower loses the entries after its snapshot, and restarts at once.
+    LostEntries,
+    /// So many other followers are down that the leader needs the one that the faults hit.
+    BareQuorum,
 }
 
 /// The percentage of runs with each circumstance. Each one is drawn by itself.
@@ -61,6 +65,10 @@ const INDEPENDENT: [(Circumstance, u64); 20] = [
     (Circumstance::LeaderCutOff, 15),
 ];
 
+/// The same for circumstances that have their own generator. So the runs of a series that lack them stay as they were.
+const DRAWN_APART: [(Circumstance, u64); 2] =
+    [(Circumstance::LostEntries, 20), (Circumstance::BareQuorum, 20)];
+
 /// A run has at most one of these, because a leader would refuse a second one.
 const RECONFIGURATIONS: [(Circumstance, u64); 4] = [
     (Circumstance::NewMember, 30),
@@ -71,7 +79,11 @@ const RECONFIGURATIONS: [(Circumstance, u64); 4] = [
 
 impl Circumstance {
     pub fn all() -> impl Iterator<Item = Self> {
-        INDEPENDENT.into_iter().chain(RECONFIGURATIONS).map(|(circumstance, _)| circumstance)
+        INDEPENDENT
+            .into_iter()
+            .chain(RECONFIGURATIONS)
+            .chain(DRAWN_APART)
+            .map(|(circumstance, _)| circumstance)
     }
 
     /// The words after "runs with".
@@ -102,6 +114,8 @@ impl Circumstance {
             Self::ReplacedMembers => "replaced members",
             Self::TwoSplits => "two splits",
             Self::Merge => "a merge",
+            Self::LostEntries => "lost entries",
+            Self::BareQuorum => "a bare quorum",
         }
     }
 }
@@ -111,8 +125,13 @@ impl Circumstance {
 pub struct Circumstances(u32);
 
 impl Circumstances {
-    pub(super) fn draw(rng: &mut Rng) -> Self {
+    pub(super) fn draw(rng: &mut Rng, apart: &mut Rng) -> Self {
         let mut drawn = Self::default();
+        for (circumstance, percent) in DRAWN_APART {
+            if apart.percent(percent) {
+                drawn = drawn.with(circumstance);
+            }
+        }
         for (circumstance, percent) in INDEPENDENT {
             if rng.percent(percent) {
                 drawn = drawn.with(circumstance);

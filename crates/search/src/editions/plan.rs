@@ -13,6 +13,7 @@ use recraft_sim::flight::{Cargo, Flight};
 use recraft_sim::like::Like;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
+use recraft_sim::server::Server;
 use recraft_sim::setup::{ClusterSetup, Setup};
 use recraft_sim::world::World;
 
@@ -40,6 +41,8 @@ enum Step {
     Give(Command),
     /// The next request of a client is lost.
     DropRequest,
+    /// The follower loses its last entries, and restarts.
+    LoseEntries,
     /// This fault hits the node that leads at this time.
     HitLeader {
         fault: Circumstance,
@@ -79,7 +82,7 @@ pub struct EditionRun {
 impl Plan {
     pub(super) fn draw(seed: u64) -> Self {
         let mut rng = Rng::new(seed);
-        let circumstances = Circumstances::draw(&mut rng);
+        let circumstances = Circumstances::draw(&mut rng, &mut Rng::new(!seed));
         let size = if circumstances.has(Circumstance::TwoSplits) || rng.percent(30) { 5 } else { 3 };
         let setup = Setup::one_cluster(size, rng.next_u64());
         let requests_from_us = rng.between(FAULTS_FROM_US, FAULTS_UNTIL_US);
@@ -239,6 +242,17 @@ impl Plan {
                     .push((rng.between(FAULTS_FROM_US, FAULTS_UNTIL_US), Step::HitLeader { fault, for_us }));
             }
         }
+        if self.has(Circumstance::LostEntries) {
+            self.steps.push((rng.between(FAULTS_FROM_US, FAULTS_UNTIL_US), Step::LoseEntries));
+        }
+        if self.has(Circumstance::BareQuorum) {
+            let members = self.setup.clusters[0].members.clone();
+            let followers = members.iter().filter(|&member| member != FIRST_LEADER);
+            for node in followers.take(members.len() / 2) {
+                self.give(FAULTS_FROM_US, Command::Crash { node });
+                self.give(FAULTS_UNTIL_US + 4 * SECOND, Command::Restart { node });
+            }
+        }
     }
 
     #[must_use]
@@ -286,6 +300,7 @@ impl Player {
                         None => self.steps.push((now_us, step)),
                     }
                 }
+                Step::LoseEntries => self.lose_entries(),
                 Step::HitLeader { fault, for_us } => {
                     let Some([fault, repair]) = self.fault_of_leader(fault) else {
                         self.steps.push((now_us, step));
@@ -296,6 +311,25 @@ impl Player {
                 }
             }
         }
+    }
+
+    /// With compaction, the leader compacts first. Otherwise it would nearly always have the entries, because all nodes
+    /// compact at about the same index.
+    fn lose_entries(&mut self) {
+        let node = self.follower;
+        let Some(follower) = self.world.server(node).and_then(Server::node) else { return };
+        let count = follower
+            .log()
+            .last()
+            .index
+            .saturating_sub(follower.log().base().index.max(follower.epoch_start()));
+        if let Some(leader) = follower.leader()
+            && self.world.settings().extensions.compact_after.is_some()
+        {
+            self.command(Command::Compact { node: leader, up_to: None });
+        }
+        self.command(Command::LoseEntries { node, count });
+        self.command(Command::Restart { node });
     }
 
     /// The fault and its repair. `None` while there is no leader.
