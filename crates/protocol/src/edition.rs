@@ -58,6 +58,8 @@ corrections! {
     5 KeepLatestRequest              "Of several early requests, a node keeps the one with the latest epoch and term."
     5 PullAfterEachCrossing          "A node that is still behind pulls again, however it has crossed the last boundary."
     5 NeverJoinAncestor              "A node that has joined a cluster, or has seen its end, ignores late snapshots of its ancestors."
+    6 RefusalIsAnswer                "A refusal is a sign of life, even if it may be old. The leader believes a follower that keeps refusing."
+    6 SnapshotAfterAnswer            "A snapshot begins only if the follower has answered since its entries were compacted."
 }
 
 /// An edition of the protocol. The default is the latest one.
@@ -76,8 +78,10 @@ impl Edition {
     pub const PATIENCE: Self = Self(4);
     /// Edition 5: a leader has one state for each follower, and one limit for its log.
     pub const FOLLOWER_STATES: Self = Self(5);
+    /// Edition 6: a leader judges its followers by their answers.
+    pub const ANSWERS: Self = Self(6);
     /// The edition with all corrections.
-    pub const LATEST: Self = Self::FOLLOWER_STATES;
+    pub const LATEST: Self = Self::ANSWERS;
 
     /// The editions before this one, the latest first.
     pub fn earlier(self) -> impl Iterator<Item = Self> {

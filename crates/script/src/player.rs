@@ -322,6 +322,10 @@ impl<'a> Player<'a> {
                 }
             }
             Instruction::Do { order, trying } => {
+                // A saved run has `try` before a refused command, which must keep its time.
+                if !trying {
+                    self.wait_for_learners(order)?;
+                }
                 let given = self.run.commands.len();
                 let done = self.carry_out(order).and_then(|()| self.check_accepted(given));
                 if !trying {

@@ -450,7 +450,7 @@ pub enum CommandError {
     /// The learner has too few of the leader's entries.
     LearnerNotReady {
         node: NodeId,
-        /// How many of them it has.
+        /// How many of them it has, as far as the leader knows.
         entries: Index,
         /// The last index in the leader's log.
         last: Index,

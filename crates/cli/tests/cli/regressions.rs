@@ -3,6 +3,9 @@
 use std::fs;
 use std::path::Path;
 
+use recraft_protocol::edition::Edition;
+use recraft_script::{parse, play};
+
 use crate::{err, out, recraft};
 
 #[test]
@@ -28,6 +31,24 @@ fn assert_fails_in_edition(name: &str, edition: &str) {
     let output = recraft(&["run", "--edition", edition, &file]);
     assert_eq!(output.status.code(), Some(1), "{name}: {}{}", out(&output), err(&output));
     assert!(out(&output).contains(&format!("uses edition {edition} of the protocol")), "{}", out(&output));
+}
+
+#[test]
+fn edition_6_corrects_its_faults_with_each_seed() {
+    for name in [
+        "a-snapshot-for-a-node-that-is-down",
+        "a-write-waits-for-lost-entries",
+        "answers-count-as-silence",
+        "promoted-without-an-answer",
+    ] {
+        let file = format!("{}/tests/regressions/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
+        let mut scenario = parse(&fs::read_to_string(file).expect("it can be read")).expect("it is valid");
+        for seed in 1..=20 {
+            scenario.setup.seed = seed;
+            assert!(play(&scenario).passed(), "{name}, seed {seed}");
+            assert!(!play(&scenario.in_edition(Edition::FOLLOWER_STATES)).passed(), "{name}, seed {seed}");
+        }
+    }
 }
 
 #[test]

@@ -48,6 +48,12 @@ pub struct Progress {
     /// Messages and their answers contain this number. A node that leaves the cluster and returns may have
     /// lost its log in between. So answers from an earlier membership do not count.
     pub membership: Index,
+    /// The number of heartbeats since the node began to refuse entries that it had acknowledged. An acknowledgement ends this.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refusing_beats: Option<u8>,
+    /// Whether the node has answered since its next entry was compacted. Only then may its snapshot begin.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub is_ready_for_snapshot: bool,
 }
 
 impl Progress {
@@ -63,6 +69,8 @@ impl Progress {
             silent_beats: 0,
             round: NO_ROUND,
             membership: last,
+            refusing_beats: None,
+            is_ready_for_snapshot: false,
         }
     }
 
@@ -97,6 +105,8 @@ impl Progress {
     pub(super) fn begin_installing(&mut self, sending: Sending) {
         self.matched = self.acknowledged();
         self.next = sending.last + 1;
+        self.refusing_beats = None;
+        self.is_ready_for_snapshot = false;
         self.enter(FollowerState::Installing(sending));
     }
 
@@ -135,6 +145,9 @@ impl Progress {
             self.probe();
         }
         self.silent_beats = self.silent_beats.saturating_add(1);
+        if let Some(beats) = &mut self.refusing_beats {
+            *beats = beats.saturating_add(1);
+        }
     }
 
     /// Goes back to the last place where both logs are known to agree.
@@ -148,6 +161,7 @@ impl Progress {
 
     /// The node has the same entries up to `matched`.
     pub(super) fn accepted(&mut self, matched: Index, window: u32) {
+        self.refusing_beats = None;
         match self.state {
             FollowerState::Probing => self.accepted_while_probing(matched, window),
             FollowerState::Streaming => self.advance(matched, window),
@@ -183,10 +197,22 @@ impl Progress {
     }
 
     /// Whether this refusal says that the node lacks entries which it has acknowledged, and which are compacted up to `base`.
-    /// The log on a disk does not get shorter, so the refusal is older than the acknowledgement. But a whole disk can be
-    /// lost, so an empty log is possible.
+    /// The log on a healthy disk does not get shorter, so the refusal is probably older than the acknowledgement. But a whole
+    /// disk can be lost, so an empty log is possible.
     pub(super) fn is_outdated(&self, at: Index, try_after: Index, base: Index) -> bool {
         at <= self.matched && (1..base.min(at)).contains(&try_after)
+    }
+
+    /// Notes a refusal that looks [outdated](Self::is_outdated). It still shows that the node is alive.
+    pub(super) fn doubt(&mut self) {
+        self.answered();
+        self.refusing_beats.get_or_insert(0);
+    }
+
+    /// Whether the node has acknowledged nothing from one heartbeat to the next, since it began to refuse. A node that still had
+    /// the entries would have accepted the first of these heartbeats.
+    pub(super) fn keeps_refusing(&self) -> bool {
+        self.refusing_beats.is_some_and(|beats| beats >= 2)
     }
 
     /// The node refused the entries after `at`, and suggests to continue after `try_after`. The leader's log ends at
@@ -310,6 +336,21 @@ mod tests {
         assert!(peer.is_outdated(8, 6, 7), "entry 7 is only in the snapshot");
         assert!(!peer.is_outdated(8, 7, 7), "the log has entry 8");
         assert!(!peer.is_outdated(8, 0, 7), "the disk is lost");
+    }
+
+    #[test]
+    fn a_doubted_refusal_is_an_answer_and_an_acknowledgement_ends_the_doubt() {
+        let mut peer = Progress::new(8);
+        peer.accepted(8, 1);
+        for _ in 0..2 {
+            peer.doubt();
+            assert_eq!(peer.silent_beats, 0);
+            assert!(!peer.keeps_refusing());
+            peer.on_heartbeat();
+        }
+        assert!(peer.keeps_refusing());
+        peer.accepted(8, 1);
+        assert!(!peer.keeps_refusing());
     }
 
     #[test]

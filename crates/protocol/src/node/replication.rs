@@ -130,7 +130,7 @@ impl Node {
         let Some(previous) = self.durable.log.id(next.saturating_sub(1)) else {
             progress.enter(FollowerState::Probing);
             progress.sent(0);
-            return self.send_snapshot(peer, out);
+            return self.begin_snapshot_if_ready(peer, out);
         };
         let last = self.durable.log.last().index.min(previous.index + Index::from(most));
         let entries = self.durable.log.slice(next, last).cloned().collect::<Entries>();
@@ -171,9 +171,10 @@ impl Node {
             || self.settings.makes(Mistake::CountEarlierMembership)
     }
 
-    /// Sends the entries that are waiting to `peer`, as far as its window allows. Lost messages are repeated with the
-    /// next heartbeat.
+    /// After an answer of `peer`, sends it the entries that are waiting, as far as its window allows. Lost messages are
+    /// repeated with the next heartbeat.
     pub(super) fn send_more(&mut self, peer: NodeId, out: &mut Output) {
+        self.note_if_ready_for_snapshot(peer);
         let window = self.settings.extensions.window;
         let last = self.durable.log.last().index;
         while self.progress(peer).is_some_and(|progress| progress.has_room(window) && progress.next <= last) {
@@ -193,11 +194,19 @@ impl Node {
             }
             return;
         }
-        // An outdated refusal is no answer. So a follower whose disk has really lost entries becomes silent, and is believed.
-        if known.is_outdated(at, try_after, base) && !self.is_silent(known) {
+        // To believe an old refusal would cost a snapshot. But a follower that was away, or that keeps refusing, has lost entries.
+        let is_doubtful =
+            known.is_outdated(at, try_after, base) && !self.is_silent(known) && !known.keeps_refusing();
+        if is_doubtful && self.lacks(Correction::RefusalIsAnswer) {
             return;
         }
-        if self.progress_mut(from).is_some_and(|progress| progress.mismatched(at, try_after, last)) {
+        let Some(progress) = self.progress_mut(from) else { return };
+        if is_doubtful {
+            return progress.doubt();
+        }
+        let sends_again = progress.mismatched(at, try_after, last);
+        self.note_if_ready_for_snapshot(from);
+        if sends_again {
             self.send_append(from, out);
         }
     }
@@ -208,6 +217,7 @@ impl Node {
         } else if let Some(progress) = self.progress_mut(from) {
             progress.outstanding = 0;
             progress.answered();
+            self.note_if_ready_for_snapshot(from);
         }
     }
 

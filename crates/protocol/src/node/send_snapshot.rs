@@ -11,6 +11,7 @@
 
 use alloc::sync::Arc;
 
+use crate::edition::Correction;
 use crate::entries::Entries;
 use crate::io::Output;
 use crate::message::{Body, NO_ROUND, NOTHING_MATCHED};
@@ -26,6 +27,28 @@ const ELECTIONS_PER_SNAPSHOT: u32 = 4;
 pub(super) const ELECTIONS_PER_SNAPSHOT_MAX: u32 = 32;
 
 impl Node {
+    /// `peer` has just answered. If its next entry is compacted, it may get a snapshot now.
+    pub(super) fn note_if_ready_for_snapshot(&mut self, peer: NodeId) {
+        let base = self.durable.log.base().index;
+        if let Some(progress) = self.progress_mut(peer) {
+            progress.is_ready_for_snapshot = progress.next <= base && progress.sending().is_none();
+        }
+    }
+
+    /// The next entry for `peer` is compacted. Until it answers, it gets only heartbeats. It may have crashed, and the leader
+    /// would repeat a lost snapshot only after a long pause.
+    pub(super) fn begin_snapshot_if_ready(&mut self, peer: NodeId, out: &mut Output) {
+        let is_ready = self.progress(peer).is_some_and(|progress| progress.is_ready_for_snapshot);
+        let is_leaving = !self.configuration().includes(peer);
+        let never_asks =
+            self.lacks(Correction::SnapshotAfterAnswer) || self.makes(Mistake::SnapshotsForHeartbeats);
+        if is_ready || is_leaving || never_asks {
+            self.send_snapshot(peer, out);
+        } else {
+            self.send_heartbeat_beside_snapshot(peer, 0, out);
+        }
+    }
+
     /// Sends the snapshot or its next chunk. While it is on its way, or while `peer` is silent, sends only a heartbeat.
     pub(super) fn send_snapshot(&mut self, peer: NodeId, out: &mut Output) {
         if !self.configuration().includes(peer) {
@@ -127,6 +150,7 @@ impl Node {
         if !self.configuration().includes(from) {
             return self.stop_tracking(from); // It has already left.
         }
+        self.note_if_ready_for_snapshot(from);
         let Some(progress) = self.progress_mut(from) else { return };
         progress.answered();
         match progress.sending() {

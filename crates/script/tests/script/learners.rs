@@ -40,7 +40,7 @@ fn like_etcd_adds_nothing_to_an_earlier_edition() {
 fn like_etcd_refuses_to_promote_a_learner_that_has_not_caught_up() {
     let behind = "crash n4\nadd learner n4 to c1\nafter 1s\n";
     let why = must_fail(&like_etcd(&format!("{behind}promote n4 in c1")));
-    assert!(why.contains("n4 has not caught up: it has 0 of 2 entries"), "{why}");
+    assert!(why.contains("n4 has not caught up: as far as the leader knows, it has 0 of 2 entries"), "{why}");
     let advice = why.split('`').nth(1).expect("it names a line");
     let steps = format!(
         "{behind}promote n4 in c1\nexpect refused learner-not-ready\nrestart n4\n{advice}\npromote n4 in c1\nexpect accepted"
@@ -57,6 +57,18 @@ fn like_etcd_refuses_to_promote_a_learner_that_has_not_caught_up() {
     must_pass(&format!(
         "{plain}promote n4 in c1 if caught up\nexpect refused\npromote n4 in c1\nexpect accepted"
     ));
+}
+
+#[test]
+fn the_leader_promotes_a_learner_only_after_its_acknowledgement() {
+    let added = "add learner n4 to c1\nuntil n4 has the last entry of the leader of c1\n";
+    must_pass(&like_etcd(&format!("{added}promote n4 in c1\nexpect accepted")));
+    for promotion in ["try promote n4 in c1", "hold\npromote n4 in c1"] {
+        let report = must_pass(&like_etcd(&format!("{added}{promotion}\nexpect refused learner-not-ready")));
+        let saved = parse(&write(&report.run, report.world.now_us())).expect("it can be read");
+        assert_eq!(play(&saved).run, report.run);
+        must_pass(&format!("edition 5\n{}", like_etcd(&format!("{added}{promotion}\nexpect accepted"))));
+    }
 }
 
 #[test]

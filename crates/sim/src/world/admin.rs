@@ -3,8 +3,9 @@
 
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{Participant, Stage, SubCluster};
+use recraft_protocol::edition::Edition;
 use recraft_protocol::io::{AdminRequest, Input};
-use recraft_protocol::node::Node;
+use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, TxId};
 
 use crate::command::{Command, CommandError, Part};
@@ -60,8 +61,12 @@ impl World {
             if !leader.configuration().learners.contains(node) {
                 return Err(CommandError::NotLearner(node));
             }
-            let entries = common_entries(leader, learner);
-            if if_caught_up && entries * 100 < last * CAUGHT_UP_PERCENT {
+            let entries = if self.setup.edition >= Edition::ANSWERS {
+                match_index(leader, node)
+            } else {
+                common_entries(leader, learner)
+            };
+            if if_caught_up && !has_caught_up(entries, last) {
                 return Err(CommandError::LearnerNotReady { node, entries, last });
             }
         }
@@ -187,9 +192,20 @@ impl World {
     }
 }
 
-/// How many of the leader's entries the node has, with those in its snapshot.
-///
-/// etcd counts acknowledgements. But a scenario cannot wait for one: it sees only the log of the node.
+/// Whether a learner with this many entries may be promoted, if the leader's log ends at `last`.
+#[must_use]
+pub const fn has_caught_up(entries: Index, last: Index) -> bool {
+    entries * 100 >= last * CAUGHT_UP_PERCENT
+}
+
+/// How many entries the node has acknowledged to this leader.
+fn match_index(leader: &Node, node: NodeId) -> Index {
+    let Role::Leader(leading) = leader.role() else { return 0 };
+    leading.progress.get(&node).map_or(0, |progress| progress.matched)
+}
+
+/// How many of the leader's entries the node has, with those in its snapshot. No real leader can know this, so only saved runs
+/// from before edition 6 use it.
 fn common_entries(leader: &Node, node: &Node) -> Index {
     let last = node.log().last();
     if node.cluster() != leader.cluster() {

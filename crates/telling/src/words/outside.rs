@@ -369,7 +369,7 @@ pub fn command_error(error: &CommandError, names: &NodeNames) -> String {
         ),
         CommandError::NotLearner(node) => t!("{node} is not a learner", node = names.of(node)),
         CommandError::LearnerNotReady { node, entries, last } => t!(
-            "{node} has not caught up: it has {entries} of {last} entries",
+            "{node} has not caught up: as far as the leader knows, it has {entries} of {last} entries",
             node = names.of(node),
             entries,
             last
