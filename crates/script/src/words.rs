@@ -6,7 +6,7 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::command::CommandError;
 use recraft_sim::setup::SetupError;
 use recraft_sim::stage::{STAGED_ENTRIES_MAX, StageFault};
-use recraft_telling::chances::Chance;
+use recraft_telling::chances::Prospect;
 use recraft_telling::words::outside::command_error;
 use recraft_words::node_names::{BadName, NODE_NAME_MAX, NameFault};
 use recraft_words::{NUMBERS, t};
@@ -168,7 +168,7 @@ fn not_leader(node: NodeId, why: &NotLeader) -> String {
         }
         NotLeader::NoMajority(election) => {
             let Election { votes, later, longer, members } = (**election).clone();
-            Chance {
+            Prospect {
                 candidate: node,
                 votes,
                 later,

@@ -15,7 +15,7 @@ use crate::words::lists::{all_of, quorum};
 
 /// The votes that a node can get with its log, in a term that is new to its voters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Chance {
+pub struct Prospect {
     pub candidate: NodeId,
     pub votes: NodeSet,
     /// The nodes whose last entry has a later term.
@@ -27,7 +27,7 @@ pub struct Chance {
     pub loyal: NodeSet,
 }
 
-impl Chance {
+impl Prospect {
     #[must_use]
     pub fn wins(&self) -> bool {
         self.quorum.is_met_by(&self.votes)
@@ -132,17 +132,17 @@ impl Prospects {
 impl Facts<'_> {
     /// `None` if the node cannot start an election.
     #[must_use]
-    pub fn chance(&self, candidate: NodeId) -> Option<Chance> {
+    pub fn chance(&self, candidate: NodeId) -> Option<Prospect> {
         self.chance_among(candidate, &|node| has_data(node) && !node.paused)
     }
 
     /// Who can win an election now, and with whose votes. Candidates with the same voters share a sentence.
     #[must_use]
     pub fn winners_in_words(&self) -> String {
-        let mut winners: Vec<Chance> = self.nodes.iter().filter_map(|node| self.chance(node.id)).collect();
-        winners.retain(Chance::wins);
+        let mut winners: Vec<Prospect> = self.nodes.iter().filter_map(|node| self.chance(node.id)).collect();
+        winners.retain(Prospect::wins);
         let mut sentences = Vec::new();
-        if winners.iter().any(Chance::must_wait) {
+        if winners.iter().any(Prospect::must_wait) {
             sentences.push(only_without_leader().into());
             sentences.push(t!("After that:").into());
         }
@@ -166,7 +166,7 @@ impl Facts<'_> {
     }
 
     /// The same in an election in which only some of the running nodes take part.
-    fn chance_among(&self, candidate: NodeId, takes_part: &dyn Fn(&NodeFacts) -> bool) -> Option<Chance> {
+    fn chance_among(&self, candidate: NodeId, takes_part: &dyn Fn(&NodeFacts) -> bool) -> Option<Prospect> {
         let (facts, node) = self.running(candidate)?;
         if !takes_part(facts) || facts.cluster.is_none() || node.configuration().learners.contains(candidate)
         {
@@ -180,7 +180,7 @@ impl Facts<'_> {
         };
         let quorum = node.election_quorum();
         let voters = quorum.voters();
-        Some(Chance {
+        Some(Prospect {
             candidate,
             votes: of(&|other| other <= last),
             later: of(&|other| other.at > last.at).intersection(&voters),

@@ -4,7 +4,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::chances::{self, Chance, Reserve};
+use recraft_telling::chances::{self, Prospect, Reserve};
 use recraft_telling::crashes::{COMBINATIONS_MAX, Survival};
 use recraft_telling::facts::Facts;
 use recraft_telling::words::lists::{all_of, sentence};
@@ -69,7 +69,7 @@ pub(super) fn why_it_survives(cluster: ClusterId, survival: &Survival, names: &N
 }
 
 /// The votes that a node would get, as a sentence.
-fn account_of(node: NodeId, chance: Option<Chance>, node_names: &NodeNames) -> String {
+fn account_of(node: NodeId, chance: Option<Prospect>, node_names: &NodeNames) -> String {
     chance.map_or_else(
         || t!("{node} cannot start an election", node = node_names.of(node)),
         |chance| chance.account(node_names),
@@ -185,7 +185,7 @@ pub(super) fn check_chance(world: &World, names: Scope<'_>, server: &Server, fac
         },
         NodeFact::CanGet(votes) => {
             let chance = Facts::of(world).chance(id);
-            let counted = chance.as_ref().map_or(0, Chance::counted);
+            let counted = chance.as_ref().map_or(0, Prospect::counted);
             includes(&counted, votes, |_| account_of(id, chance.clone(), world.names()))
         }
         NodeFact::CanCommit if world.can_commit(id) => Ok(()),
