@@ -30,8 +30,6 @@ use crate::session::{LessonCard, LogSession, Session};
 pub use crate::session::Event;
 pub use arrival::Arrival;
 pub use open::{Activities, Opened, Visit};
-#[cfg(test)]
-pub use opening::FIRST_SEED;
 pub use opening::{Opening, Setting, StartAt};
 pub use question_link::{QuestionLink, Seed};
 pub use way_back::{Kept, Returned, Shelves};

@@ -11,6 +11,7 @@ use recraft_script::moves::first_toy;
 use recraft_script::task::Judge;
 use recraft_script::{parse, practice};
 use recraft_share::hand_in::SubmittedRun;
+use recraft_sim::chance::Chance;
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 use recraft_words::punctuation::paragraph;
@@ -24,7 +25,7 @@ use super::{Activity, Asker, Question, Written};
 const AHEAD_US: u64 = 60_000_000;
 
 /// With this seed, the first election has a winner at once, and so has the next one if the visitor crashes it.
-pub const FIRST_SEED: u64 = 3;
+const FIRST_SEED: u64 = 3;
 
 /// A request to open an activity, with everything that this needs.
 pub enum Opening {
@@ -34,6 +35,7 @@ pub enum Opening {
     Preset {
         preset: Preset,
         seed: u64,
+        chance: Chance,
     },
     /// The run of a link, which has been played up to its moment.
     Shared(Box<Session>),
@@ -113,7 +115,7 @@ impl Opening {
         let mut problem = None;
         let (activity, title) = match self {
             Self::FirstScreen => {
-                session.start(Preset::Five, FIRST_SEED);
+                session.start(Preset::Five, FIRST_SEED, Chance::Keyed);
                 session.act(Action::SetAutoSpeed);
                 if let Some(toy) = first_toy() {
                     session.play_toy(&Rc::new(toy));
@@ -128,8 +130,8 @@ impl Opening {
                 session = before.alone();
                 (Activity::Free, None)
             }
-            Self::Preset { preset, seed } => {
-                session.start(preset, seed);
+            Self::Preset { preset, seed, chance } => {
+                session.start(preset, seed, chance);
                 // The protocol settings stay for the next run, unless they came from a scenario.
                 let settings = *before.world().settings();
                 if before.origin.title.is_none() && settings != Settings::default() {

@@ -9,6 +9,7 @@ use recraft_protocol::types::NodeId;
 use recraft_script::library::{Entry, course, library};
 use recraft_script::practice::question;
 use recraft_share::hand_in::SubmittedRun;
+use recraft_sim::chance::Chance;
 use recraft_sim::code;
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
@@ -56,10 +57,10 @@ struct Seen {
 }
 
 const WAYS: [fn(&Lab) -> Opening; 12] = [
-    |_| Opening::Preset { preset: Preset::Three, seed: 5 },
+    |_| Opening::Preset { preset: Preset::Three, seed: 5, chance: Chance::Shared },
     |lab| {
         let mut session = lab.session.blank();
-        session.start(Preset::Seven, 2);
+        session.start(Preset::Seven, 2, Chance::Shared);
         session.reach(400_000);
         Opening::Shared(Box::new(session))
     },
@@ -324,11 +325,14 @@ fn no_sequence_of_ordinary_actions_loses_a_run_or_an_answer() {
 #[test]
 fn back_to_your_run_leads_past_all_own_runs_and_no_exercise() {
     let mut lab = Lab::new(Setting::Page);
-    assert!(lab.open(Opening::Preset { preset: Preset::Three, seed: 1 }).renews, "nothing has happened yet");
+    assert!(
+        lab.open(Opening::Preset { preset: Preset::Three, seed: 1, chance: Chance::Shared }).renews,
+        "nothing has happened yet"
+    );
     assert!(lab.activities.own_run().is_none());
     for seed in 2..=3 {
         lab.pass(10_000);
-        lab.open(Opening::Preset { preset: Preset::Three, seed });
+        lab.open(Opening::Preset { preset: Preset::Three, seed, chance: Chance::Shared });
     }
     lab.pass(10_000);
     lab.open(lab.of_course(TASK));

@@ -151,7 +151,8 @@ fn listen_to_keys(on: &Callback<Msg>) -> Option<[Listener; 2]> {
 
 /// The run that a link asks for.
 fn session(start: &Start) -> Session {
-    let mut session = Session::new(start.preset, start.seed.unwrap_or_else(browser::fresh_seed));
+    let seed = start.seed.unwrap_or_else(browser::fresh_seed);
+    let mut session = Session::with_chance(start.preset, seed, start.chance_of_run(browser::is_embedded()));
     play(start, &mut session);
     if start.load > 0 {
         session.act(Action::Do(Command::Load { clients: start.load, pause_us: LOAD_PAUSE_US }));

@@ -2,6 +2,7 @@
 
 mod actions;
 mod challenges;
+mod chance;
 mod cue;
 mod endings;
 mod input_table;

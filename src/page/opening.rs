@@ -3,6 +3,7 @@
 
 use recraft_history::lesson::Layout;
 use recraft_script::library::Entry;
+use recraft_sim::chance::Chance;
 use recraft_words::t;
 use recraft_worker::PlayedScenario;
 
@@ -10,6 +11,7 @@ use crate::activity::{Activity, Asker, Opened, Opening, Returned, Shelves, Start
 use crate::browser;
 use crate::msg::{Msg, WhatIfMsg};
 use crate::session::Preset;
+use crate::session::link::{Start, chance_of_new_runs};
 use crate::ui::notice::HOME;
 
 use super::Page;
@@ -65,9 +67,18 @@ impl Page {
         }
     }
 
-    /// `None` means a random seed.
+    /// Starts a new run. `None` means a random seed.
     pub fn start(&mut self, preset: Preset, seed: Option<u64>) {
-        self.open(Opening::Preset { preset, seed: seed.unwrap_or_else(browser::fresh_seed) });
+        self.start_with(preset, seed, chance_of_new_runs(self.embedded.is_some()));
+    }
+
+    /// Starts the preset that a URL names.
+    pub fn start_from_url(&mut self, start: &Start) {
+        self.start_with(start.preset, start.seed, start.chance_of_run(self.embedded.is_some()));
+    }
+
+    fn start_with(&mut self, preset: Preset, seed: Option<u64>, chance: Chance) {
+        self.open(Opening::Preset { preset, seed: seed.unwrap_or_else(browser::fresh_seed), chance });
     }
 
     /// Opens a scenario of the library at its beginning. Returns whether there is one with this name.

@@ -1,12 +1,13 @@
 //! Reads the page's address, which says what to start with.
 //!
 //! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
-//! &lecture=NAME &edition=N &step=N &last=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
+//! &lecture=NAME &edition=N &step=N &last=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &chance=shared|keyed &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
+use recraft_sim::chance::Chance;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
@@ -23,6 +24,8 @@ pub struct Start {
     pub story: Option<String>,
     /// If there is none, the seed is random.
     pub seed: Option<u64>,
+    /// If there is none, see [`Self::chance_of_run`].
+    pub chance: Option<Chance>,
     /// Whether to play at once.
     pub play: bool,
     /// If there is none, the speed is automatic.
@@ -105,7 +108,7 @@ pub fn parse(query: &str) -> (Start, Vec<String>) {
     for pair in query.split('&').filter(|pair| !pair.is_empty()) {
         let (name, value) = pair.split_once('=').unwrap_or((pair, "1"));
         if let Err(expected) = start.set(name, value) {
-            start.is_unclear |= matches!(name, "preset" | "seed");
+            start.is_unclear |= matches!(name, "preset" | "seed" | "chance");
             let value: String = value.chars().take(40).collect();
             problems.push(t!(
                 "This link contains {name}={value}, which is ignored: {expected}.",
@@ -118,7 +121,21 @@ pub fn parse(query: &str) -> (Start, Vec<String>) {
     (start, problems)
 }
 
+/// The Sandbox has keyed chance. An embedded lab does not: its host can read the seed, and load the same run with it later.
+pub const fn chance_of_new_runs(is_embedded: bool) -> Chance {
+    if is_embedded { Chance::Shared } else { Chance::Keyed }
+}
+
 impl Start {
+    /// The chance of the preset's run. People have saved URLs that name only a seed, so these have shared chance.
+    pub const fn chance_of_run(&self, is_embedded: bool) -> Chance {
+        match self.chance {
+            Some(chance) => chance,
+            None if self.seed.is_some() => Chance::Shared,
+            None => chance_of_new_runs(is_embedded),
+        }
+    }
+
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let number = |expected: fn() -> &'static str| value.parse::<u64>().map_err(|_| expected().to_owned());
         match name {
@@ -130,6 +147,9 @@ impl Start {
             }
             "scenario" | "story" => self.story = Some(value.chars().take(64).collect()),
             "seed" => self.seed = Some(number(|| t!("the seed must be a whole number"))?),
+            "chance" => {
+                self.chance = Some(Chance::named(value).ok_or(t!("the value must be shared or keyed"))?)
+            }
             "play" => self.play = switch(value)?,
             "measure" if value == "sim" => self.measure_simulator = true,
             "measure" if value == "history" => self.measure_history = true,

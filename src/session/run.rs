@@ -6,6 +6,7 @@ use recraft_history::History;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, ClusterId};
+use recraft_sim::chance::Chance;
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
@@ -73,9 +74,13 @@ pub struct Requests {
 }
 
 impl Session {
-    /// A new run, paused at its beginning.
+    /// A new run with shared chance, paused at its beginning.
     pub fn new(preset: Preset, seed: u64) -> Self {
-        Self::of(preset, History::new(preset.run(seed)))
+        Self::with_chance(preset, seed, Chance::Shared)
+    }
+
+    pub fn with_chance(preset: Preset, seed: u64, chance: Chance) -> Self {
+        Self::of(preset, History::new(preset.run(seed).with_chance(chance)))
     }
 
     /// A session without a run of its own, which has the speed of this one.
@@ -127,8 +132,8 @@ impl Session {
     }
 
     /// Replaces the current run with a new run of a preset.
-    pub fn start(&mut self, preset: Preset, seed: u64) {
-        self.replace(Self::new(preset, seed));
+    pub fn start(&mut self, preset: Preset, seed: u64, chance: Chance) {
+        self.replace(Self::with_chance(preset, seed, chance));
     }
 
     fn of(preset: Preset, history: History) -> Self {

@@ -218,6 +218,7 @@ impl Session {
             task.progress = progress.clone();
             task.use_edition(saved.history.setup().edition);
         }
+        self.fit_toy_to(saved.history.setup());
         if let Some(player) = &mut self.player {
             player.postponed = saved.postponed.iter().copied().collect();
         }

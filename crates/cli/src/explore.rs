@@ -20,6 +20,7 @@ use recraft_search::explore::mistakes::{knobs_for, knobs_for_rules};
 use recraft_search::explore::shrink::{Limits, shrink};
 use recraft_search::explore::summary::Summary;
 use recraft_search::explore::{Campaign, ExploredRun, Failure, Knobs, Report, Shard};
+use recraft_sim::chance::Chance;
 use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
@@ -69,6 +70,9 @@ pub(crate) struct Options {
     /// Give all runs disks that take time, regions and bad links, and let leaders read with a lease
     #[arg(long, conflicts_with_all = ["mistake", "rules", "no_pauses"])]
     disks: bool,
+    /// How the runs draw their timeouts and latencies: shared, or keyed as in the Sandbox
+    #[arg(long, value_name = "KIND", default_value = "shared", value_parser = chance, conflicts_with = "rules")]
+    chance: Chance,
     /// Let the nodes follow this earlier edition of the protocol
     #[arg(long, value_name = "N", value_parser = crate::run::edition, conflicts_with_all = ["mistake", "rules"])]
     edition: Option<Edition>,
@@ -115,7 +119,7 @@ impl Options {
             return read_rules(file).map(|text| knobs_for_rules(&text));
         }
         let knobs = match self.mistake {
-            Some(mistake) => return Ok(knobs_for(mistake)),
+            Some(mistake) => return Ok(Knobs { chance: self.chance, ..knobs_for(mistake) }),
             None if self.baseline => Knobs::of_baseline(),
             None => Knobs::default(),
         };
@@ -124,6 +128,7 @@ impl Options {
             waits: self.waits,
             disks_and_leases: self.disks,
             edition: self.edition,
+            chance: self.chance,
             ..knobs
         };
         Ok(if self.no_pauses { knobs.without_pauses() } else { knobs })
@@ -139,13 +144,26 @@ impl Options {
         let waits = if self.waits { " --waits" } else { "" };
         let edition = self.edition.map(|edition| format!(" --edition {edition}")).unwrap_or_default();
         let disks = if self.disks { " --disks" } else { "" };
-        mistake + baseline + pauses + recovery + waits + disks + &edition + &rules.unwrap_or_default()
+        let chance = if self.chance == Chance::Keyed { " --chance keyed" } else { "" };
+        mistake
+            + baseline
+            + pauses
+            + recovery
+            + waits
+            + disks
+            + chance
+            + &edition
+            + &rules.unwrap_or_default()
     }
 }
 
 /// A number, which can have underscores: `100_000`.
 fn number(text: &str) -> Result<u64, String> {
     text.replace('_', "").parse().map_err(|_| "write a whole number".into())
+}
+
+fn chance(text: &str) -> Result<Chance, String> {
+    Chance::named(text).ok_or_else(|| "write shared or keyed".into())
 }
 
 fn mistake(text: &str) -> Result<Mistake, String> {
@@ -164,8 +182,12 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
     let jobs = options.jobs.unwrap_or(cores);
     if let Some(earlier) = options.against {
-        let comparison =
-            Comparison { earlier, later: options.edition.unwrap_or_default(), seed: options.seed };
+        let comparison = Comparison {
+            earlier,
+            later: options.edition.unwrap_or_default(),
+            seed: options.seed,
+            chance: options.chance,
+        };
         return editions::run(&comparison, options.runs, jobs, options.save.as_deref());
     }
     let runs = options.runs.max(options.only.map_or(0, |only| only.saturating_add(1)));

@@ -13,6 +13,7 @@ use recraft_protocol::types::NodeId;
 use recraft_script::model::Scenario;
 use recraft_script::player::{Telling, Told};
 use recraft_script::{Report, ScenarioError, command_lines};
+use recraft_sim::chance::Chance;
 use recraft_sim::event::Event;
 use recraft_telling::words::{Importance, sentence, violations};
 use recraft_words::NUMBERS;
@@ -37,6 +38,8 @@ struct Document<'a> {
     passed: bool,
     edition: u32,
     seed: u64,
+    #[serde(skip_serializing_if = "Chance::is_shared")]
+    chance: Chance,
     ended_us: u64,
     state_hash: String,
     told: Vec<ToldJson>,
@@ -177,6 +180,7 @@ pub(crate) fn json(file: &str, scenario: &Scenario, report: &Report, observation
         passed: report.passed(),
         edition: report.run.setup.edition.into(),
         seed: report.run.setup.seed,
+        chance: report.run.setup.chance,
         ended_us: world.now_us(),
         state_hash: format!("{:016x}", world.state_hash()),
         told: report.told.iter().map(|told| told_json(scenario, told)).collect(),

@@ -84,6 +84,9 @@ fn setup(text: &mut String, setup: &Setup, detail: Detail) {
     if detail == Detail::Full {
         let _ = writeln!(text, "seed {}", setup.seed);
     }
+    if !setup.chance.is_shared() {
+        let _ = writeln!(text, "chance {}", setup.chance.name());
+    }
     for cluster in &setup.clusters {
         let size = cluster.members.len() as u32;
         if detail == Detail::Short && setup.clusters == Setup::one_cluster(size, 0).clusters {

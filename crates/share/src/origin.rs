@@ -4,6 +4,7 @@
 use std::hash::Hasher;
 
 use recraft_protocol::edition::Edition;
+use recraft_sim::chance::Chance;
 use recraft_sim::code::{Codec, Reader, Unreadable, write_number, write_run};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::presets::Preset;
@@ -35,9 +36,11 @@ const PRESETS: [Preset; 7] = [
 
 /// The number of the origin that is a preset with an edition. 3 and 4 are forms of links, which stand in the same place.
 const PRESET_IN_EDITION: u8 = 5;
+/// The same for a preset with an edition and keyed chance.
+const KEYED_PRESET: u8 = 6;
 
-fn run_of(preset: Preset, seed: u64, edition: Edition) -> Run {
-    let mut run = preset.run(seed);
+fn run_of(preset: Preset, seed: u64, edition: Edition, chance: Chance) -> Run {
+    let mut run = preset.run(seed).with_chance(chance);
     run.setup.edition = edition;
     run
 }
@@ -46,8 +49,8 @@ impl Origin {
     /// Finds the preset with which this run begins. Returns it with its own run.
     #[must_use]
     pub fn of(run: &Run) -> (Self, Run) {
-        let Setup { seed, edition, .. } = run.setup;
-        let mut presets = PRESETS.into_iter().map(|preset| (preset, run_of(preset, seed, edition)));
+        let Setup { seed, edition, chance, .. } = run.setup;
+        let mut presets = PRESETS.into_iter().map(|preset| (preset, run_of(preset, seed, edition, chance)));
         match presets.find(|(_, begun)| begun.setup == run.setup) {
             Some((preset, begun)) => (Self::Preset(preset), begun),
             None => (Self::Setup, Run::new(run.setup.clone())),
@@ -63,6 +66,10 @@ impl Origin {
             }
             Self::Preset(preset) => {
                 match begun.setup.edition {
+                    edition if begun.setup.chance == Chance::Keyed => {
+                        out.push(KEYED_PRESET);
+                        edition.write(out);
+                    }
                     UNRECORDED_EDITION => out.push(1),
                     edition => {
                         out.push(PRESET_IN_EDITION);
@@ -83,12 +90,13 @@ impl Origin {
                 setup.check().map_err(Unreadable::Setup)?;
                 Ok((Self::Setup, Run::new(setup)))
             }
-            kind if kind == 1 || kind == u64::from(PRESET_IN_EDITION) => {
+            kind if [1, PRESET_IN_EDITION, KEYED_PRESET].map(u64::from).contains(&kind) => {
+                let chance = if kind == u64::from(KEYED_PRESET) { Chance::Keyed } else { Chance::Shared };
                 let edition = if kind == 1 { UNRECORDED_EDITION } else { Edition::read(from)? };
                 let number = from.number()?;
                 let preset = usize::try_from(number).ok().and_then(|place| PRESETS.get(place));
                 let preset = *preset.ok_or(Unreadable::Kind(number))?;
-                Ok((Self::Preset(preset), run_of(preset, from.number()?, edition)))
+                Ok((Self::Preset(preset), run_of(preset, from.number()?, edition, chance)))
             }
             2 => {
                 let name = String::read(from)?;

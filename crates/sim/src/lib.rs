@@ -22,6 +22,7 @@
 //! - A person can be a node. When it is their [turn], their answer replaces a rule for one message.
 //! - [`Clients`](client) have a session and one open request. They find the cluster that owns a key with
 //!   hints or by trying. If they get no response, they send the request again.
+//! - The [chance] of a run says how it draws its timeouts and latencies from the seed.
 //! - The [environment] has regions, links with their own latency, and disks that take time.
 //! - Runs have a compact [code] for links and for workers. It has a version and a maximum length.
 //! - An [`Event`](event::Event) is an entry in the record of the run, with the reasons of the nodes. A
@@ -48,6 +49,7 @@
 
 pub mod ballot;
 pub mod baseline;
+pub mod chance;
 pub mod client;
 pub mod code;
 pub mod command;

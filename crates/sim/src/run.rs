@@ -3,6 +3,7 @@
 use recraft_words::NodeNames;
 use serde::{Deserialize, Serialize};
 
+use crate::chance::Chance;
 use crate::command::TimedCommand;
 use crate::setup::Setup;
 use crate::world::World;
@@ -39,6 +40,13 @@ impl Run {
     #[must_use]
     pub const fn new(setup: Setup) -> Self {
         Self { setup, commands: Vec::new() }
+    }
+
+    /// The same setup and commands, with this kind of chance.
+    #[must_use]
+    pub const fn with_chance(mut self, chance: Chance) -> Self {
+        self.setup.chance = chance;
+        self
     }
 
     /// The same run without the names of its nodes. Hashes and hand-ins use it, so an author can change names at any time.

@@ -10,6 +10,7 @@ use recraft_words::node_names::{BadName, NodeNames};
 use serde::{Deserialize, Serialize};
 
 use crate::baseline::ManagerSetup;
+use crate::chance::Chance;
 use crate::stage::{self, NodeStage, StageFault};
 use crate::world::MAX_NODES;
 
@@ -27,6 +28,9 @@ pub const UNRECORDED_EDITION_OF_TEXTS: Edition = Edition::RECOVERY;
 pub struct Setup {
     /// The seed for all random decisions.
     pub seed: u64,
+    /// How the decisions are drawn from the seed.
+    #[serde(default, skip_serializing_if = "Chance::is_shared")]
+    pub chance: Chance,
     /// The edition of the protocol that all nodes follow.
     #[serde(default = "unrecorded_edition")]
     pub edition: Edition,
@@ -186,6 +190,7 @@ impl Setup {
     pub fn one_cluster(size: u32, seed: u64) -> Self {
         Self {
             seed,
+            chance: Chance::Shared,
             edition: Edition::LATEST,
             clusters: vec![ClusterSetup {
                 cluster: ClusterId(1),

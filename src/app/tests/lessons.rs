@@ -7,6 +7,7 @@ use recraft_history::lesson::{Lesson, Link, Says};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still_at;
 use recraft_scene::view::View;
+use recraft_sim::chance::Chance;
 
 use super::suggestions;
 use crate::features::lessons::course::english;
@@ -310,7 +311,7 @@ fn a_library_scenario_has_captions_and_links_to_its_lesson() {
     session.act(Action::Do(recraft_sim::command::Command::Crash { node: NodeId(2) }));
     session.add_captions(captions.clone());
     assert!(session.lesson().is_none(), "the reader has changed the run");
-    session.start(Preset::Three, 1);
+    session.start(Preset::Three, 1, Chance::Shared);
     session.add_captions(captions);
     assert!(session.lesson().is_none(), "another run is on the stage");
 }

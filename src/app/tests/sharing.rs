@@ -14,6 +14,7 @@ use recraft_script::practice::{Question as Made, new_question};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_share::scenario::{BEGINS, ScenarioLink};
 use recraft_share::text;
+use recraft_sim::chance::Chance;
 use recraft_sim::code;
 use recraft_sim::command::Command;
 use recraft_worker::{Answer, Request, serve};
@@ -334,7 +335,7 @@ fn a_run_is_shared_with_its_layout_and_the_node_that_you_are() {
         at_us: 9_000,
         selection: None,
     };
-    for opening in [Opening::Preset { preset: Preset::Three, seed: 5 }, example] {
+    for opening in [Opening::Preset { preset: Preset::Three, seed: 5, chance: Chance::Shared }, example] {
         let mut lab = Lab::of(opening);
         assert!(!lab.shares_exactly());
         lab.logs = Some(true);
@@ -554,5 +555,5 @@ fn an_address_with_a_node_that_you_cannot_be_says_so_once() {
     lab.activities.await_arrival(Arrival::of(&parse("you=n9").0));
     let problem = lab.activities.arrive(&mut lab.session).unwrap();
     assert_eq!(problem, "This link asks you to be n9, but its run has no such node.");
-    lab.open(Opening::Preset { preset: Preset::Three, seed: 1 });
+    lab.open(Opening::Preset { preset: Preset::Three, seed: 1, chance: Chance::Shared });
 }

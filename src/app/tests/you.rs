@@ -9,6 +9,7 @@ use recraft_scene::view::Sees;
 use recraft_script::harm::{self, Finding};
 use recraft_script::library::Entry;
 use recraft_share::hand_in;
+use recraft_sim::chance::Chance;
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_telling::words::lists::all_of;
@@ -226,7 +227,9 @@ fn a_level_comes_back_with_its_seed_and_its_answers() {
     let turn = next_turn(&mut session).expect("a turn");
     answer(&mut session, &turn, true);
     let (number, next) = (activities.now().number, next_turn(&mut session).expect("a second turn"));
-    activities.open(Opening::Preset { preset: Preset::Five, seed: 1 }, &mut session).expect("it begins");
+    activities
+        .open(Opening::Preset { preset: Preset::Five, seed: 1, chance: Chance::Shared }, &mut session)
+        .expect("it begins");
     activities.go_back(number, Shelves { course: &course, ..Shelves::default() }, &session);
     while activities.go_on(&mut session) != Some(Returned::Whole) {}
     assert_eq!(session.you_card(), Some(YouCard::Turn(next)));

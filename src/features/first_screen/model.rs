@@ -69,10 +69,12 @@ fn has_apple(node: &Node) -> bool {
 #[cfg(test)]
 mod tests {
     use recraft_history::lesson::Spot;
+    use recraft_script::moves::first_toy;
+    use recraft_sim::chance::Chance;
     use recraft_sim::command::Command;
 
     use super::*;
-    use crate::activity::{Activities, FIRST_SEED, Opening, Setting};
+    use crate::activity::{Activities, Opening, Setting};
     use crate::features::introductions::YOU;
     use crate::session::{Action, MoveStep, Preset, Session};
 
@@ -96,13 +98,30 @@ mod tests {
     #[test]
     fn the_cluster_saves_one_apple_and_then_rests() {
         let mut session = begun();
-        assert_eq!(session.run().setup, Preset::Five.run(FIRST_SEED).setup);
+        assert_eq!(session.run().setup, first_toy().unwrap().run().setup);
+        assert_eq!(session.run().setup.chance, Chance::Keyed);
         assert_eq!(Phase::of(session.world()), Phase::Electing);
         watch(&mut session, 15_000);
         assert!(!session.playback().is_moving());
         assert!(matches!(Phase::of(session.world()), Phase::Keeping { leader, down: 0 } if leader != YOU));
         assert_eq!(session.run().commands.len(), 1);
         assert_eq!(session.history().branches().count(), 1);
+    }
+
+    #[test]
+    fn a_first_screen_that_was_saved_with_shared_chance_continues_with_it() {
+        let mut earlier = Session::new(Preset::Five, 3);
+        let toy = first_toy().unwrap().with_setup(earlier.run().setup).unwrap();
+        earlier.play_toy(&toy.into());
+        let saved = earlier.save();
+        let mut restored = begun();
+        assert!(restored.prepare_for(&saved, |_| None));
+        restored.restore(saved.clone(), saved.replay(None).finish());
+        for session in [&mut earlier, &mut restored] {
+            press(session, YOU);
+            watch(session, 60_000);
+        }
+        assert_eq!(restored.run(), earlier.run());
     }
 
     #[test]

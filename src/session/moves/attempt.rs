@@ -8,6 +8,7 @@ use recraft_protocol::types::NodeSet;
 use recraft_script::moves::{AttemptRun, Challenge, Ending, cut_around, presses};
 use recraft_script::task::ActionKind;
 use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 
 use crate::session::Session;
@@ -20,6 +21,14 @@ impl Session {
     pub fn play_toy(&mut self, toy: &Rc<Challenge>) {
         self.moves = Moves { toy: Some(toy.clone()), ..Moves::default() };
         self.replay(toy, Vec::new(), toy.begins().at_us);
+    }
+
+    /// Gives the toy the setup of a saved run, which can have another seed, chance or edition. The lab's own steps would not
+    /// fit the run otherwise.
+    pub(in crate::session) fn fit_toy_to(&mut self, setup: &Setup) {
+        if let Some(toy) = &self.moves.toy {
+            self.moves.toy = toy.with_setup(setup.clone()).map(Rc::new);
+        }
     }
 
     /// The reader's actions up to the present moment.

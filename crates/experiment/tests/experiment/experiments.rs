@@ -293,6 +293,14 @@ fn converted(recording: &str) -> String {
 }
 
 #[test]
+fn an_experiment_inherits_the_chance_of_its_run() {
+    for chance in ["shared", "keyed"] {
+        let text = converted(&format!("chance {chance}\nnodes 5\nat 1s\ncrash the leader of c1"));
+        assert_eq!(read(&text).replay(0, 3).unwrap().run.setup.chance.name(), chance);
+    }
+}
+
+#[test]
 fn recorded_crashes_of_leaders_hit_leaders_with_every_seed() {
     let text = converted(
         "nodes 5\nseed 4\nat 1.2s\nlet old be the leader of c1\ncrash old\nuntil c1 has a leader\nwait 300ms\ncrash the leader of c1\nwait 50ms\nrestart old",

@@ -8,7 +8,7 @@ use recraft_words::{NUMBERS, t};
 
 use super::blame::Origins;
 use super::challenge::{self, OpenChallenge};
-use super::drawing::{Chance, Drawing};
+use super::drawing::{Chooser, Drawing};
 use super::{Statement, first_cluster, telling, whole_line};
 use crate::data::StartData;
 use crate::error::ScenarioError;
@@ -36,7 +36,7 @@ pub(super) struct Book {
     size: Option<(u32, u32)>,
     terms: Option<(Term, Term)>,
     /// `None` if no line leaves anything else to the seed.
-    pub(super) chance: Option<Chance>,
+    pub(super) chooser: Option<Chooser>,
     stretches_terms: bool,
     /// Whether the logs that the seed chooses may be impossible.
     has_doubtful_logs: bool,
@@ -63,7 +63,7 @@ impl Book {
             last_line: 1,
             size: None,
             terms: None,
-            chance: None,
+            chooser: None,
             stretches_terms: false,
             has_doubtful_logs: false,
             data: None,
@@ -107,6 +107,7 @@ impl Book {
             Statement::After(lesson) => *after = Some(lesson),
             Statement::Learned(says) => learned.push(says),
             Statement::Seed(seed) => setup.seed = seed,
+            Statement::Chance(chance) => setup.chance = chance,
             Statement::Edition(edition) => (setup.edition, *names_edition) = (edition, true),
             Statement::ShowOnlyNamed => *shows_only_named = true,
             Statement::Show(kinds) => kept.extend(kinds),
@@ -285,13 +286,13 @@ impl Book {
         self.choose();
         start::elect_leaders(&mut self.scenario.setup, &self.with_term);
         if self.stretches_terms
-            && let Some(chance) = &mut self.chance
+            && let Some(chooser) = &mut self.chooser
         {
-            chance.stretch_terms(&mut self.scenario.setup);
+            chooser.stretch_terms(&mut self.scenario.setup);
         }
         let data_warning = self.add_data();
         let Scenario { steps, has_drawn_setup, .. } = &mut self.scenario;
-        *has_drawn_setup = self.size.is_some() || self.terms.is_some() || self.chance.is_some();
+        *has_drawn_setup = self.size.is_some() || self.terms.is_some() || self.chooser.is_some();
         steps.splice(..0, std::mem::take(&mut self.arranged));
         if let Some(second) =
             steps.iter().filter(|step| matches!(step.instruction, Instruction::Measure { .. })).nth(1)

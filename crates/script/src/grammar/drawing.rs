@@ -57,9 +57,9 @@ pub(super) fn structure(input: &mut Line<'_>) -> Read<Statement> {
 }
 
 /// Chooses what the text leaves to its seed.
-pub(super) struct Chance(Rng);
+pub(super) struct Chooser(Rng);
 
-impl Chance {
+impl Chooser {
     /// Takes the lines that the seed chooses, in their order. `None` if the text leaves nothing to its seed.
     pub(super) fn choose(
         lines: &mut Vec<Numbered<'_>>,

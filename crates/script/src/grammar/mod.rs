@@ -25,6 +25,7 @@ use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{ClusterId, NodeId, Term};
 use recraft_search::compare::DATA_MAX;
 use recraft_sim::baseline::ManagerSetup;
+use recraft_sim::chance::Chance;
 use recraft_sim::code::LASTS_US_MAX;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::{NodeStage, StagedEntry};
@@ -33,7 +34,7 @@ use winnow::error::EmptyError;
 use winnow::stream::{LocatingSlice, Location, Stateful};
 
 use self::book::Book;
-use self::drawing::{Chance, Drawing};
+use self::drawing::{Chooser, Drawing};
 pub use self::statement::Statement;
 use crate::error::{Problem, ScenarioError};
 use crate::expected::Kind;
@@ -107,7 +108,7 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
     plain[number - 1] = header;
     let mut book = Book::new();
     let mut numbered: Vec<(&str, usize)> = numbered.map(|(line, number)| (*line, number)).collect();
-    book.chance = Chance::choose(&mut numbered, seed).map_err(|error| vec![error])?;
+    book.chooser = Chooser::choose(&mut numbered, seed).map_err(|error| vec![error])?;
     let mut next = 0;
     let mut repeats = Vec::new();
     let mut repeated = 0;
@@ -139,7 +140,7 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
                     },
                     Statement::Draw(Drawing::SwapNames(nodes)) => {
                         *notes.swapped.borrow_mut() =
-                            book.chance.as_mut().map(|chance| chance.names(&nodes)).unwrap_or_default();
+                            book.chooser.as_mut().map(|chooser| chooser.names(&nodes)).unwrap_or_default();
                     }
                     said => book.take(number, line, said),
                 }
@@ -369,6 +370,12 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
     }
     if has(line, "seed") {
         return number(line, Kind::Number).map(Statement::Seed);
+    }
+    if has(line, "chance keyed") {
+        return Ok(Statement::Chance(Chance::Keyed));
+    }
+    if has(line, "chance shared") {
+        return Ok(Statement::Chance(Chance::Shared));
     }
     if let Some(edition) = maybe(line, edition) {
         return Ok(edition);

@@ -4,6 +4,7 @@ use recraft_history::lesson;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::{NodeId, NodeSet, Term};
 use recraft_sim::baseline::ManagerSetup;
+use recraft_sim::chance::Chance;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::NodeStage;
 
@@ -23,6 +24,7 @@ pub enum Statement {
     After(String),
     Learned(String),
     Seed(u64),
+    Chance(Chance),
     Edition(Edition),
     ShowOnlyNamed,
     Show(Vec<lesson::Kind>),

@@ -11,6 +11,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistakes;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
+use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 use recraft_words::t;
 
@@ -71,6 +72,14 @@ impl Challenge {
     #[must_use]
     pub fn all_of_text(text: &str, edition: Edition) -> Vec<Self> {
         parse(text).map(|scenario| Self::all(scenario.in_edition(edition))).unwrap_or_default()
+    }
+
+    /// The first challenge of the same scenario, with another setup. A saved run can have the setup of an earlier version.
+    #[must_use]
+    pub fn with_setup(&self, setup: Setup) -> Option<Self> {
+        let mut scenario = Scenario::clone(&self.scenario);
+        scenario.setup = setup;
+        Self::all(scenario).into_iter().next()
     }
 
     /// What the reader may do, the goals and the hints.

@@ -10,6 +10,7 @@ mod environment;
 mod errors;
 mod headlines;
 mod histories;
+mod keyed_chance;
 mod lasting;
 mod learners;
 mod lessons;

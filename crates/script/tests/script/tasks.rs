@@ -5,6 +5,7 @@ use recraft_protocol::types::NodeId;
 use recraft_script::model::Scenario;
 use recraft_script::task::{ActionKind, Fault, Judge, solve};
 use recraft_script::{Problem, parse};
+use recraft_sim::chance::Chance;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
 
@@ -137,11 +138,18 @@ fn a_run_that_begins_in_another_way_is_not_a_run_of_the_task() {
     let judge = Judge::new(&scenario(TASK)).expect("a task");
     let solved = run(&judge, &[(0, crash(1)), (0, crash(2)), (0, crash(3))]);
     let end = after_s(&judge, 10);
+    let chance = solved.clone().with_chance(Chance::Keyed);
+    assert!(!judge.is_attempt(&chance));
     let (mut seed, mut setup, mut early) = (solved.clone(), solved.clone(), solved);
     seed.setup.seed += 1;
     setup.setup.settings.extensions.pre_vote = true;
     early.commands[0].at_us = 0;
-    for (run, fault) in [(seed, Fault::OtherSeed), (setup, Fault::OtherSetup), (early, Fault::ChangedStart)] {
+    for (run, fault) in [
+        (seed, Fault::OtherSeed),
+        (setup, Fault::OtherSetup),
+        (chance, Fault::OtherSetup),
+        (early, Fault::ChangedStart),
+    ] {
         let verdict = judge.judge(&run, end);
         assert_eq!((verdict.is_solved(), &verdict.faults[..]), (false, &[fault][..]));
     }

@@ -148,7 +148,7 @@ mod tests {
     fn pairs(harm: Option<Circumstances>) -> Vec<Pair> {
         let mut rng = Rng::new(1);
         let pair = |nth| {
-            let circumstances = Circumstances::draw(&mut rng);
+            let circumstances = Circumstances::draw(&mut rng, &mut Rng::new(nth));
             let earlier = Measured { longest_gap_ms: rng.between(100, 1_000), ..Measured::default() };
             let mut later = Measured { longest_gap_ms: rng.between(100, 1_000), ..Measured::default() };
             if harm.is_some_and(|kind| circumstances.includes(kind)) {

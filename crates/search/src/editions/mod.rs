@@ -13,6 +13,7 @@ mod measure;
 mod plan;
 
 use recraft_protocol::edition::Edition;
+use recraft_sim::chance::Chance;
 
 use crate::explore::seed_of;
 
@@ -28,6 +29,7 @@ pub struct Comparison {
     pub later: Edition,
     /// The seed of the series.
     pub seed: u64,
+    pub chance: Chance,
 }
 
 /// What both editions have made of one plan.
@@ -56,7 +58,7 @@ impl Pair {
 impl Comparison {
     #[must_use]
     pub fn plan(&self, nth: u64) -> Plan {
-        Plan::draw(seed_of(self.seed, nth))
+        Plan::draw(seed_of(self.seed, nth), self.chance)
     }
 
     #[must_use]

@@ -7,6 +7,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::chance::Chance;
 use recraft_sim::command::{Command, Part, TimedCommand};
 use recraft_sim::environment::{Change, LinkSetup, Site};
 use recraft_sim::flight::{Cargo, Flight};
@@ -80,11 +81,11 @@ pub struct EditionRun {
 }
 
 impl Plan {
-    pub(super) fn draw(seed: u64) -> Self {
+    pub(super) fn draw(seed: u64, chance: Chance) -> Self {
         let mut rng = Rng::new(seed);
         let circumstances = Circumstances::draw(&mut rng, &mut Rng::new(!seed));
         let size = if circumstances.has(Circumstance::TwoSplits) || rng.percent(30) { 5 } else { 3 };
-        let setup = Setup::one_cluster(size, rng.next_u64());
+        let setup = Setup { chance, ..Setup::one_cluster(size, rng.next_u64()) };
         let requests_from_us = rng.between(FAULTS_FROM_US, FAULTS_UNTIL_US);
         let follower = NodeId(size);
         let mut plan = Self {

@@ -8,6 +8,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::settings::Extensions;
 use recraft_protocol::table::Table;
+use recraft_sim::chance::Chance;
 use recraft_sim::rng::Rng;
 use serde::{Deserialize, Serialize};
 
@@ -82,6 +83,9 @@ pub struct Knobs {
     /// The edition of the protocol, if it is not the latest one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub edition: Option<Edition>,
+    /// How the runs draw their timeouts and latencies.
+    #[serde(skip_serializing_if = "Chance::is_shared")]
+    pub chance: Chance,
     pub clients: Span,
     /// How long each client waits between a response and its next request, in microseconds.
     pub client_pause_us: Span,
@@ -125,6 +129,7 @@ impl Default for Knobs {
             recovery: false,
             waits: false,
             edition: None,
+            chance: Chance::Shared,
             clients: Span::new(1, 5),
             client_pause_us: Span::new(10_000, 120_000),
             down_percent: Span::new(20, 70),

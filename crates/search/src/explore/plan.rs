@@ -42,7 +42,7 @@ impl Plan {
         };
         let clients = knobs.clients.draw(rng) as u32;
         let edition = knobs.edition.unwrap_or_default();
-        let mut setup = Setup { edition, settings, ..draw_setup(knobs, rng, network) };
+        let mut setup = Setup { edition, settings, chance: knobs.chance, ..draw_setup(knobs, rng, network) };
         // These decisions have their own generator. So all others stay the same as before.
         let mut lasting = Rng::new(!setup.seed);
         if lasting.percent(knobs.slow_percent) {

@@ -11,6 +11,7 @@ use recraft_protocol::table::Table;
 use recraft_words::NodeNames;
 
 use crate::baseline::ManagerSetup;
+use crate::chance::Chance;
 use crate::command::{Command, Part, TimedCommand};
 use crate::environment::{Change, LinkSetup, Region, Site};
 use crate::run::Moment;
@@ -50,6 +51,8 @@ const HAS_BANDWIDTH: u64 = 1 << 32;
 const HAS_MANAGER: u64 = 1 << 33;
 const HAS_EDITION: u64 = 1 << 34;
 const HAS_NAMES: u64 = 1 << 35;
+/// This flag stands for keyed chance, and nothing follows for it.
+const HAS_KEYED_CHANCE: u64 = 1 << 36;
 
 /// The parts of a setup that are written with its network.
 #[derive(Default, PartialEq)]
@@ -57,9 +60,14 @@ struct Extras {
     manager: Option<ManagerSetup>,
     edition: Option<Edition>,
     names: NodeNames,
+    chance: Chance,
 }
 
-fn write_network(network: &NetworkSetup, Extras { manager, edition, names }: Extras, out: &mut Vec<u8>) {
+fn write_network(
+    network: &NetworkSetup,
+    Extras { manager, edition, names, chance }: Extras,
+    out: &mut Vec<u8>,
+) {
     let NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second } = network;
     latency.write(out);
     loss_ppm.write(out);
@@ -67,7 +75,8 @@ fn write_network(network: &NetworkSetup, Extras { manager, edition, names }: Ext
     let more = said(bytes_per_second.is_some(), HAS_BANDWIDTH)
         | said(manager.is_some(), HAS_MANAGER)
         | said(edition.is_some(), HAS_EDITION)
-        | said(!names.is_empty(), HAS_NAMES);
+        | said(!names.is_empty(), HAS_NAMES)
+        | said(chance == Chance::Keyed, HAS_KEYED_CHANCE);
     write_number(u64::from(*duplication_ppm) | more, out);
     bytes_per_second.iter().for_each(|rate| rate.write(out));
     manager.iter().for_each(|manager| manager.write(out));
@@ -81,17 +90,18 @@ fn read_network(from: &mut Reader<'_>) -> Result<(NetworkSetup, Extras), Unreada
     let latency = Codec::read(from)?;
     let loss_ppm = Codec::read(from)?;
     let number = from.number()?;
-    if number >= 2 * HAS_NAMES {
+    if number >= 2 * HAS_KEYED_CHANCE {
         return Err(Unreadable::Number);
     }
     let bytes_per_second = if number & HAS_BANDWIDTH == 0 { None } else { Some(Codec::read(from)?) };
     let manager = if number & HAS_MANAGER == 0 { None } else { Some(Codec::read(from)?) };
     let edition = if number & HAS_EDITION == 0 { None } else { Some(Codec::read(from)?) };
     let names = if number & HAS_NAMES == 0 { NodeNames::new() } else { Codec::read(from)? };
+    let chance = if number & HAS_KEYED_CHANCE == 0 { Chance::Shared } else { Chance::Keyed };
     let duplication_ppm = number as u32;
     Ok((
         NetworkSetup { latency, loss_ppm, duplication_ppm, bytes_per_second },
-        Extras { manager, edition, names },
+        Extras { manager, edition, names, chance },
     ))
 }
 
@@ -156,13 +166,13 @@ impl Codec for NodeStage {
 
 impl Codec for Setup {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { seed, edition, clusters, spares, network, settings, stage, manager, names } = self;
+        let Self { seed, chance, edition, clusters, spares, network, settings, stage, manager, names } = self;
         seed.write(out);
         clusters.write(out);
         spares.write(out);
         let manager = Some(*manager).filter(|manager| *manager != ManagerSetup::default());
         let edition = Some(*edition).filter(|edition| *edition != UNRECORDED_EDITION);
-        write_network(network, Extras { manager, edition, names: names.clone() }, out);
+        write_network(network, Extras { manager, edition, names: names.clone(), chance: *chance }, out);
         settings.write(out);
         stage.write(out);
     }
@@ -171,12 +181,12 @@ impl Codec for Setup {
         let seed = Codec::read(from)?;
         let clusters = Codec::read(from)?;
         let spares = Codec::read(from)?;
-        let (network, Extras { manager, edition, names }) = read_network(from)?;
+        let (network, Extras { manager, edition, names, chance }) = read_network(from)?;
         let manager = manager.unwrap_or_default();
         let edition = edition.unwrap_or(UNRECORDED_EDITION);
         let settings = Codec::read(from)?;
         let stage = Codec::read(from)?;
-        Ok(Self { seed, edition, clusters, spares, network, settings, stage, manager, names })
+        Ok(Self { seed, chance, edition, clusters, spares, network, settings, stage, manager, names })
     }
 }
 

@@ -67,7 +67,7 @@ impl World {
             let begins = n < load.clients && !client.view.under_load;
             client.view.under_load = n < load.clients;
             if begins && client.view.outstanding.is_none() {
-                let first_us = self.rng.between(1, self.load.pause_us);
+                let first_us = self.dice.for_client(id).between(1, self.load.pause_us);
                 self.wake(id, first_us);
             }
         }
@@ -97,7 +97,7 @@ impl World {
         let searching = client.hint.is_none();
         let Some(outstanding) = &client.view.outstanding else {
             if client.view.under_load {
-                let operation = random_operation(&mut self.rng, id, client.view.asked + 1);
+                let operation = random_operation(self.dice.for_client(id), id, client.view.asked + 1);
                 self.begin_request(id, operation, None);
             }
             return;
@@ -210,7 +210,7 @@ impl World {
                     Some(record) => self.directory.learn(record),
                     None => self.lineage.live().for_each(|record| self.directory.learn(record)),
                 }
-                let member = owner.and_then(|(_, members)| self.some_member(&members, from));
+                let member = owner.and_then(|(_, members)| self.some_member(id, &members, from));
                 self.follow_hint(id, member);
             }
             ClientResult::Merging => self.wait_for_merge(id, from),
@@ -245,9 +245,9 @@ impl World {
         self.wake(id, RETRY_PAUSE_US);
     }
 
-    fn some_member(&mut self, members: &NodeSet, not: NodeId) -> Option<NodeId> {
+    fn some_member(&mut self, id: ClientId, members: &NodeSet, not: NodeId) -> Option<NodeId> {
         let others: Vec<NodeId> = members.iter().filter(|&node| node != not).collect();
-        self.rng.pick(&others).copied()
+        self.dice.for_client(id).pick(&others).copied()
     }
 
     /// Sends the request at once to the node that a hint named. Without a hint that the search allows, or after too

@@ -16,6 +16,7 @@ use crate::flight::{Cargo, Endpoint};
 use crate::queue::{Happening, Ticket};
 use crate::server::Server;
 use crate::world::World;
+use crate::world::traffic::draw;
 
 /// What the disks are doing.
 #[derive(Clone, Debug, Default, Hash)]
@@ -109,7 +110,7 @@ impl World {
             Some(time) if self.would_write(node, &inputs) => time,
             _ => return self.handle_all(node, inputs),
         };
-        let due_us = self.now_us.saturating_add(self.draw(time));
+        let due_us = self.now_us.saturating_add(draw(time, self.dice.for_disk(node)));
         let done = self.queue.push(due_us, Happening::Written(node));
         let beat = self.next_beat(node);
         self.disks.writes.insert(node, Write { inputs, later: Vec::new(), done, beat });

@@ -58,7 +58,7 @@ impl World {
     /// fields of the nodes. Tests compare worlds with it. It changes with the program, so never store it.
     #[must_use]
     pub fn full_hash(&self) -> u64 {
-        let time = (self.now_us, &self.rng, &self.queue, &self.held, &self.paused, &self.clocks);
+        let time = (self.now_us, &self.dice, &self.queue, &self.held, &self.paused, &self.clocks);
         let parts = (&self.servers, &self.network, &self.flights, &self.clients, &self.manager, self.load);
         let names = (&self.directory, &self.lineage, self.clusters_named, self.transactions_named);
         let around = (&self.environment, &self.disks, &self.decided, &self.decided_at_timers);

@@ -1,7 +1,7 @@
 //! The world: everything that a run consists of. It moves from one step to the next.
 //!
 //! The world has its own clock, in microseconds. The clock moves only when something happens, or when the
-//! caller moves it. One generator with a seed makes all random decisions, and every collection has a fixed
+//! caller moves it. All random decisions come from the [seed](crate::chance), and every collection has a fixed
 //! order. So the same setup and the same timed commands always give the same run, bit for bit, on any
 //! machine.
 //!
@@ -46,6 +46,7 @@ use recraft_words::NodeNames;
 
 use crate::ballot::Ballots;
 use crate::baseline::Manager;
+use crate::chance::Dice;
 use crate::client::{Client, ClientView, Directory, Proposed};
 use crate::command::Command;
 use crate::environment::Environment;
@@ -54,7 +55,6 @@ use crate::flight::{Endpoint, Fate, Flight, FlightId};
 use crate::network::{Flights, Network};
 use crate::queue::{Happening, Queue};
 use crate::requests::Requests;
-use crate::rng::Rng;
 use crate::server::Server;
 use crate::servers::Servers;
 use crate::setup::{NetworkSetup, Setup};
@@ -84,7 +84,7 @@ pub struct World {
     setup: Arc<Setup>,
     settings: Settings,
     now_us: u64,
-    rng: Rng,
+    dice: Dice,
     queue: Queue,
     servers: Servers,
     network: Network,
@@ -150,7 +150,7 @@ impl World {
         let mut world = Self {
             settings: setup.settings,
             now_us: 0,
-            rng: Rng::new(setup.seed),
+            dice: Dice::new(setup.chance, setup.seed),
             queue: Queue::default(),
             servers: Servers::default(),
             network: Network::new(setup.network),
@@ -244,7 +244,7 @@ impl World {
     /// Continues with other random numbers, to see what else could happen. The result is no longer the run of its setup.
     #[must_use]
     pub fn reseeded(mut self, seed: u64) -> Self {
-        self.rng = Rng::new(seed);
+        self.dice = Dice::new(self.setup.chance, seed);
         self
     }
 

@@ -13,6 +13,7 @@ use crate::event::What;
 use crate::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
 use crate::network::{Aloft, Flights};
 use crate::queue::Happening;
+use crate::rng::Rng;
 use crate::server::{Server, TIMERS};
 use crate::setup::{LONGEST_US, NetworkSetup};
 use crate::steps::Steps;
@@ -148,7 +149,8 @@ impl World {
 
     pub(super) fn set_timer(&mut self, node: NodeId, timer: Timer, delay: Option<Delay>) {
         if let Some(delay) = delay {
-            let after_us = self.draw(delay);
+            let at = self.servers.get(node).map(|server| server.node.at()).unwrap_or_default();
+            let after_us = draw(delay, self.dice.for_timer(node, timer, at));
             return self.run_timer(node, timer, self.by_clock(node, after_us));
         }
         let earlier = self.servers.get_mut(node).and_then(|server| server.set_timer(timer, None));
@@ -184,48 +186,46 @@ impl World {
         }
     }
 
-    /// Draws a delay between its bounds. It is never 0, so that time passes.
-    pub(super) fn draw(&mut self, delay: Delay) -> u64 {
-        self.rng.between(delay.min_us, delay.max_us).clamp(1, LONGEST_US)
-    }
-
     /// Sends a message. The network may duplicate it at random.
     #[inline(always)]
     pub(super) fn send(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo) {
-        if self.held.is_none() && self.rng.chance_ppm(self.network.behaviour.duplication_ppm) {
+        let duplication_ppm = self.network.behaviour.duplication_ppm;
+        if self.held.is_none()
+            && duplication_ppm > 0
+            && self.dice.for_duplication(from, to, &cargo).chance_ppm(duplication_ppm)
+        {
             self.send_copy(from, to, &cargo);
         }
-        self.dispatch(from, to, cargo);
+        self.dispatch(from, to, cargo, false);
     }
 
     #[cold]
     pub(super) fn send_copy(&mut self, from: Endpoint, to: Endpoint, cargo: &Cargo) {
         self.statistics.messages_duplicated += 1;
-        self.dispatch(from, to, cargo.clone());
-        if let Some(copy) = self.flights.unsettled(FlightId(self.flights.sent())) {
-            copy.flight.is_copy = true;
-        }
+        self.dispatch(from, to, cargo.clone(), true);
     }
 
     /// Sends a message without a duplicate. It is inlined, so that the large cargo is written straight to its place.
     #[inline(always)]
-    pub(super) fn dispatch(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo) {
+    fn dispatch(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo, is_copy: bool) {
         let way = self.environment.way(from, to, self.network.behaviour);
         let extra_us = self.extra_us(&cargo, way.bytes_per_second);
         let id = self.flights.insert(from, to, self.now_us, cargo);
-        self.launch(id, &way, extra_us);
+        self.launch(id, &way, extra_us, is_copy);
     }
 
     /// Draws how long a new message takes, and whether it is lost.
-    fn launch(&mut self, id: FlightId, way: &NetworkSetup, extra_us: u64) {
-        let way_us = self.draw(way.latency).saturating_add(extra_us);
+    fn launch(&mut self, id: FlightId, way: &NetworkSetup, extra_us: u64, is_copy: bool) {
         let Some(Aloft { flight, ticket, held }) = self.flights.unsettled(id) else { return };
+        flight.is_copy = is_copy;
+        let rng = self.dice.for_flight(flight.from, flight.to, &flight.cargo, is_copy);
+        let way_us = draw(way.latency, rng).saturating_add(extra_us);
         flight.due_us = self.now_us.saturating_add(way_us);
         if self.held.is_some() && is_between_nodes(flight) {
             flight.stand(self.now_us);
         } else {
-            if self.held.is_none() && self.rng.chance_ppm(way.loss_ppm) {
-                let at_us = self.now_us + self.rng.between(way_us / 4, way_us - way_us / 4);
+            if self.held.is_none() && rng.chance_ppm(way.loss_ppm) {
+                let at_us = self.now_us + rng.between(way_us / 4, way_us - way_us / 4);
                 flight.fate = Fate::Lost { at_us, why: Loss::Chance };
             }
             if !self.network.is_open(flight.from, flight.to) {
@@ -346,4 +346,9 @@ impl World {
         self.statistics.messages_lost += 1;
         self.record(|| What::MessageLost { flight: id, from, to, why });
     }
+}
+
+/// Draws a delay between its bounds. It is never 0, so that time passes.
+pub(super) fn draw(delay: Delay, rng: &mut Rng) -> u64 {
+    rng.between(delay.min_us, delay.max_us).clamp(1, LONGEST_US)
 }

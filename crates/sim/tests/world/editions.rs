@@ -2,9 +2,10 @@
 
 use recraft_protocol::edition::Edition;
 use recraft_search::editions::{Circumstance, Comparison, Finding, Measure, Pair, findings};
+use recraft_sim::chance::Chance;
 
 fn compare(earlier: Edition, later: Edition, runs: u64) -> Vec<Finding> {
-    let comparison = Comparison { earlier, later, seed: 1 };
+    let comparison = Comparison { earlier, later, seed: 1, chance: Chance::Shared };
     let pairs: Vec<Pair> = (0..runs).map(|nth| comparison.play(nth)).collect();
     findings(&pairs)
 }
@@ -30,7 +31,8 @@ fn the_latest_edition_has_no_other_price_than_a_longer_log() {
 
 #[test]
 fn a_plan_gives_a_run_that_can_be_replayed() {
-    let comparison = Comparison { earlier: Edition::PATIENCE, later: Edition::LATEST, seed: 1 };
+    let comparison =
+        Comparison { earlier: Edition::PATIENCE, later: Edition::LATEST, seed: 1, chance: Chance::Shared };
     for nth in 0..5 {
         let played = comparison.plan(nth).play(Edition::LATEST);
         assert_eq!(played.run.play(played.ended_us).snapshots_sent(), played.measured.snapshots_sent);
