@@ -26,9 +26,10 @@ const MS: u64 = 1_000;
 const SECOND: u64 = 1_000_000;
 /// When the clients begin. The first election is over by then.
 const LOAD_FROM_US: u64 = 3 * SECOND;
-/// Single faults and the first request come between these two times. Repeated pauses go on for longer.
+/// Single faults and the first request come between these two times. Repeated faults go on for longer.
 const FAULTS_FROM_US: u64 = 4 * SECOND;
 const FAULTS_UNTIL_US: u64 = 10 * SECOND;
+const BARE_QUORUM_UNTIL_US: u64 = 16 * SECOND;
 const END_US: u64 = 28 * SECOND;
 const LOOK_EVERY_US: u64 = 20 * MS;
 /// How often an administrator repeats a request.
@@ -244,14 +245,19 @@ impl Plan {
             }
         }
         if self.has(Circumstance::LostEntries) {
-            self.steps.push((rng.between(FAULTS_FROM_US, FAULTS_UNTIL_US), Step::LoseEntries));
+            // A single loss often hits a follower that is away, or that has just compacted its log.
+            let mut at_us = FAULTS_FROM_US;
+            for _ in 0..3 {
+                at_us += rng.between(3 * SECOND, 5 * SECOND);
+                self.steps.push((at_us, Step::LoseEntries));
+            }
         }
         if self.has(Circumstance::BareQuorum) {
             let members = self.setup.clusters[0].members.clone();
             let followers = members.iter().filter(|&member| member != FIRST_LEADER);
             for node in followers.take(members.len() / 2) {
                 self.give(FAULTS_FROM_US, Command::Crash { node });
-                self.give(FAULTS_UNTIL_US + 4 * SECOND, Command::Restart { node });
+                self.give(BARE_QUORUM_UNTIL_US, Command::Restart { node });
             }
         }
     }

@@ -1,7 +1,7 @@
 //! A short form of `recraft explore --against`: a correction must not harm other runs.
 
 use recraft_protocol::edition::Edition;
-use recraft_search::editions::{Circumstance, Comparison, Finding, Measure, Pair, findings};
+use recraft_search::editions::{Circumstance, Circumstances, Comparison, Finding, Measure, Pair, findings};
 use recraft_sim::chance::Chance;
 
 fn compare(earlier: Edition, later: Edition, runs: u64) -> Vec<Finding> {
@@ -17,6 +17,23 @@ fn the_comparison_finds_that_edition_4_harms_clients_with_dead_strangers() {
         finding.measure == Measure::LongestGap && finding.kind.has(Circumstance::DeadStrangers)
     };
     assert!(found.iter().any(is_it), "{found:#?}");
+}
+
+/// To save time, this plays only the runs of the kind that the whole comparison names.
+#[test]
+fn the_comparison_finds_that_only_edition_5_is_slow_after_lost_entries() {
+    let kind = Circumstances::default()
+        .with(Circumstance::LostEntries)
+        .with(Circumstance::Compaction)
+        .with(Circumstance::LikeEtcd);
+    let is_slower = |later| {
+        let comparison = Comparison { earlier: Edition::PATIENCE, later, seed: 1, chance: Chance::Shared };
+        let numbers = (0..3_000).filter(|&nth| comparison.plan(nth).circumstances.includes(kind));
+        let pairs: Vec<Pair> = numbers.map(|nth| comparison.play(nth)).collect();
+        findings(&pairs).iter().any(|finding| finding.measure == Measure::CatchUp)
+    };
+    assert!(is_slower(Edition::FOLLOWER_STATES));
+    assert!(!is_slower(Edition::LATEST));
 }
 
 /// docs/protocol.md states the price: a leader keeps more entries for a follower that is away.
