@@ -175,7 +175,7 @@ impl App {
             Opens::Named(name) if page.open_library(&name) => {}
             Opens::Named(name) | Opens::Lesson(name) => self.open_lesson_afresh(&name, &start),
             Opens::Question(link) => self.practice.ask(Some(&link), page, self.hand_in.works()),
-            Opens::Preset => page.start_from_url(start),
+            Opens::Preset => page.start_from_url(&start),
         }
         if self.page.activities.now().number == visit {
             let why = self.page.notice.take().unwrap_or_default();

@@ -95,6 +95,12 @@ fn report(branch: BranchId, Kept { count, misfits }: &Kept, names: &NodeNames) -
 fn reason(misfit: &Misfit, names: &NodeNames) -> String {
     match misfit {
         Misfit::NoSuchMessage => t!("this message does not exist here").into(),
+        Misfit::NoSuchCluster(cluster) => {
+            t!("the split or merge that created {cluster} is missing here", cluster)
+        }
+        Misfit::NoSuchMerge => t!("this merge does not exist here").into(),
+        Misfit::AlreadyCutOff(node) => t!("{node} is already cut off", node = names.of(node)),
+        Misfit::NotCutOff(node) => t!("{node} is not cut off", node = names.of(node)),
         Misfit::Fails(CommandError::UnknownCluster(cluster)) => t!("{cluster} does not exist here", cluster),
         // After the semicolon comes advice for a command that you give now.
         Misfit::Fails(error) => command_error(error, names).split(';').next().unwrap_or_default().into(),

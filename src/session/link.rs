@@ -148,7 +148,7 @@ impl Start {
             "scenario" | "story" => self.story = Some(value.chars().take(64).collect()),
             "seed" => self.seed = Some(number(|| t!("the seed must be a whole number"))?),
             "chance" => {
-                self.chance = Some(Chance::named(value).ok_or(t!("the value must be shared or keyed"))?)
+                self.chance = Some(Chance::named(value).ok_or(t!("the value must be shared or keyed"))?);
             }
             "play" => self.play = switch(value)?,
             "measure" if value == "sim" => self.measure_simulator = true,

@@ -11,6 +11,7 @@ use recraft_sim::event::What;
 
 use super::checkpoints::Checkpoints;
 use super::cursor::Cursor;
+use super::edit::{Pin, SavedPins, commands_of};
 use super::marks::{Marks, can_change_stalls};
 use super::{HAPPENINGS_SHOWN, Moment, WINDOW};
 
@@ -42,6 +43,7 @@ pub struct Branch {
     /// The places of the parent's commands that this branch has left out, until you keep or forget them.
     pub(super) left_out: Range<usize>,
     pub(super) commands: SharedVec<TimedCommand>,
+    pub(super) pins: SavedPins,
     /// How far the branch has been played.
     pub(super) head: Moment,
     /// How many steps the run had at the start of this branch, and how many up to its head.
@@ -64,6 +66,7 @@ impl Branch {
             undone: 0,
             left_out: 0..0,
             commands,
+            pins: SavedPins::default(),
             head: Moment::default(),
             happenings: (0, 0),
             noted_seq: 0,
@@ -196,6 +199,12 @@ impl Branch {
         commands.into_iter().for_each(|timed| self.commands.push(timed));
     }
 
+    /// Replaces all commands by those of these pins, and keeps the pins. The commands up to the head must stay the same.
+    pub(super) fn set_pins(&mut self, pins: &[Pin]) {
+        self.set_commands(commands_of(pins));
+        self.pins.replace(pins);
+    }
+
     /// Inserts a command at `place`.
     pub(super) fn insert(&mut self, place: usize, timed: TimedCommand) {
         let mut later = Vec::new();
@@ -206,9 +215,10 @@ impl Branch {
         later.into_iter().rev().for_each(|timed| self.commands.push(timed));
     }
 
-    /// Deletes the commands after the first `given`.
-    pub(super) fn forget_commands_after(&mut self, given: usize) {
-        while self.commands.len() > given {
+    /// Deletes the commands and pins after the head.
+    pub(super) fn forget_future(&mut self) {
+        self.pins.forget_after(self.head.at_us);
+        while self.commands.len() > self.head.given {
             self.commands.pop();
         }
     }

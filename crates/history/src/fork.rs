@@ -32,7 +32,7 @@ impl History {
         self.fork(commands.first().map(|first| first.command.clone()))?;
         self.forget_left_out();
         let branch = &mut self.branches[self.current];
-        branch.forget_commands_after(self.cursor.given);
+        branch.forget_future();
         for timed in commands {
             branch.commands.push(timed.clone());
         }
@@ -109,7 +109,10 @@ impl History {
 
     /// Starts a branch at the cursor, and opens it.
     pub(super) fn fork(&mut self, with: Option<Command>) -> Result<(), NotDone> {
-        self.make_room().map(|()| self.push_branch(with))
+        self.make_room()?;
+        self.push_branch(with);
+        self.refit_later_pins();
+        Ok(())
     }
 
     /// If there are too many branches, deletes the oldest one without a name, but never the first one.
@@ -145,6 +148,7 @@ impl History {
             undone: 0,
             left_out: at.given..parent.head.given,
             commands,
+            pins: parent.pins.clone(),
             head: at,
             happenings: (happenings, happenings),
             noted_seq: seq,

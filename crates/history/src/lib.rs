@@ -19,6 +19,8 @@
 //! [`History::keep_left_out`] gives them to the new branch, too. Commands that were still to come, for example
 //! those of a preset or a scenario, are still to come in both branches.
 //!
+//! An [edit] changes one command, keeps all others, and starts a branch, too.
+//!
 //! [`History::save`] turns all branches into plain data, and [`Restoring`] plays them again.
 //!
 //! Undo starts a branch before the last command, which continues without it. Redo returns to the other branch, until you
@@ -55,6 +57,7 @@ mod branch;
 mod checkpoints;
 mod compare;
 mod cursor;
+pub mod edit;
 mod fork;
 mod later;
 pub mod lesson;
@@ -82,8 +85,9 @@ pub use branch::{Branch, BranchId, Fork};
 pub use checkpoints::{ALL_CHECKPOINTS_MAX, CHECKPOINTS_MAX, SPACING};
 pub use compare::Comparison;
 pub use cursor::STORY_KEPT;
+pub use edit::Misfit;
 pub use fork::BRANCHES_MAX;
-pub use later::{Kept, Misfit};
+pub use later::Kept;
 pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, Stall, is_step, kind_of};
 pub use measurement::Measurement;
 pub use saved::{Restoring, SavedHistory};
@@ -364,6 +368,7 @@ impl History {
         let result = self.cursor.give(&branch.commands);
         branch.note(&self.cursor);
         self.play_to(self.cursor.world.now_us());
+        self.refit_later_pins();
         result.map_err(NotDone::Refused)
     }
 
@@ -375,7 +380,7 @@ impl History {
     pub fn act_instead(&mut self, command: Command) -> Result<(), NotDone> {
         self.cursor.world.clone().command(command.clone()).map_err(NotDone::Refused)?;
         self.fork(Some(command.clone()))?;
-        self.branches[self.current].forget_commands_after(self.cursor.given);
+        self.branches[self.current].forget_future();
         self.forget_left_out();
         self.act(command)
     }

@@ -10,6 +10,7 @@ use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_words::NodeNames;
 
+use super::edit::SavedPins;
 use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, Kinds, Moment, SPACING, StopReason, Watch};
 
 /// Ids and counts above this come from damage. Adding to them could overflow.
@@ -36,6 +37,7 @@ struct SavedBranch {
     left_out: (u32, u32),
     commands: Commands,
     head_us: u64,
+    pins: SavedPins,
 }
 
 /// Commands in order of time.
@@ -65,6 +67,7 @@ impl History {
             left_out: (branch.left_out.start as u32, branch.left_out.end as u32),
             commands: Commands(branch.commands().cloned().collect()),
             head_us: branch.head.at_us,
+            pins: branch.pins.clone(),
         };
         let wanted = self.branches().filter(|branch| branch.id == open || is_wanted(branch.id));
         let branches: Vec<SavedBranch> = wanted.map(save).collect();
@@ -87,6 +90,7 @@ impl SavedHistory {
             left_out: (0, 0),
             commands,
             head_us: at.at_us,
+            pins: SavedPins::default(),
         };
         Self { setup: run.setup, branches: vec![branch], current: 0, at }
     }
@@ -186,6 +190,7 @@ impl Restoring {
         let branch = &mut history.branches[history.current];
         (branch.id, branch.fork) = (saved.id, saved.fork.clone());
         branch.rename(saved.name.as_deref().unwrap_or_default());
+        branch.pins = saved.pins.clone();
         // A link can have a branch without its parent.
         let has_parent = saved.fork.as_ref().is_some_and(|fork| all.iter().any(|one| one.id == fork.parent));
         branch.undone = if has_parent { saved.undone as usize } else { 0 };
@@ -205,7 +210,40 @@ impl SavedBranch {
     }
 }
 
-codec_of_record!(SavedBranch { id, name, fork, undone, left_out, commands, head_us });
+/// A flag in the number of undone commands, which needs only the lower 32 bits. It says that the branch ends with its pins. Old
+/// codes do not have it, so they can still be read.
+const HAS_PINS: u64 = 1 << 32;
+
+impl Codec for SavedBranch {
+    fn write(&self, out: &mut Vec<u8>) {
+        let Self { id, name, fork, undone, left_out, commands, head_us, pins } = self;
+        id.write(out);
+        name.write(out);
+        fork.write(out);
+        let flag = if pins.is_empty() { 0 } else { HAS_PINS };
+        (u64::from(*undone) | flag).write(out);
+        left_out.write(out);
+        commands.write(out);
+        head_us.write(out);
+        if !pins.is_empty() {
+            pins.write(out);
+        }
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let id = Codec::read(from)?;
+        let name = Codec::read(from)?;
+        let fork = Codec::read(from)?;
+        let number = from.number()?;
+        let undone = u32::try_from(number & !HAS_PINS).map_err(|_| Unreadable::Number)?;
+        let left_out = Codec::read(from)?;
+        let commands = Codec::read(from)?;
+        let head_us = Codec::read(from)?;
+        let pins = if number & HAS_PINS == 0 { SavedPins::default() } else { Codec::read(from)? };
+        Ok(Self { id, name, fork, undone, left_out, commands, head_us, pins })
+    }
+}
+
 codec_of_record!(Fork { parent, at, with, without });
 
 impl Codec for BranchId {

@@ -2,6 +2,7 @@
 
 mod branches;
 mod decisions;
+mod edits;
 mod later;
 mod measurement;
 mod saved;

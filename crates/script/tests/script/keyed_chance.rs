@@ -70,5 +70,5 @@ fn the_keys_never_change() {
     let world = end_of(&format!(
         "edition 6\nchance keyed\n{TWO_CLUSTERS}\n{BAD_HARDWARE}\nload 3 clients, pausing 20ms\nat 2s\nmerge c1 with c2\nat 5s"
     ));
-    assert_eq!(world.state_hash(), 1);
+    assert_eq!(world.state_hash(), 3_093_737_238_863_894_518);
 }

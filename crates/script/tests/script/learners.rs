@@ -63,7 +63,7 @@ fn like_etcd_refuses_to_promote_a_learner_that_has_not_caught_up() {
 fn the_leader_promotes_a_learner_only_after_its_acknowledgement() {
     let added = "add learner n4 to c1\nuntil n4 has the last entry of the leader of c1\n";
     must_pass(&like_etcd(&format!("{added}promote n4 in c1\nexpect accepted")));
-    for promotion in ["try promote n4 in c1", "hold\npromote n4 in c1"] {
+    for promotion in ["try promote n4 in c1", "hold everything\npromote n4 in c1"] {
         let report = must_pass(&like_etcd(&format!("{added}{promotion}\nexpect refused learner-not-ready")));
         let saved = parse(&write(&report.run, report.world.now_us())).expect("it can be read");
         assert_eq!(play(&saved).run, report.run);

@@ -1,6 +1,7 @@
 //! Tasks: what the grammar reads, and what the judge says about runs.
 
 use recraft_history::Moment;
+use recraft_history::edit::EditError;
 use recraft_protocol::types::NodeId;
 use recraft_script::model::Scenario;
 use recraft_script::task::{ActionKind, Fault, Judge, solve};
@@ -131,6 +132,12 @@ fn a_run_against_the_rules_does_not_solve_the_task() {
     let again = [(0, crash(1)), (1, crash(1)), (2, crash(2)), (3, crash(3))];
     let verdict = judge.judge(&run(&judge, &again), after_s(&judge, 25));
     assert!(verdict.is_solved(), "{verdict}");
+}
+
+#[test]
+fn the_run_of_a_task_cannot_be_edited() {
+    let judge = Judge::new(&scenario(TASK)).expect("a task");
+    assert_eq!(judge.watch(judge.start().clone()).editor().err(), Some(EditError::InTask));
 }
 
 #[test]

@@ -186,6 +186,12 @@ impl World {
         ClusterId(self.clusters_named + 1)
     }
 
+    /// The id that the next merge will get.
+    #[must_use]
+    pub const fn next_transaction(&self) -> TxId {
+        TxId(self.transactions_named + 1)
+    }
+
     pub(super) fn name_cluster(&mut self) -> ClusterId {
         self.clusters_named += 1;
         ClusterId(self.clusters_named)

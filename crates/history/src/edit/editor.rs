@@ -1,0 +1,186 @@
+//! Tries edits of one branch, without changing it.
+
+use std::ops::Range;
+
+use recraft_protocol::table::Table;
+use recraft_sim::world::World;
+
+use super::change::{Edit, EditError, check_time, find, move_in_time, move_to_node};
+use super::pin::{Pin, PinId};
+use super::read::pins_of;
+use super::replay::Replay;
+use crate::{Branch, Moment};
+
+/// How far a preview plays beyond the edited pin, in microseconds.
+pub const PREVIEW_US: u64 = 2_000_000;
+
+/// A copy of a branch with its pins. Each preview begins with these pins, so the way that a drag takes does not matter.
+#[derive(Clone, Debug)]
+pub struct Editor {
+    branch: Branch,
+    pins: Vec<Pin>,
+    next_id: PinId,
+    steps_max: u64,
+}
+
+/// An edited run at some time.
+#[derive(Clone, Debug)]
+pub struct Preview {
+    pub world: World,
+    /// The pins up to this time. Later ones have not been tried.
+    pub pins: Vec<Pin>,
+}
+
+/// Like a [`Moment`], but it also counts the pins that are not in the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Position {
+    at_us: u64,
+    pins_before: usize,
+}
+
+impl Editor {
+    pub(crate) fn new(branch: Branch, steps_max: u64) -> Result<Self, EditError> {
+        // A full history can be a little longer than its limit.
+        let steps_max = steps_max.max(branch.happenings.1);
+        let (pins, next_id) = pins_of(&branch, steps_max)?;
+        Ok(Self { branch, pins, next_id, steps_max })
+    }
+
+    /// All pins in order of time, also those that are hollow or off.
+    #[must_use]
+    pub fn pins(&self) -> &[Pin] {
+        &self.pins
+    }
+
+    /// The pin that an edit changes or adds.
+    #[must_use]
+    pub const fn edited_pin(&self, edit: &Edit) -> PinId {
+        match edit {
+            Edit::Move { pin, .. } | Edit::Switch { pin, .. } => *pin,
+            Edit::Add(_) => self.next_id,
+        }
+    }
+
+    /// The edited run, [`PREVIEW_US`] after the edited pin.
+    ///
+    /// # Errors
+    /// Says why the edit is not possible.
+    pub fn preview(&self, edit: &Edit) -> Result<Preview, EditError> {
+        let mut wanted = self.pins_after(edit)?;
+        let at_us = find(&mut wanted, self.edited_pin(edit))?.at_us;
+        self.play(&wanted, at_us.saturating_add(PREVIEW_US))
+    }
+
+    /// The edited run at any time, such as that of the cursor.
+    ///
+    /// # Errors
+    /// Says why the edit is not possible.
+    pub fn preview_at(&self, edit: &Edit, at_us: u64) -> Result<Preview, EditError> {
+        check_time(at_us)?;
+        self.play(&self.pins_after(edit)?, at_us)
+    }
+
+    fn play(&self, wanted: &[Pin], until_us: u64) -> Result<Preview, EditError> {
+        let end = self.position_after(until_us);
+        let start = self.first_difference(wanted).map_or(end, |difference| difference.min(end));
+        let mut replay = self.replay_at(start)?;
+        for pin in wanted[start.pins_before..].iter().take_while(|pin| pin.at_us <= until_us) {
+            replay.play(pin)?;
+        }
+        replay.run_until(until_us)?;
+        Ok(Preview { world: replay.world, pins: replay.pins })
+    }
+
+    /// The list that an edit makes. Only a replay can tell what becomes of its pins.
+    pub(super) fn pins_after(&self, edit: &Edit) -> Result<Vec<Pin>, EditError> {
+        let mut pins = self.pins.clone();
+        match edit {
+            Edit::Move { pin, at_us, node } => {
+                move_in_time(&mut pins, *pin, *at_us)?;
+                if let Some(node) = node {
+                    move_to_node(&mut pins, *pin, *node)?;
+                }
+            }
+            Edit::Switch { pin, on } => find(&mut pins, *pin)?.is_on = *on,
+            Edit::Add(timed) => {
+                check_time(timed.at_us)?;
+                let replay = self.replay_at(self.position_after(timed.at_us))?;
+                pins.push(replay.new_pin(self.next_id, timed));
+            }
+        }
+        sort(&mut pins);
+        Ok(pins)
+    }
+
+    /// What becomes of all `wanted` pins. Before `start`, they must be those of the editor.
+    pub(super) fn resolve(&self, wanted: &[Pin], start: Position) -> Result<Vec<Pin>, EditError> {
+        let mut replay = self.replay_at(start)?;
+        for pin in &wanted[start.pins_before..] {
+            replay.play(pin)?;
+        }
+        Ok(replay.pins)
+    }
+
+    /// What becomes of the commands after `from_us`, if those of the `parent` with the indexes `taken` are added. Both branches
+    /// have the same first `shared` commands. Returns only the pins of these commands.
+    pub(crate) fn take_over(
+        &self,
+        parent: &Self,
+        shared: usize,
+        taken: Range<usize>,
+        from_us: u64,
+    ) -> Result<Vec<Pin>, EditError> {
+        let of_parent: Vec<&Pin> = parent.pins.iter().filter(|pin| pin.is_in_run).collect();
+        // After the fork, both branches have used the same ids for different pins.
+        let new_ids: Table<PinId, PinId> =
+            of_parent.iter().skip(shared).map(|pin| pin.id).zip((self.next_id.0..).map(PinId)).collect();
+        let renumber = |id: &mut PinId| *id = new_ids.get(id).copied().unwrap_or(*id);
+        let start = self.position_after(from_us);
+        let mut later: Vec<Pin> =
+            self.pins[start.pins_before..].iter().filter(|pin| pin.is_in_run).cloned().collect();
+        for &pin in of_parent.iter().take(taken.end).skip(taken.start) {
+            let mut pin = pin.clone();
+            renumber(&mut pin.id);
+            pin.intent.references_mut().into_iter().for_each(renumber);
+            later.push(pin);
+        }
+        sort(&mut later);
+        let mut replay = self.replay_at(start)?;
+        for mut pin in later {
+            pin.intent.was_refused = false;
+            replay.play(&pin)?;
+        }
+        Ok(replay.pins.split_off(start.pins_before))
+    }
+
+    /// Where a run with the `wanted` pins can begin to differ. `None` if they are the pins of the editor.
+    pub(super) fn first_difference(&self, wanted: &[Pin]) -> Option<Position> {
+        let pins_before = self.pins.iter().zip(wanted).take_while(|(own, other)| own == other).count();
+        let differing = self.pins.get(pins_before).into_iter().chain(wanted.get(pins_before));
+        let at_us = differing.map(|pin| pin.at_us).min()?;
+        Some(Position { at_us, pins_before })
+    }
+
+    pub(super) fn position_after(&self, at_us: u64) -> Position {
+        Position { at_us, pins_before: self.pins.partition_point(|pin| pin.at_us <= at_us) }
+    }
+
+    pub(super) fn moment_of(&self, position: Position) -> Moment {
+        let given = self.pins[..position.pins_before].iter().filter(|pin| pin.is_in_run).count();
+        Moment { at_us: position.at_us, given }
+    }
+
+    fn replay_at(&self, position: Position) -> Result<Replay, EditError> {
+        let moment = self.moment_of(position);
+        // Up to the head and up to the last pin, the run is known to be short enough.
+        let known_us = self.pins.last().map_or(0, |pin| pin.at_us).max(self.branch.head.at_us);
+        let cursor = self.branch.cursor_at(Moment { at_us: moment.at_us.min(known_us), ..moment });
+        let mut replay = Replay::new(cursor.world, &self.pins[..position.pins_before], self.steps_max);
+        replay.run_until(moment.at_us)?;
+        Ok(replay)
+    }
+}
+
+fn sort(pins: &mut [Pin]) {
+    pins.sort_unstable_by_key(|pin| (pin.at_us, pin.id));
+}

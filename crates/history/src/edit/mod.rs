@@ -1,0 +1,122 @@
+//! Edits of a run: move a command in time or to another node, switch it off and on, or add one.
+//!
+//! ```
+//! use recraft_history::History;
+//! use recraft_history::edit::Edit;
+//! use recraft_protocol::types::NodeId;
+//! use recraft_sim::{command::Command, presets::Preset};
+//!
+//! let mut history = History::new(Preset::Three.run(1));
+//! history.play_to(1_000_000);
+//! history.act(Command::Crash { node: NodeId(1) }).expect("n1 is up");
+//!
+//! // During a drag, one editor makes all previews. The history does not change.
+//! let editor = history.editor()?;
+//! let edit = Edit::Move { pin: editor.pins()[0].id, at_us: 800_000, node: Some(NodeId(2)) };
+//! let preview = editor.preview(&edit)?;
+//!
+//! // At its end, the edit starts one branch.
+//! history.edit(&edit)?;
+//! history.play_to(preview.world.now_us());
+//! assert_eq!(history.world().state_hash(), preview.world.state_hash());
+//! # Ok::<(), recraft_history::edit::EditError>(())
+//! ```
+//!
+//! # Later commands keep their meaning
+//!
+//! Clusters, merges and messages are numbered in the order in which they appear. After an edit, "c2" or "m57" can be something
+//! else. So each command becomes a [`Pin`], which remembers what the command meant when it was given (`intent`). A replay turns
+//! the pins into commands again (`replay`). No edit changes the intent of another pin, so the reverse edit restores the run exactly.
+//!
+//! A pin that no longer works is *hollow*: it stays in the list, and has a [`Misfit`]. It works again if a later change allows it.
+//!
+//! # What is saved
+//!
+//! The edited run is an ordinary [`Run`](recraft_sim::run::Run), so it can be a link or a scenario. Pins that are hollow or off are
+//! not in it. The branch keeps them beside its commands (`saved`), and so does a [`SavedHistory`](crate::SavedHistory).
+//!
+//! # What it costs
+//!
+//! [`History::editor`] replays to each command from the checkpoint before it. A preview replays from the checkpoint before the
+//! change. [`History::edit`] makes an editor, and replays to the last pin and to the cursor.
+
+mod change;
+mod editor;
+mod intent;
+mod ledger;
+mod pin;
+mod read;
+mod replay;
+mod saved;
+
+pub use change::{Edit, EditError};
+pub use editor::{Editor, PREVIEW_US, Preview};
+pub(crate) use pin::commands_of;
+pub use pin::{Misfit, Pin, PinId};
+pub(crate) use saved::SavedPins;
+
+use crate::History;
+
+impl History {
+    /// The pins of the present branch, ready for previews. Their ids are valid until the branch gets another command.
+    ///
+    /// # Errors
+    /// If the run belongs to a task, or if its last command is too far ahead.
+    pub fn editor(&self) -> Result<Editor, EditError> {
+        if self.cursor.watcher.is_some() {
+            return Err(EditError::InTask);
+        }
+        Editor::new(self.branch().clone(), self.kept_max)
+    }
+
+    /// Starts a branch with the edited run, and opens it at the same time. Returns its pins, which keep their ids. An edit that
+    /// changes nothing starts no branch.
+    ///
+    /// # Errors
+    /// Says why the edit is not possible. Nothing has changed then.
+    pub fn edit(&mut self, edit: &Edit) -> Result<Vec<Pin>, EditError> {
+        let editor = self.editor()?;
+        let wanted = editor.pins_after(edit)?;
+        let Some(start) = editor.first_difference(&wanted) else { return Ok(wanted) };
+        let pins = editor.resolve(&wanted, start)?;
+        self.make_room().map_err(|_| EditError::TooManyBranches)?;
+
+        let now = self.moment();
+        self.seek(editor.moment_of(start));
+        let fork_at = self.moment();
+        self.push_branch(None);
+        self.forget_left_out();
+        let branch = &mut self.branches[self.current];
+        branch.set_pins(&pins);
+        if let Some(fork) = &mut branch.fork {
+            let edited = editor.edited_pin(edit);
+            let command_in = |pins: &[Pin]| {
+                pins.iter().find(|pin| pin.id == edited && pin.is_in_run).map(|pin| pin.command.clone())
+            };
+            fork.with = command_in(&pins);
+            fork.without = command_in(editor.pins());
+        }
+        // The head of a branch is after all commands of its time.
+        self.play_to(fork_at.at_us);
+        if now < fork_at {
+            self.seek(now);
+        } else {
+            self.play_to(now.at_us);
+        }
+        Ok(pins)
+    }
+
+    /// Translates the pins that are still to come, after a command or a fork at the head has changed their past.
+    pub(crate) fn refit_later_pins(&mut self) {
+        let now_us = self.moment().at_us;
+        if !self.branch().pins.has_any_from(now_us) {
+            return;
+        }
+        let refitted =
+            self.editor().and_then(|editor| editor.resolve(editor.pins(), editor.position_after(now_us)));
+        // If the pins are too far ahead for a replay, their commands stay as they are.
+        if let Ok(pins) = refitted {
+            self.branches[self.current].set_pins(&pins);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+//! A pin: a command as a thing that you can edit.
+
+use recraft_protocol::types::{ClusterId, NodeId, TxId};
+use recraft_sim::command::{Command, CommandError, TimedCommand};
+use recraft_sim::event::Event;
+
+use super::intent::Intent;
+
+/// Identifies a pin across edits. Pins with the same time are carried out in the order of their ids.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct PinId(pub u32);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pin {
+    pub id: PinId,
+    pub at_us: u64,
+    /// The command, with the numbers of this run. If what it names does not exist here, it has its original numbers.
+    pub command: Command,
+    pub is_on: bool,
+    /// Whether the run has the command. A command that was refused from the beginning stays in the run, because a refused split
+    /// or merge uses up numbers.
+    pub is_in_run: bool,
+    /// Why the command does not work, although the pin is on.
+    pub misfit: Option<Misfit>,
+    pub(super) intent: Intent,
+    pub(super) made: Made,
+}
+
+/// The numbers that a split or a merge has taken in this run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Made {
+    pub clusters: Vec<ClusterId>,
+    pub merge: Option<TxId>,
+}
+
+/// Why a command does not work in a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Misfit {
+    /// No message with the same sender, receiver and content is on its way at that time.
+    NoSuchMessage,
+    /// The split or merge that made this cluster has not been requested by then. Another cluster may have its number.
+    NoSuchCluster(ClusterId),
+    /// The merge that the command cancels has not been requested by then.
+    NoSuchMerge,
+    AlreadyCutOff(NodeId),
+    NotCutOff(NodeId),
+    Fails(CommandError),
+    /// The leader refuses the request, as this event says.
+    Refused(Box<Event>),
+}
+
+impl Pin {
+    /// A pin that is on, and has not been tried yet.
+    pub(super) fn new(id: PinId, at_us: u64, intent: Intent) -> Self {
+        Self {
+            id,
+            at_us,
+            command: intent.command.clone(),
+            is_on: true,
+            is_in_run: false,
+            misfit: None,
+            intent,
+            made: Made::default(),
+        }
+    }
+
+    /// The node on which the pin acts, if a move can replace it by another one.
+    #[must_use]
+    pub fn node(&self) -> Option<NodeId> {
+        self.intent.clone().node_mut().copied()
+    }
+
+    /// A pin for a single message cannot move, because this message is on its way only for a moment.
+    #[must_use]
+    pub fn can_move(&self) -> bool {
+        !self.intent.names_message()
+    }
+
+    /// The fault that takes this pin along when it moves. For example, a restart has its crash here.
+    #[must_use]
+    pub const fn fault(&self) -> Option<PinId> {
+        self.intent.fault
+    }
+
+    #[must_use]
+    pub fn timed(&self) -> TimedCommand {
+        TimedCommand { at_us: self.at_us, command: self.command.clone() }
+    }
+}
+
+/// The commands of the run that has these pins.
+pub(crate) fn commands_of(pins: &[Pin]) -> impl Iterator<Item = TimedCommand> {
+    pins.iter().filter(|pin| pin.is_in_run).map(Pin::timed)
+}

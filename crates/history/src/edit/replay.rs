@@ -1,0 +1,107 @@
+//! Plays pins one after the other, and notes what becomes of each.
+
+use recraft_protocol::observation::Observation;
+use recraft_protocol::types::ClusterId;
+use recraft_sim::command::{CommandKind, TimedCommand};
+use recraft_sim::event::{Event, What};
+use recraft_sim::world::World;
+
+use super::change::EditError;
+use super::intent::Intent;
+use super::ledger::Ledger;
+use super::pin::{Made, Misfit, Pin, PinId};
+
+pub(super) struct Replay {
+    pub world: World,
+    /// The pins up to the present moment of the world.
+    pub pins: Vec<Pin>,
+    ledger: Ledger,
+    /// How many steps the run may have. A command can be a day ahead, and a run under load never rests.
+    steps_max: u64,
+}
+
+impl Replay {
+    /// `world` has had the `earlier` pins.
+    pub(super) fn new(world: World, earlier: &[Pin], steps_max: u64) -> Self {
+        Self { world, pins: earlier.to_vec(), ledger: Ledger::of(earlier), steps_max }
+    }
+
+    pub(super) fn run_until(&mut self, us: u64) -> Result<(), EditError> {
+        while self.world.next_event_us().is_some_and(|due_us| due_us <= us) {
+            if self.world.statistics().events >= self.steps_max {
+                return Err(EditError::TooLong);
+            }
+            self.world.step();
+        }
+        self.world.run_until(us);
+        Ok(())
+    }
+
+    /// The pin for a command that is given now.
+    pub(super) fn new_pin(&self, id: PinId, timed: &TimedCommand) -> Pin {
+        Pin::new(id, timed.at_us, Intent::of(&timed.command, &self.world, &self.ledger))
+    }
+
+    /// Plays to the time of a pin. Then it carries out what the pin means there, if the pin is on and works.
+    pub(super) fn play(&mut self, pin: &Pin) -> Result<(), EditError> {
+        self.run_until(pin.at_us)?;
+        let mut pin = Pin { is_on: pin.is_on, ..Pin::new(pin.id, pin.at_us, pin.intent.clone()) };
+        let is_translated = self.try_on_copy(&mut pin);
+        if pin.is_on && is_translated && (pin.misfit.is_none() || pin.intent.was_refused) {
+            self.carry_out(pin);
+        } else {
+            self.pins.push(pin);
+        }
+        Ok(())
+    }
+
+    /// Notes a pin that is not in the run, with the reason.
+    pub(super) fn leave_out(&mut self, mut pin: Pin) {
+        self.try_on_copy(&mut pin);
+        self.pins.push(pin);
+    }
+
+    /// Carries out the command of a pin as it is.
+    pub(super) fn carry_out(&mut self, mut pin: Pin) {
+        let first_cluster = self.world.next_cluster();
+        let txid = self.world.next_transaction();
+        pin.misfit = give(&pin, &mut self.world).err();
+        pin.is_in_run = true;
+        pin.made = Made {
+            clusters: (first_cluster.0..self.world.next_cluster().0).map(ClusterId).collect(),
+            merge: if self.world.next_transaction() == txid { None } else { Some(txid) },
+        };
+        self.ledger.note(&pin);
+        self.pins.push(pin);
+    }
+
+    /// Translates the command of a pin, and sets its misfit if the pin is on. Returns whether there is a translation.
+    fn try_on_copy(&self, pin: &mut Pin) -> bool {
+        let translated = pin.intent.command_in(&self.world, &self.ledger);
+        let is_translated = translated.is_ok();
+        let result = translated.and_then(|command| {
+            pin.command = command;
+            give(pin, &mut self.world.clone())
+        });
+        if pin.is_on {
+            pin.misfit = result.err();
+        }
+        is_translated
+    }
+}
+
+/// A leader that is paused, or waits for its disk, refuses a request later. Only the events of the run show that.
+fn give(pin: &Pin, world: &mut World) -> Result<(), Misfit> {
+    let seq = world.last_seq();
+    world.command(pin.command.clone()).map_err(Misfit::Fails)?;
+    if pin.command.kind() != CommandKind::AdminRequest {
+        return Ok(());
+    }
+    let is_refusal = |event: &&Event| {
+        matches!(event.what, What::Observed { observation: Observation::RequestRefused { .. }, .. })
+    };
+    match world.events_since(seq).find(is_refusal) {
+        Some(refusal) => Err(Misfit::Refused(Box::new(refusal.clone()))),
+        None => Ok(()),
+    }
+}
