@@ -5,7 +5,8 @@
 //! it, a node can cross the end of a cluster twice. This violates the property that epochs and terms never go back.
 //!
 //! The code in `node` is the latest edition. What nodes did before is in the folder `node/earlier`, which you can skip. For
-//! the next correction, add an edition and a row to the table below, and move the present behaviour into this folder.
+//! the next correction, add an edition and a row to the table below, and move the present behaviour into this folder. If
+//! only one condition differs, ask `lacks` in its place.
 
 use core::fmt;
 
