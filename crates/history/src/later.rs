@@ -2,7 +2,7 @@
 
 use recraft_sim::command::TimedCommand;
 
-use super::edit::{EditError, Editor, Misfit, Pin, commands_of};
+use super::edit::{Misfit, commands_of, take_over};
 use super::{Branch, History, Moment, NotDone};
 
 /// What has become of the later commands.
@@ -48,15 +48,8 @@ impl History {
             at_us: start_us,
             given: own.commands().take_while(|timed| timed.at_us <= start_us).count().min(own.head.given),
         };
-        // This has no limit for its steps, so it cannot fail.
-        let later = later_pins(own, parent, start_us).unwrap_or_default();
-        let misfits: Vec<_> =
-            later.iter().filter_map(|pin| Some((pin.timed(), pin.misfit.clone()?))).collect();
-        let kept = Kept { count: later.len() - misfits.len(), misfits };
-        let mut commands: Vec<TimedCommand> = own.commands().take(start.given).cloned().collect();
-        commands.extend(commands_of(&later));
-        commands.extend(own.commands.iter_from(own.head.given).cloned());
-        commands.sort_by_key(|timed| timed.at_us);
+        let Ok((pins, kept)) = take_over(own, parent, start_us) else { return Ok(Kept::default()) };
+        let to_come: Vec<TimedCommand> = own.commands.iter_from(own.head.given).cloned().collect();
 
         if start < own.head {
             self.make_room()?;
@@ -69,7 +62,13 @@ impl History {
         let now = self.moment();
         let branch = &mut self.branches[self.current];
         (branch.undone, branch.left_out) = (0, 0..0);
-        branch.set_commands(commands);
+        if branch.pins.is_empty() {
+            let mut commands: Vec<TimedCommand> = commands_of(&pins).chain(to_come).collect();
+            commands.sort_by_key(|timed| timed.at_us);
+            branch.set_commands(commands);
+        } else {
+            branch.set_pins(&pins);
+        }
         // The head of a branch is after all commands of its time.
         self.seek(start);
         self.play_to(start.at_us);
@@ -78,15 +77,4 @@ impl History {
         }
         Ok(kept)
     }
-}
-
-/// What becomes of the commands that `own` has left out. Its own commands after `start_us` meet another state, too.
-fn later_pins(own: &Branch, parent: &Branch, start_us: u64) -> Result<Vec<Pin>, EditError> {
-    let played_part = |branch: &Branch| {
-        let mut branch = branch.clone();
-        branch.forget_future();
-        Editor::new(branch, u64::MAX)
-    };
-    let shared = own.fork.as_ref().map_or(0, |fork| fork.at.given);
-    played_part(own)?.take_over(&played_part(parent)?, shared, own.left_out.clone(), start_us)
 }

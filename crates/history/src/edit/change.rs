@@ -19,7 +19,7 @@ pub enum Edit {
         pin: PinId,
         on: bool,
     },
-    /// Add a command after all others of its time. Its numbers are those of the run before the edit.
+    /// Add a command after all others of its time. It can name the clusters and messages that the run has at this time.
     Add(TimedCommand),
 }
 

@@ -1,8 +1,5 @@
 //! Tries edits of one branch, without changing it.
 
-use std::ops::Range;
-
-use recraft_protocol::table::Table;
 use recraft_sim::world::World;
 
 use super::change::{Edit, EditError, check_time, find, move_in_time, move_to_node};
@@ -19,7 +16,7 @@ pub const PREVIEW_US: u64 = 2_000_000;
 pub struct Editor {
     branch: Branch,
     pins: Vec<Pin>,
-    next_id: PinId,
+    pub(super) next_id: PinId,
     steps_max: u64,
 }
 
@@ -35,11 +32,11 @@ pub struct Preview {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Position {
     at_us: u64,
-    pins_before: usize,
+    pub pins_before: usize,
 }
 
 impl Editor {
-    pub(crate) fn new(branch: Branch, steps_max: u64) -> Result<Self, EditError> {
+    pub(super) fn new(branch: Branch, steps_max: u64) -> Result<Self, EditError> {
         // A full history can be a little longer than its limit.
         let steps_max = steps_max.max(branch.happenings.1);
         let (pins, next_id) = pins_of(&branch, steps_max)?;
@@ -112,45 +109,14 @@ impl Editor {
         Ok(pins)
     }
 
-    /// What becomes of all `wanted` pins. Before `start`, they must be those of the editor.
+    /// What becomes of all `wanted` pins. Before `start`, they must have the commands of the editor.
     pub(super) fn resolve(&self, wanted: &[Pin], start: Position) -> Result<Vec<Pin>, EditError> {
         let mut replay = self.replay_at(start)?;
+        replay.pins.clone_from_slice(&wanted[..start.pins_before]);
         for pin in &wanted[start.pins_before..] {
             replay.play(pin)?;
         }
         Ok(replay.pins)
-    }
-
-    /// What becomes of the commands after `from_us`, if those of the `parent` with the indexes `taken` are added. Both branches
-    /// have the same first `shared` commands. Returns only the pins of these commands.
-    pub(crate) fn take_over(
-        &self,
-        parent: &Self,
-        shared: usize,
-        taken: Range<usize>,
-        from_us: u64,
-    ) -> Result<Vec<Pin>, EditError> {
-        let of_parent: Vec<&Pin> = parent.pins.iter().filter(|pin| pin.is_in_run).collect();
-        // After the fork, both branches have used the same ids for different pins.
-        let new_ids: Table<PinId, PinId> =
-            of_parent.iter().skip(shared).map(|pin| pin.id).zip((self.next_id.0..).map(PinId)).collect();
-        let renumber = |id: &mut PinId| *id = new_ids.get(id).copied().unwrap_or(*id);
-        let start = self.position_after(from_us);
-        let mut later: Vec<Pin> =
-            self.pins[start.pins_before..].iter().filter(|pin| pin.is_in_run).cloned().collect();
-        for &pin in of_parent.iter().take(taken.end).skip(taken.start) {
-            let mut pin = pin.clone();
-            renumber(&mut pin.id);
-            pin.intent.references_mut().into_iter().for_each(renumber);
-            later.push(pin);
-        }
-        sort(&mut later);
-        let mut replay = self.replay_at(start)?;
-        for mut pin in later {
-            pin.intent.was_refused = false;
-            replay.play(&pin)?;
-        }
-        Ok(replay.pins.split_off(start.pins_before))
     }
 
     /// Where a run with the `wanted` pins can begin to differ. `None` if they are the pins of the editor.
@@ -181,6 +147,6 @@ impl Editor {
     }
 }
 
-fn sort(pins: &mut [Pin]) {
+pub(super) fn sort(pins: &mut [Pin]) {
     pins.sort_unstable_by_key(|pin| (pin.at_us, pin.id));
 }

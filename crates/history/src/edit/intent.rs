@@ -152,7 +152,10 @@ fn context_of(command: &Command, world: &World, ledger: &Ledger) -> Option<Conte
         Command::SetSettings { .. } => Some(Context::Settings(*world.settings())),
         Command::SetNetwork { .. } => Some(Context::Network(world.network())),
         Command::Partition { .. } => {
-            let node = world.everyone().iter().find(|&node| world.isolation(node) == *command)?;
+            // If two single nodes meet again, either could be the one that returns. So those that a pin has cut off come first.
+            let everyone = world.everyone();
+            let node =
+                ledger.cut_off().chain(everyone.iter()).find(|&node| world.isolation(node) == *command)?;
             Some(Context::Isolation { node, cuts_off: !world.is_isolated(node) })
         }
         _ => {
@@ -166,7 +169,7 @@ fn context_of(command: &Command, world: &World, ledger: &Ledger) -> Option<Conte
     }
 }
 
-fn clusters_in(command: &mut Command) -> Vec<&mut ClusterId> {
+pub(super) fn clusters_in(command: &mut Command) -> Vec<&mut ClusterId> {
     match command {
         Command::ChangeMembers { cluster, .. }
         | Command::ChangeLearners { cluster, .. }

@@ -114,6 +114,12 @@ impl Ledger {
         if repaired.next().is_none() { Some(pin) } else { None }
     }
 
+    pub(super) fn cut_off(&self) -> impl Iterator<Item = NodeId> {
+        self.faults
+            .keys()
+            .filter_map(|fault| if let Fault::CutOff(node) = fault { Some(*node) } else { None })
+    }
+
     pub(super) fn maker_of(&self, cluster: ClusterId) -> Option<Maker> {
         self.clusters.get(&cluster).copied()
     }

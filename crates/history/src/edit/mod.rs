@@ -29,6 +29,7 @@
 //! the pins into commands again (`replay`). No edit changes the intent of another pin, so the reverse edit restores the run exactly.
 //!
 //! A pin that no longer works is *hollow*: it stays in the list, and has a [`Misfit`]. It works again if a later change allows it.
+//! A repair is carried out whenever it works. So if two outages of a node overlap, the first restart ends both.
 //!
 //! # What is saved
 //!
@@ -38,7 +39,8 @@
 //! # What it costs
 //!
 //! [`History::editor`] replays to each command from the checkpoint before it. A preview replays from the checkpoint before the
-//! change. [`History::edit`] makes an editor, and replays to the last pin and to the cursor.
+//! change. [`History::edit`] makes an editor, and replays to the last pin and to the cursor. On an edited branch, so does each
+//! command or undo before the last pin, because it can change what the later pins refer to.
 
 mod change;
 mod editor;
@@ -48,12 +50,14 @@ mod pin;
 mod read;
 mod replay;
 mod saved;
+mod take_over;
 
 pub use change::{Edit, EditError};
 pub use editor::{Editor, PREVIEW_US, Preview};
 pub(crate) use pin::commands_of;
 pub use pin::{Misfit, Pin, PinId};
 pub(crate) use saved::SavedPins;
+pub(crate) use take_over::take_over;
 
 use crate::History;
 
@@ -70,7 +74,7 @@ impl History {
     }
 
     /// Starts a branch with the edited run, and opens it at the same time. Returns its pins, which keep their ids. An edit that
-    /// changes nothing starts no branch.
+    /// changes nothing starts no branch. If the history is [full](crate::KEPT_MAX), the cursor stops where the branch begins.
     ///
     /// # Errors
     /// Says why the edit is not possible. Nothing has changed then.

@@ -169,6 +169,54 @@ fn commands_that_are_kept_after_undo_keep_their_clusters() {
 }
 
 #[test]
+fn a_split_that_is_given_again_takes_over_the_later_commands() {
+    let mut history = history_of(&[split(1), merge(3, 4)]);
+    history.seek_us(SECOND);
+    history.undo().unwrap();
+    history.act(split(2)).unwrap();
+    history.act(split(1)).unwrap();
+    history.keep_left_out().unwrap();
+    assert_eq!(commands(&history), [split(2), split(1), merge(5, 6)]);
+}
+
+#[test]
+fn later_pins_find_a_command_again_that_was_left_out_and_kept() {
+    for given in
+        [vec![split(1), split(2), merge(5, 6)], vec![split(1), merge(3, 4)], vec![crash(1), restart(1)]]
+    {
+        let mut history = history_of(&given);
+        history.seek_us(1_500_000);
+        history.edit(&moved(0, 1_001_000, None)).unwrap();
+        history.seek_us(500_000);
+        history.act(Command::Heal).unwrap();
+        assert_eq!(history.keep_left_out().unwrap().count, 1);
+        assert_eq!(commands(&history)[1..], given);
+    }
+}
+
+#[test]
+fn undo_switches_off_the_hollow_pins_after_its_command() {
+    for at_us in [SECOND, 2 * SECOND] {
+        let mut history = history_of(&[crash(1), crash(2)]);
+        history.edit(&moved(1, at_us, Some(1))).unwrap();
+        history.undo().unwrap();
+        assert_eq!(commands(&history), []);
+        assert!(!history.editor().unwrap().pins()[0].is_on);
+    }
+}
+
+#[test]
+fn the_node_that_returns_is_one_that_was_cut_off() {
+    let mut history = History::new(Run::new(Setup::one_cluster(3, 1)));
+    for node in [3, 2, 2] {
+        let command = history.world().isolation(NodeId(node));
+        give(&mut history, command);
+    }
+    assert_eq!(switch(&mut history, 0, false)[2].node(), Some(NodeId(2)));
+    assert!(!history.world().is_isolated(NodeId(2)));
+}
+
+#[test]
 fn pins_that_are_still_to_come_keep_their_meaning_after_a_command_and_its_undo() {
     let mut history = history_of(&[crash(3), split(2), merge(3, 4)]);
     history.seek_us(1_500_000);
