@@ -6,7 +6,7 @@
 //!
 //! The code in `node` is the latest edition. What nodes did before is in the folder `node/earlier`, which you can skip. For
 //! the next correction, add an edition and a row to the table below, and move the present behaviour into this folder. If
-//! only one condition differs, ask `lacks` in its place.
+//! only one condition differs, leave the code where it is, and guard it with `Node::lacks`.
 
 use core::fmt;
 

@@ -92,7 +92,8 @@ impl Progress {
     }
 
     /// The last entry that the node has acknowledged, and has not refused since.
-    pub(super) fn acknowledged(&self) -> Index {
+    #[must_use]
+    pub fn acknowledged(&self) -> Index {
         self.matched.min(self.next.saturating_sub(1))
     }
 

@@ -2,12 +2,10 @@
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::edition::Edition;
-use recraft_protocol::message::Body;
-use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
-use recraft_sim::command::{Command, CommandError};
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Site};
-use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId};
-use recraft_sim::world::has_caught_up;
+use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
 use recraft_words::{NUMBERS, t};
 
 use crate::check::{is_in_flight, last_refusal};
@@ -117,39 +115,21 @@ impl Player<'_> {
         }
     }
 
-    /// Before a promotion, waits for the acknowledgements that tell the leader that the learners have caught up, if they are on
-    /// their way. Conditions such as `everything is settled` look at the logs, so they are met a moment too early.
+    /// Before a promotion of learners that have caught up, waits until the leader knows this. Conditions such as
+    /// `everything is settled` look at the logs, so they are met a moment too early.
     pub(super) fn wait_for_learners(&mut self, order: &Order) -> Result<(), String> {
-        let Order::Promote { cluster, nodes, if_caught_up, is_like_etcd } = order else { return Ok(()) };
-        if self.world.setup().edition < Edition::ANSWERS {
+        let &Order::Promote { cluster, ref nodes, if_caught_up, is_like_etcd } = order else { return Ok(()) };
+        if self.world.setup().edition < Edition::ANSWERS || !(if_caught_up || is_like_etcd) {
             return Ok(());
         }
-        for learner in self.nodes(nodes)? {
-            let promotion = Command::Promote {
-                cluster: *cluster,
-                learners: NodeSet::from_iter([learner]),
-                if_caught_up: *if_caught_up || *is_like_etcd,
-            };
-            if let Err(CommandError::LearnerNotReady { last, .. }) = self.world.clone().command(promotion)
-                && let Some(due_us) = self.arrival_of_acknowledgement(learner, last)
-            {
-                self.pass(due_us, |_| false)?;
-            }
+        let learners = self.set(nodes)?;
+        if learners.iter().all(|learner| self.world.can_acknowledge_catch_up(cluster, learner)) {
+            let until_us = self.world.now_us() + self.world.settings().timing.election.max_us;
+            self.pass(until_us, |player| {
+                learners.iter().all(|learner| player.world.is_known_to_have_caught_up(cluster, learner))
+            })?;
         }
         Ok(())
-    }
-
-    /// When the first message arrives which shows that `learner` has caught up with a log that ends at `last`.
-    fn arrival_of_acknowledgement(&self, learner: NodeId, last: Index) -> Option<u64> {
-        let is_enough = |flight: &&Flight| {
-            let Cargo::Message(message) = &flight.cargo else { return false };
-            let Body::AppendAccepted { matched, .. } = message.body else { return false };
-            message.from == learner && has_caught_up(matched, last)
-        };
-        let arrives_soon = |flight: &&Flight| {
-            flight.fate == Fate::Arrives && flight.due_us <= self.world.now_us() + PATIENCE_US
-        };
-        self.world.flights().filter(is_enough).filter(arrives_soon).map(|flight| flight.due_us).min()
     }
 
     fn promote(&mut self, cluster: ClusterId, learners: NodeSet, if_caught_up: bool) -> Result<(), String> {

@@ -5,7 +5,7 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{Participant, Stage, SubCluster};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::io::{AdminRequest, Input};
-use recraft_protocol::node::{Node, Role};
+use recraft_protocol::node::{Node, Progress, Role};
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, TxId};
 
 use crate::command::{Command, CommandError, Part};
@@ -62,7 +62,7 @@ impl World {
                 return Err(CommandError::NotLearner(node));
             }
             let entries = if self.setup.edition >= Edition::ANSWERS {
-                match_index(leader, node)
+                acknowledged_entries(leader, node)
             } else {
                 common_entries(leader, learner)
             };
@@ -74,6 +74,30 @@ impl World {
             cluster,
             AdminRequest::ChangeMembers { add: learners.clone(), remove: NodeSet::new() },
         )
+    }
+
+    /// Whether the leader of a cluster knows that this learner has caught up.
+    #[must_use]
+    pub fn is_known_to_have_caught_up(&self, cluster: ClusterId, learner: NodeId) -> bool {
+        self.leading_node(cluster).is_some_and(|leader| {
+            has_caught_up(acknowledged_entries(leader, learner), leader.log().last().index)
+        })
+    }
+
+    /// Whether the log of this learner has caught up, and the learner can say so to the leader of the cluster.
+    #[must_use]
+    pub fn can_acknowledge_catch_up(&self, cluster: ClusterId, learner: NodeId) -> bool {
+        let Some(leader) = self.leading_node(cluster) else { return false };
+        let Some(node) = self.server(learner).and_then(Server::node) else { return false };
+        let can_answer =
+            self.running(learner).is_ok() && self.can_reach(learner, leader.id()) && !self.is_held();
+        can_answer
+            && leader.configuration().learners.contains(learner)
+            && has_caught_up(common_entries(leader, node), leader.log().last().index)
+    }
+
+    fn leading_node(&self, cluster: ClusterId) -> Option<&Node> {
+        self.server(self.leader_of(cluster).ok()?)?.node()
     }
 
     /// The nodes that you can add to a cluster, as members or as learners: all nodes that no other cluster
@@ -199,19 +223,18 @@ impl World {
 }
 
 /// Whether a learner with this many entries may be promoted, if the leader's log ends at `last`.
-#[must_use]
-pub const fn has_caught_up(entries: Index, last: Index) -> bool {
+const fn has_caught_up(entries: Index, last: Index) -> bool {
     entries * 100 >= last * CAUGHT_UP_PERCENT
 }
 
-/// How many entries the node has acknowledged to this leader.
-fn match_index(leader: &Node, node: NodeId) -> Index {
+/// How many entries the node has acknowledged to this leader, and has not refused since.
+fn acknowledged_entries(leader: &Node, node: NodeId) -> Index {
     let Role::Leader(leading) = leader.role() else { return 0 };
-    leading.progress.get(&node).map_or(0, |progress| progress.matched)
+    leading.progress.get(&node).map_or(0, Progress::acknowledged)
 }
 
-/// How many of the leader's entries the node has, with those in its snapshot. No real leader can know this, so only saved runs
-/// from before edition 6 use it.
+/// How many of the leader's entries the node has, with those in its snapshot. No real leader can know this, so a promotion
+/// uses it only before edition 6.
 fn common_entries(leader: &Node, node: &Node) -> Index {
     let last = node.log().last();
     if node.cluster() != leader.cluster() {

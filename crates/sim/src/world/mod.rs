@@ -68,7 +68,6 @@ pub const EVENTS_KEPT: usize = 20_000;
 /// About how many entries a node applies in the time of one step.
 const APPLIED_LIKE_A_HAPPENING: u64 = 8;
 pub const MAX_NODES: u32 = 100;
-pub use admin::has_caught_up;
 pub use clock::USUAL_PPM;
 
 /// How many clients send requests all the time, and how often.
