@@ -122,7 +122,12 @@ impl App {
     /// Starts a new run. It plays at once if the one before it was playing.
     pub fn start_run(&mut self, preset: Preset, seed: Option<u64>) {
         let was_playing = self.page.session.playback().is_playing();
-        self.page.start(preset, seed);
+        if seed.is_some() && self.page.session.origin.title.is_none() {
+            // Only the seed changes, so the old seed brings the old run back.
+            self.page.start_with(preset, seed, self.page.session.world().setup().chance);
+        } else {
+            self.page.start(preset, seed);
+        }
         if was_playing {
             self.page.let_time_run();
         }

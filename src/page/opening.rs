@@ -77,7 +77,7 @@ impl Page {
         self.start_with(start.preset, start.seed, start.chance_of_run(self.embedded.is_some()));
     }
 
-    fn start_with(&mut self, preset: Preset, seed: Option<u64>, chance: Chance) {
+    pub fn start_with(&mut self, preset: Preset, seed: Option<u64>, chance: Chance) {
         self.open(Opening::Preset { preset, seed: seed.unwrap_or_else(browser::fresh_seed), chance });
     }
 

@@ -5,7 +5,7 @@
 //!
 //! | Draw | Its key, besides the seed |
 //! | --- | --- |
-//! | a timeout | the node, the timer, the epoch and the term |
+//! | a timeout | the node, the timer, the epoch, the term, and how often the timer has run for its minimum time |
 //! | the latency and the loss of a message, and whether it is duplicated | the link, the kind of message, the epoch, the term, and a count |
 //! | the time of a write to a disk | the node, and a count |
 //! | a choice of a client | the client, and a count |
@@ -75,9 +75,20 @@ pub(crate) struct Dice {
     seed: u64,
     /// With keyed chance, it starts again for each key.
     rng: Rng,
+    timeouts: Table<(NodeId, Timer), Timeout>,
     senders: Table<Endpoint, Sender>,
     /// How often each disk and each client has drawn.
     counts: Table<(Purpose, u32), u64>,
+}
+
+/// The latest draw for a timer.
+#[derive(Clone, Copy, Debug, Hash)]
+struct Timeout {
+    at: EpochTerm,
+    /// How many earlier draws the timer has had in this term.
+    count: u64,
+    /// When the timer would run out with the shortest timeout.
+    earliest_us: u64,
 }
 
 /// What a sender has sent in its latest term.
@@ -90,19 +101,44 @@ struct Sender {
 
 impl Dice {
     pub(crate) fn new(chance: Chance, seed: u64) -> Self {
-        Self { chance, seed, rng: Rng::new(seed), senders: Table::new(), counts: Table::new() }
+        Self {
+            chance,
+            seed,
+            rng: Rng::new(seed),
+            timeouts: Table::new(),
+            senders: Table::new(),
+            counts: Table::new(),
+        }
     }
 
-    /// For a timer of a node in the epoch and term `at`. With keyed chance, a node keeps its timeout for the whole term.
-    /// Otherwise the timeout would depend on how many messages have restarted the timer.
-    pub(crate) fn for_timer(&mut self, node: NodeId, timer: Timer, at: EpochTerm) -> &mut Rng {
+    /// For a timer that a node starts now, in the epoch and term `at`, and that runs for at least `min_us`.
+    ///
+    /// With keyed chance, a timer that restarts before its minimum time keeps its timeout. So it does not matter how many
+    /// messages restart it. This timeout has had no effect yet, so it is as good as a new one. After the minimum time, the timer
+    /// needs a new one. Otherwise a lucky node would survive every late heartbeat of its term.
+    pub(crate) fn for_timer(
+        &mut self,
+        node: NodeId,
+        timer: Timer,
+        at: EpochTerm,
+        now_us: u64,
+        min_us: u64,
+    ) -> &mut Rng {
         if self.chance == Chance::Keyed {
+            let count = match self.timeouts.get(&(node, timer)) {
+                Some(last) if last.at == at && now_us < last.earliest_us => last.count,
+                Some(last) if last.at == at => last.count + 1,
+                _ => 0,
+            };
+            self.timeouts
+                .insert((node, timer), Timeout { at, count, earliest_us: now_us.saturating_add(min_us) });
             self.start(&[
                 Purpose::Timeout as u64,
                 node.0.into(),
                 timer_key(timer),
                 at.epoch.into(),
                 at.term.into(),
+                count,
             ]);
         }
         &mut self.rng

@@ -33,6 +33,16 @@ fn the_seed_of_a_new_run_gives_the_same_run_again() {
 }
 
 #[test]
+fn the_seed_of_a_url_gives_the_same_run_again() {
+    let mut lab = Lab::open("?seed=7");
+    let first = lab.session().run();
+    for seed in [8, 7] {
+        lab.send(Msg::Start { preset: Preset::Five, seed: Some(seed) });
+    }
+    assert_eq!(lab.session().run(), first);
+}
+
+#[test]
 fn a_reload_keeps_the_chance() {
     for url in ["?preset=three", "?preset=three&seed=7"] {
         let mut lab = Lab::open(url);

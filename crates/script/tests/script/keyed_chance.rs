@@ -39,6 +39,21 @@ fn a_write_changes_few_elections_of_its_own_cluster() {
     assert!(changed_winners("chance shared", "k1 puts pear = green at the leader of c2") > 50);
 }
 
+#[test]
+fn late_or_lost_heartbeats_cause_as_many_elections_as_with_shared_chance() {
+    for setting in ["heartbeat 200ms", "loss 20%"] {
+        let [shared, keyed] = ["shared", "keyed"].map(|chance| {
+            let last_term = |seed| {
+                let world = end_of(&format!("seed {seed}\nchance {chance}\nnodes 5\nset {setting}\nat 60s"));
+                world.server(NodeId(1)).unwrap().node_or_disk().at().term
+            };
+            (1..=40).map(last_term).sum::<u32>()
+        });
+        println!("terms with {setting}: {shared} with shared chance, {keyed} with keyed chance");
+        assert!(shared.abs_diff(keyed) < shared / 6, "{setting}: {shared} and {keyed}");
+    }
+}
+
 const BAD_HARDWARE: &str = "set loss 10%, duplication 10%\nset disk 1ms to 9ms";
 
 #[test]
@@ -70,5 +85,5 @@ fn the_keys_never_change() {
     let world = end_of(&format!(
         "edition 6\nchance keyed\n{TWO_CLUSTERS}\n{BAD_HARDWARE}\nload 3 clients, pausing 20ms\nat 2s\nmerge c1 with c2\nat 5s"
     ));
-    assert_eq!(world.state_hash(), 3_093_737_238_863_894_518);
+    assert_eq!(world.state_hash(), 17_319_636_693_758_649_756);
 }

@@ -12,7 +12,7 @@ fn compare(earlier: Edition, later: Edition, runs: u64) -> Vec<Finding> {
 
 #[test]
 fn the_comparison_finds_that_edition_4_harms_clients_with_dead_strangers() {
-    let found = compare(Edition::RECOVERY, Edition::PATIENCE, 400);
+    let found = compare(Edition::RECOVERY, Edition::PATIENCE, 800);
     let is_it = |finding: &Finding| {
         finding.measure == Measure::LongestGap && finding.kind.has(Circumstance::DeadStrangers)
     };
