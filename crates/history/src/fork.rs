@@ -110,11 +110,9 @@ impl History {
     /// Starts a branch at the cursor, and opens it.
     pub(super) fn fork(&mut self, with: Option<Command>) -> Result<(), NotDone> {
         self.make_room()?;
-        let left_out_us = self.moment().at_us..=self.branch().head.at_us;
+        let played_us = self.branch().head.at_us;
         self.push_branch(with);
-        // The new branch has none of the commands of this time. So hollow pins stay, but must not begin to work by themselves.
-        self.branches[self.current].pins.switch_off_hollow(left_out_us);
-        self.refit_later_pins();
+        self.refit_later_pins(played_us);
         Ok(())
     }
 

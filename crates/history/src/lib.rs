@@ -368,7 +368,7 @@ impl History {
         let result = self.cursor.give(&branch.commands);
         branch.note(&self.cursor);
         self.play_to(self.cursor.world.now_us());
-        self.refit_later_pins();
+        self.refit_later_pins(self.moment().at_us);
         result.map_err(NotDone::Refused)
     }
 

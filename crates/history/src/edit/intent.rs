@@ -169,7 +169,7 @@ fn context_of(command: &Command, world: &World, ledger: &Ledger) -> Option<Conte
     }
 }
 
-pub(super) fn clusters_in(command: &mut Command) -> Vec<&mut ClusterId> {
+fn clusters_in(command: &mut Command) -> Vec<&mut ClusterId> {
     match command {
         Command::ChangeMembers { cluster, .. }
         | Command::ChangeLearners { cluster, .. }

@@ -111,15 +111,23 @@ impl History {
     }
 
     /// Translates the pins that are still to come, after a command or a fork at the head has changed their past.
-    pub(crate) fn refit_later_pins(&mut self) {
+    ///
+    /// A fork leaves out the commands up to `played_us`. A hollow pin among them is switched off if it would now work. Otherwise,
+    /// undo could take one crash back and bring in another one.
+    pub(crate) fn refit_later_pins(&mut self, played_us: u64) {
         let now_us = self.moment().at_us;
         if !self.branch().pins.has_any_from(now_us) {
             return;
         }
-        let refitted =
-            self.editor().and_then(|editor| editor.resolve(editor.pins(), editor.position_after(now_us)));
         // If the pins are too far ahead for a replay, their commands stay as they are.
-        if let Ok(pins) = refitted {
+        let Ok(editor) = self.editor() else { return };
+        let mut wanted = editor.pins().to_vec();
+        for pin in &mut wanted {
+            if pin.at_us <= played_us && !pin.is_in_run && pin.misfit.is_none() {
+                pin.is_on = false;
+            }
+        }
+        if let Ok(pins) = editor.resolve(&wanted, editor.position_after(now_us)) {
             self.branches[self.current].set_pins(&pins);
         }
     }

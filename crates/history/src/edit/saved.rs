@@ -1,7 +1,5 @@
 //! The pins that a branch keeps beside its commands, and their code. A replay finds everything else about them.
 
-use std::ops::RangeInclusive;
-
 use recraft_sim::code::{Codec, LASTS_US_MAX, Reader, Unreadable};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::{codec_of_choice, codec_of_record};
@@ -44,14 +42,6 @@ impl SavedPins {
 
     pub(super) fn has_any_from(&self, at_us: u64) -> bool {
         self.list.last().is_some_and(|pin| pin.at_us >= at_us)
-    }
-
-    pub(crate) fn switch_off_hollow(&mut self, times_us: RangeInclusive<u64>) {
-        for pin in &mut self.list {
-            if pin.given.is_none() && times_us.contains(&pin.at_us) {
-                pin.is_on = false;
-            }
-        }
     }
 
     pub(crate) fn forget_after(&mut self, at_us: u64) {

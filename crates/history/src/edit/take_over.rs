@@ -4,14 +4,13 @@ use recraft_protocol::table::{SmallSet, Table};
 
 use super::change::EditError;
 use super::editor::{Editor, sort};
-use super::intent::clusters_in;
 use super::pin::{Pin, PinId};
 use crate::{Branch, Kept};
 
 /// The pins of `own` together with those that it has left out, and what has become of the commands after `start_us`.
 /// Commands that are still to come are among the pins only if `own` was edited.
 pub(crate) fn take_over(own: &Branch, parent: &Branch, start_us: u64) -> Result<(Vec<Pin>, Kept), EditError> {
-    // These parts have been played before, so their steps need no limit.
+    // The cursor or an edit has already played this far, so the steps need no limit.
     let editor = Editor::new(if own.pins.is_empty() { played_part(own) } else { own.clone() }, u64::MAX)?;
     let of_parent = Editor::new(played_part(parent), u64::MAX)?;
     let shared = own.fork.as_ref().map_or(0, |fork| fork.at.given);
@@ -22,19 +21,25 @@ pub(crate) fn take_over(own: &Branch, parent: &Branch, start_us: u64) -> Result<
     let mut taken = Vec::new();
     for ((index, pin), id) in in_run(&of_parent).enumerate().skip(shared).zip((editor.next_id.0..).map(PinId))
     {
-        let substitute = own_after_fork.iter().find(|own| replaces(own, pin));
-        new_ids.insert(pin.id, substitute.map_or(id, |own| own.id));
+        let mut copy = Pin { id, ..pin.clone() };
+        renumber(&mut copy, &new_ids);
         if own.left_out.contains(&index) {
-            taken.push(Pin { id, ..pin.clone() });
+            new_ids.insert(pin.id, id);
+            taken.push(copy);
+        } else {
+            // If a command was undone and given again, later commands mean the new one.
+            let again = own_after_fork.iter().find(|own| repeats(own, &copy));
+            new_ids.insert(pin.id, again.map_or(id, |own| own.id));
         }
     }
-    renumber(&mut taken, &new_ids);
     // The pins of an edited branch can still refer to pins that have stayed on the parent.
     let mut wanted = editor.pins().to_vec();
     for pin in &wanted {
         new_ids.remove(&pin.id);
     }
-    renumber(&mut wanted, &new_ids);
+    for pin in &mut wanted {
+        renumber(pin, &new_ids);
+    }
 
     // The own commands after the start meet another state, too.
     let own_later = own_after_fork.into_iter().filter(|pin| pin.at_us > start_us);
@@ -66,17 +71,12 @@ fn in_run(editor: &Editor) -> impl Iterator<Item = &Pin> {
     editor.pins().iter().filter(|pin| pin.is_in_run)
 }
 
-/// Whether `new` splits or merges the same clusters as `old`, into as many new ones. Later commands then mean its clusters.
-fn replaces(new: &Pin, old: &Pin) -> bool {
-    let sources = |pin: &Pin| -> SmallSet<_> {
-        clusters_in(&mut pin.command.clone()).into_iter().map(|cluster| *cluster).collect()
-    };
-    let count = old.made.clusters.len();
-    count > 0 && new.made.clusters.len() == count && new.misfit.is_none() && sources(new) == sources(old)
+fn repeats(new: &Pin, old: &Pin) -> bool {
+    new.misfit.is_none() && new.intent.command == old.intent.command && new.intent.makers == old.intent.makers
 }
 
-fn renumber(pins: &mut [Pin], new_ids: &Table<PinId, PinId>) {
-    for id in pins.iter_mut().flat_map(|pin| pin.intent.references_mut()) {
+fn renumber(pin: &mut Pin, new_ids: &Table<PinId, PinId>) {
+    for id in pin.intent.references_mut() {
         if let Some(&new) = new_ids.get(id) {
             *id = new;
         }

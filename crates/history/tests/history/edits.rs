@@ -195,7 +195,29 @@ fn later_pins_find_a_command_again_that_was_left_out_and_kept() {
 }
 
 #[test]
-fn undo_switches_off_the_hollow_pins_after_its_command() {
+fn a_kept_command_does_not_follow_another_merge_with_the_same_numbers() {
+    let remove =
+        |cluster| Command::ChangeMembers { cluster: ClusterId(cluster), add: [].into(), remove: [3].into() };
+    let mut history = history_of(&[Command::Heal, Command::Heal, split(1), merge(3, 4), remove(5)]);
+    history.seek_us(SECOND);
+    give(&mut history, split(2));
+    history.act(merge(3, 4)).unwrap();
+    history.keep_left_out().unwrap();
+    assert!(commands(&history).ends_with(&[split(1), merge(6, 7), remove(8)]));
+}
+
+#[test]
+fn a_hollow_pin_survives_a_command_in_its_past() {
+    let mut history = history_of(&[split(1), merge(3, 4)]);
+    switch(&mut history, 0, false);
+    history.seek_us(500_000);
+    history.act(Command::Heal).unwrap();
+    switch(&mut history, 0, true);
+    assert_eq!(commands(&history), [Command::Heal, split(1), merge(3, 4)]);
+}
+
+#[test]
+fn undo_does_not_bring_in_a_hollow_pin() {
     for at_us in [SECOND, 2 * SECOND] {
         let mut history = history_of(&[crash(1), crash(2)]);
         history.edit(&moved(1, at_us, Some(1))).unwrap();
