@@ -124,7 +124,7 @@ impl Player<'_> {
         }
         let learners = self.set(nodes)?;
         if learners.iter().all(|learner| self.world.can_acknowledge_catch_up(cluster, learner)) {
-            let until_us = self.world.now_us() + self.world.settings().timing.election.max_us;
+            let until_us = self.world.now_us() + PATIENCE_US;
             self.pass(until_us, |player| {
                 learners.iter().all(|learner| player.world.is_known_to_have_caught_up(cluster, learner))
             })?;

@@ -73,7 +73,9 @@ fn the_leader_promotes_a_learner_only_after_its_acknowledgement() {
 
 #[test]
 fn promote_waits_for_an_acknowledgement_that_is_late_or_lost() {
-    for trouble in ["set disk 5ms\nload 3 clients, pausing 5ms", "set loss 20%"] {
+    for trouble in
+        ["set disk 5ms\nload 3 clients, pausing 5ms", "set loss 20%", "set link n4 -> n1 latency 3s"]
+    {
         let steps = format!(
             "{trouble}\nadd learner n4 to c1\nafter 40ms\nuntil n4 has the last entry of the leader of c1 within 60s\npromote n4 in c1\nexpect not refused learner-not-ready"
         );
