@@ -47,7 +47,7 @@ fn late_or_lost_heartbeats_cause_as_many_elections_as_with_shared_chance() {
                 let world = end_of(&format!("seed {seed}\nchance {chance}\nnodes 5\nset {setting}\nat 60s"));
                 world.server(NodeId(1)).unwrap().node_or_disk().at().term
             };
-            (1..=40).map(last_term).sum::<u32>()
+            (1..=100).map(last_term).sum::<u32>()
         });
         println!("terms with {setting}: {shared} with shared chance, {keyed} with keyed chance");
         assert!(shared.abs_diff(keyed) < shared / 6, "{setting}: {shared} and {keyed}");
