@@ -48,7 +48,7 @@ impl History {
             at_us: start_us,
             given: own.commands().take_while(|timed| timed.at_us <= start_us).count().min(own.head.given),
         };
-        // Its only error is a limit for the steps, and it sets none.
+        // This cannot fail, because its replays have no limit for their steps.
         let Ok((pins, kept)) = take_over(own, parent, start_us) else { return Ok(Kept::default()) };
         let to_come: Vec<TimedCommand> = own.commands.iter_from(own.head.given).cloned().collect();
 

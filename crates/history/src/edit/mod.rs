@@ -26,7 +26,7 @@
 //!
 //! Clusters, merges and messages are numbered in the order in which they appear. After an edit, "c2" or "m57" can be something
 //! else. So each command becomes a [`Pin`], which remembers what the command meant when it was given (`intent`). A replay turns
-//! the pins into commands again (`replay`). No edit changes the intent of another pin, so the reverse edit restores the run exactly.
+//! the pins into commands again (`replay`). A replay never changes an intent, so the reverse edit restores the run exactly.
 //!
 //! A pin that no longer works is *hollow*: it stays in the list, and has a [`Misfit`]. It works again if a later change allows it.
 //! A repair is carried out whenever it works. So if two outages of a node overlap, the first restart ends both.

@@ -41,7 +41,7 @@ pub(crate) fn take_over(own: &Branch, parent: &Branch, start_us: u64) -> Result<
         renumber(pin, &new_ids);
     }
 
-    // The own commands after the start meet another state, too.
+    // The branch's own commands after the start can also stop working.
     let own_later = own_after_fork.into_iter().filter(|pin| pin.at_us > start_us);
     let reported: SmallSet<PinId> = own_later.chain(&taken).map(|pin| pin.id).collect();
     wanted.extend(taken);
