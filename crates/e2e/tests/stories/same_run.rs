@@ -2,22 +2,26 @@
 
 use recraft_e2e::in_each_browser;
 use recraft_history::Moment;
-use recraft_search::explore::{explore, seed_of};
+use recraft_search::explore::{Campaign, Knobs};
 use recraft_share::{Shared, text};
+use recraft_sim::chance::Chance;
 use recraft_sim::presets::{Preset, figure_3_script};
 use recraft_sim::run::Run;
 use serde_json::json;
 
 use super::host::{ask, frame, open};
 
-/// How many of the runs are random, with many faults.
+/// How many random runs with many faults there are for each kind of chance.
 const RANDOM_RUNS: u64 = 12;
 
 /// Runs with different features, and the time at which their states are compared.
 fn runs() -> Vec<(Run, u64)> {
     let presets = Preset::ALL.into_iter().map(|preset| (preset.run(1), 10_000_000));
-    let random =
-        (0..RANDOM_RUNS).map(|nth| explore(seed_of(7, nth))).map(|end| (end.run, end.world.now_us()));
+    let random = Chance::ALL.into_iter().flat_map(|chance| {
+        let campaign =
+            Campaign { knobs: Knobs { chance, ..Knobs::default() }, ..Campaign::new(7, RANDOM_RUNS) };
+        (0..RANDOM_RUNS).map(move |nth| campaign.explore(nth)).map(|end| (end.run, end.world.now_us()))
+    });
     presets.chain([(figure_3_script(1), 12_000_000)]).chain(random).collect()
 }
 
