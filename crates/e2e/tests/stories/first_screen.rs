@@ -89,7 +89,8 @@ fn the_next_visit_begins_in_the_sandbox_until_the_visitor_presses_learn() {
 
 #[test]
 fn a_story_leaves_its_moment_to_the_sandbox_and_continues_in_another_language() {
-    in_each_browser(|page| {
+    // With motion, the Sandbox plays at once, and can leave the moment before the test has read it.
+    in_each_browser_as(&Look { reduced_motion: true, ..Look::default() }, |page| {
         first_visit(page)?;
         page.open_as_is("scenario=chapter-2&step=6")?;
         let now = || page.find("#outline")?.attribute("data-now-us");
