@@ -19,7 +19,7 @@ pub(super) struct Intent {
     pub context: Context,
     /// For each cluster in the command, the pin that made it. The clusters of the setup have none.
     pub makers: Vec<Option<Maker>>,
-    /// See [`Pin::fault`](super::Pin::fault).
+    /// The fault that the command repairs. It is stored, so that the pair survives a move past another fault.
     pub fault: Option<PinId>,
     /// Whether the command was a part of the run although it did not work.
     pub was_refused: bool,

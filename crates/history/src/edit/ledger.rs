@@ -101,8 +101,8 @@ impl Ledger {
         self.faults.insert(fault, pin.fault().unwrap_or(pin.id));
     }
 
-    /// The fault that a command repairs, if it repairs exactly one. Damage to the disk of a node that is down belongs to its
-    /// crash, too.
+    /// The fault that a command repairs, if it repairs exactly one.
+    /// Damage to the disk of a node that is down also belongs to its crash.
     pub(super) fn fault_of(&self, intent: &Intent, world: &World) -> Option<PinId> {
         if let Command::LoseDisk { node } | Command::LoseEntries { node, .. } = intent.command
             && !world.server(node)?.is_up()

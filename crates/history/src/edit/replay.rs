@@ -77,16 +77,21 @@ impl Replay {
 
     /// Translates the command of a pin, and sets its misfit if the pin is on. Returns whether there is a translation.
     fn try_on_copy(&self, pin: &mut Pin) -> bool {
-        let translated = pin.intent.command_in(&self.world, &self.ledger);
-        let is_translated = translated.is_ok();
-        let result = translated.and_then(|command| {
-            pin.command = command;
-            give(pin, &mut self.world.clone())
-        });
-        if pin.is_on {
-            pin.misfit = result.err();
+        match pin.intent.command_in(&self.world, &self.ledger) {
+            Ok(command) => {
+                pin.command = command;
+                if pin.is_on {
+                    pin.misfit = give(pin, &mut self.world.clone()).err();
+                }
+                true
+            }
+            Err(misfit) => {
+                if pin.is_on {
+                    pin.misfit = Some(misfit);
+                }
+                false
+            }
         }
-        is_translated
     }
 }
 

@@ -16,7 +16,7 @@ use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::server::Server;
 use recraft_sim::setup::{ClusterSetup, Setup};
-use recraft_sim::world::World;
+use recraft_sim::world::{World, losable_entries};
 
 use super::measure::Meter;
 use super::{Circumstance, Circumstances, Measured};
@@ -325,11 +325,7 @@ impl Player {
     fn lose_entries(&mut self) {
         let node = self.follower;
         let Some(follower) = self.world.server(node).and_then(Server::node) else { return };
-        let count = follower
-            .log()
-            .last()
-            .index
-            .saturating_sub(follower.log().base().index.max(follower.epoch_start()));
+        let count = losable_entries(follower);
         if let Some(leader) = follower.leader()
             && self.world.settings().extensions.compact_after.is_some()
         {

@@ -70,7 +70,8 @@ impl World {
 
 /// How many entries a node can lose. Those in its snapshot stay. So does the entry with which its epoch began, because
 /// the node has stored its new epoch together with this entry.
-fn losable_entries(node: &Node) -> Index {
+#[must_use]
+pub fn losable_entries(node: &Node) -> Index {
     let last_kept = node.log().base().index.max(node.epoch_start());
     node.log().last().index.saturating_sub(last_kept)
 }

@@ -69,6 +69,7 @@ pub const EVENTS_KEPT: usize = 20_000;
 const APPLIED_LIKE_A_HAPPENING: u64 = 8;
 pub const MAX_NODES: u32 = 100;
 pub use clock::USUAL_PPM;
+pub use disk_faults::losable_entries;
 
 /// How many clients send requests all the time, and how often.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
