@@ -71,6 +71,7 @@ pub mod setup;
 pub mod stage;
 pub mod statistics;
 pub mod steps;
+pub mod tracks;
 pub mod traffic;
 pub mod turn;
 pub mod view;

@@ -1,0 +1,298 @@
+//! A whole run in outline: the steps of each cluster, the states of each node, and the requests.
+//!
+//! The world forgets old events and steps. [`Tracks`] follow it from outside, and keep only what changes rarely. So they can
+//! cover a run of hours, and any part of it is found by a binary search. The lanes are drawn from them.
+
+mod requests;
+mod track;
+
+use std::ops::Range;
+
+use recraft_checks::lineage::Lineage;
+use recraft_protocol::observation::Observation;
+use recraft_protocol::table::Table;
+use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
+
+use crate::event::What;
+use crate::run::Moment;
+use crate::server::Server;
+use crate::steps::{News, Phase, StepKind};
+use crate::world::World;
+
+pub use requests::{Goal, Request};
+pub use track::Span;
+use track::Track;
+
+/// News has no duration, but needs room in a row of steps. It gets at most this time.
+const NEWS_US: u64 = 10_000;
+/// No picture has room for more marks of one kind in a row.
+const POINTS_MAX: usize = 400;
+
+/// A [named step](crate::steps) without its details.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepName {
+    Phase(Phase),
+    Overwrite,
+    CatchUp,
+    Snapshot,
+    Pull,
+    SplitVote,
+    RefusedPreVote,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct NodeState {
+    pub cluster: Option<ClusterId>,
+    pub status: Status,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    Running,
+    /// It believes that it is the leader.
+    Leading,
+    Paused,
+    Down,
+}
+
+/// What a node has asked the others for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Bid {
+    PreVotes,
+    Votes,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Tracks {
+    end: Moment,
+    /// The number of the last event that has been read.
+    seq: u64,
+    /// How many named steps have been read.
+    step_count: u64,
+    lineage: Lineage,
+    phases: Table<ClusterId, Track<Phase>>,
+    news: Table<ClusterId, Track<StepName>>,
+    states: Table<NodeId, Track<NodeState>>,
+    bids: Table<NodeId, Track<Bid>>,
+    violations: Track<()>,
+    requests: Vec<Request>,
+    /// The last entries of membership changes, with their members.
+    committed_changes: Vec<(Moment, LogId, NodeSet)>,
+}
+
+impl Tracks {
+    /// The tracks of a world that has not been played yet.
+    pub fn new(world: &World) -> Self {
+        let mut tracks = Self::default();
+        tracks.note_all_nodes(world);
+        tracks.follow(world);
+        tracks
+    }
+
+    /// Adds what has happened since the last call. Call it after each step and command. It ignores a world in the past.
+    pub fn follow(&mut self, world: &World) {
+        self.end = self.end.max(moment_of(world));
+        if world.last_seq() > self.seq {
+            for event in world.events_since(self.seq) {
+                self.note_event(&event.what, world);
+                self.note_request(&event.what, world);
+            }
+            self.seq = world.last_seq();
+        }
+        if world.steps().count() > self.step_count {
+            self.note_steps(world);
+        }
+    }
+
+    /// The tracks as they were at an earlier moment, which this world is at.
+    #[must_use]
+    pub fn until(&self, world: &World) -> Self {
+        let end = moment_of(world);
+        let mut tracks = Self {
+            end,
+            seq: world.last_seq(),
+            step_count: world.steps().count(),
+            lineage: world.lineage().clone(),
+            ..self.clone()
+        };
+        tracks.phases.values_mut().for_each(|track| track.forget_after(end));
+        tracks.news.values_mut().for_each(|track| track.forget_after(end));
+        tracks.states.retain(|node, _| world.server(*node).is_some());
+        tracks.states.values_mut().for_each(|track| track.forget_after(end));
+        tracks.bids.values_mut().for_each(|track| track.forget_after(end));
+        tracks.violations.forget_after(end);
+        tracks.committed_changes.retain(|(at, ..)| *at <= end);
+        tracks.requests.retain(|request| request.began <= end);
+        for request in &mut tracks.requests {
+            request.finished.take_if(|finished| *finished > end);
+        }
+        tracks
+    }
+
+    fn note_event(&mut self, what: &What, world: &World) {
+        match what {
+            What::Observed { node, observation } => {
+                match observation {
+                    Observation::StoodForElection { .. } => {
+                        self.bids.or_default(*node).push(self.end, Bid::Votes);
+                    }
+                    Observation::AskedForPreVotes { .. } => {
+                        self.bids.or_default(*node).push(self.end, Bid::PreVotes);
+                    }
+                    // Under load, these are nearly all events. They change no state.
+                    Observation::Appended { .. } | Observation::Committed { .. } => return,
+                    _ => {}
+                }
+                if let Some(server) = world.server(*node) {
+                    self.note_node(server, world);
+                }
+            }
+            What::Commanded { .. } | What::Crashed { .. } | What::Managed { .. } => {
+                self.note_all_nodes(world);
+            }
+            What::Violated { .. } => self.violations.push(self.end, ()),
+            _ => {}
+        }
+    }
+
+    fn note_all_nodes(&mut self, world: &World) {
+        for server in world.servers() {
+            self.note_node(server, world);
+        }
+    }
+
+    fn note_node(&mut self, server: &Server, world: &World) {
+        let status = match server.node() {
+            None => Status::Down,
+            Some(_) if world.is_paused(server.id()) => Status::Paused,
+            Some(node) if node.is_leader() => Status::Leading,
+            Some(_) => Status::Running,
+        };
+        let state = NodeState { cluster: server.node_or_disk().cluster(), status };
+        self.states.or_default(server.id()).change(self.end, state);
+    }
+
+    fn note_steps(&mut self, world: &World) {
+        let count = world.steps().count();
+        let latest: Vec<_> = world.steps().iter().rev().take((count - self.step_count) as usize).collect();
+        for step in latest.into_iter().rev() {
+            match &step.kind {
+                StepKind::Phase(phase) => self.phases.or_default(step.cluster).push(self.end, *phase),
+                StepKind::News(news) => {
+                    if let Some(name) = name_of(news) {
+                        self.news.or_default(step.cluster).push(self.end, name);
+                    }
+                }
+            }
+        }
+        self.step_count = count;
+        if self.lineage != *world.lineage() {
+            self.lineage = world.lineage().clone();
+            self.finish_epochs();
+        }
+    }
+
+    /// How far the tracks reach.
+    pub const fn end_us(&self) -> u64 {
+        self.end.at_us
+    }
+
+    pub const fn lineage(&self) -> &Lineage {
+        &self.lineage
+    }
+
+    pub fn nodes(&self) -> impl ExactSizeIterator<Item = NodeId> {
+        self.states.keys().copied()
+    }
+
+    pub fn requests(&self) -> &[Request] {
+        &self.requests
+    }
+
+    /// The phases of a cluster in a time, up to the end of the cluster.
+    pub fn phases(&self, cluster: ClusterId, time: &Range<u64>) -> Vec<Span<Phase>> {
+        let mut phases = self.phases.get(&cluster).map(|track| track.spans(time)).unwrap_or_default();
+        phases.retain(|span| span.value != Phase::Ended);
+        phases
+    }
+
+    /// The phases of a cluster, interrupted by its news.
+    pub fn steps(&self, cluster: ClusterId, time: &Range<u64>) -> Vec<Span<StepName>> {
+        let mut steps = Vec::new();
+        for phase in self.phases(cluster, time) {
+            let time = phase.from_us..phase.until_us;
+            let mut news = self
+                .news
+                .get(&cluster)
+                .into_iter()
+                .flat_map(|track| track.points(&time, POINTS_MAX))
+                .peekable();
+            let mut rest =
+                Span { from_us: time.start, until_us: time.end, value: StepName::Phase(phase.value) };
+            while let Some((at_us, value)) = news.next() {
+                steps.push(Span { until_us: at_us, ..rest });
+                let next_us = news.peek().map_or(time.end, |(next_us, _)| *next_us);
+                rest.from_us = next_us.min(at_us + NEWS_US);
+                steps.push(Span { from_us: at_us, until_us: rest.from_us, value });
+            }
+            steps.push(rest);
+        }
+        steps.retain(|step| step.from_us < step.until_us);
+        steps
+    }
+
+    pub fn states(&self, node: NodeId, time: &Range<u64>) -> Vec<Span<NodeState>> {
+        self.states.get(&node).map(|track| track.spans(time)).unwrap_or_default()
+    }
+
+    /// When a node has asked for votes. Of several hundred times, this is a sample.
+    pub fn bids(&self, node: NodeId, time: &Range<u64>) -> Vec<(u64, Bid)> {
+        self.bids.get(&node).into_iter().flat_map(|track| track.points(time, POINTS_MAX)).collect()
+    }
+
+    /// How many elections the nodes have started before this time. Pre-votes do not count.
+    pub fn elections_before(&self, us: u64) -> usize {
+        let time = 0..us;
+        let bids = self.bids.values().flat_map(|track| track.points(&time, usize::MAX));
+        bids.filter(|(_, bid)| *bid == Bid::Votes).count()
+    }
+
+    /// When safety properties were violated. Of several hundred times, this is a sample that has the first one.
+    pub fn violations(&self, time: &Range<u64>) -> Vec<u64> {
+        self.violations.points(time, POINTS_MAX).map(|(at_us, ())| at_us).collect()
+    }
+
+    /// A time around `us` in which no cluster has more than `count` phases on either side. It can reach beyond the end.
+    pub fn time_around(&self, us: u64, count: usize) -> Range<u64> {
+        let mut time = 0..u64::MAX;
+        for track in self.phases.values() {
+            let first = track.count_before(us).checked_sub(count).and_then(|index| track.time_of(index));
+            let last = track.time_of(track.count_before(us + 1) + count);
+            time.start = time.start.max(first.unwrap_or(0));
+            time.end = time.end.min(last.unwrap_or(u64::MAX));
+        }
+        time
+    }
+}
+
+fn moment_of(world: &World) -> Moment {
+    Moment { at_us: world.now_us(), given: world.steps().commands() as usize }
+}
+
+/// `None` for news that the requests, the bids or the phases already show.
+const fn name_of(news: &News) -> Option<StepName> {
+    match news {
+        News::Overwrite { .. } => Some(StepName::Overwrite),
+        News::CatchUp { .. } => Some(StepName::CatchUp),
+        News::Snapshot { .. } => Some(StepName::Snapshot),
+        News::Pulled { .. } => Some(StepName::Pull),
+        News::SplitVote => Some(StepName::SplitVote),
+        News::RefusedPreVote { .. } => Some(StepName::RefusedPreVote),
+        News::Request { .. }
+        | News::Answer(_)
+        | News::Pull { .. }
+        | News::TransferFailed { .. }
+        | News::Challenge { .. }
+        | News::Completion { .. } => None,
+    }
+}
