@@ -36,6 +36,7 @@ mod views;
 use std::cell::Cell;
 
 use recraft_history::lesson::Layout;
+use recraft_scene::hand::Phase;
 use recraft_sim::command::Command;
 use yew::prelude::*;
 
@@ -43,6 +44,7 @@ use crate::browser::{self, FocusKeeper, Listener};
 use crate::features::editor::Editor;
 use crate::features::explorer::Explorer;
 use crate::features::first_screen::FirstScreen;
+use crate::features::lanes::Lanes;
 use crate::features::lecture::{self as lectures, Lectures};
 use crate::features::legend::Legend;
 use crate::features::lessons::Course;
@@ -57,7 +59,6 @@ use crate::features::stage::{Change, Stage};
 use crate::features::start_logs::StartLogs;
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::teachers::Teachers;
-use crate::features::timeline::Scrubbing;
 use crate::features::what_if::WhatIf;
 use crate::features::you::You;
 use crate::input::{Intent, Source};
@@ -91,7 +92,7 @@ pub struct App {
     clock: Clock,
     stage: Stage,
     diagram: Canvas,
-    timeline: Scrubbing,
+    lanes: Lanes,
     course: Course,
     practice: Practice,
     /// What the user has asked for last, while the library is loading.
@@ -190,10 +191,8 @@ impl App {
         if !self.is_new.take() && rendering == Rendering::Begun {
             return;
         }
-        if self.stage.connect(&self.page) {
-            self.timeline = Scrubbing::default();
-            self.timeline.place_thumb(&self.page);
-        }
+        self.stage.connect(&self.page);
+        self.lanes.connect(&self.page);
         // A run has its diagram in a view, and a log has it on its page.
         let has_diagram = if self.page.has_run() {
             self.open_tab() == Tab::SpaceTime
@@ -233,17 +232,19 @@ impl App {
         let page = &mut self.page;
         match msg {
             Msg::Frame(time_ms) => return self.frame(time_ms),
-            Msg::Scrub(us) => {
-                self.timeline.to(us);
-                page.frames.request();
-                return false;
+            Msg::Lanes(msg) => {
+                if !self.lanes.update(msg, page) {
+                    return false;
+                }
             }
+            Msg::SaveLanes => self.sharing.save_lanes(page, |theme| self.lanes.svg(page, theme)),
             Msg::Diagram(gesture) => {
                 if !self.diagram.update(gesture, page) {
                     return false;
                 }
             }
             Msg::Point(phase, pointer) => match self.stage.point(phase, pointer, page) {
+                _ if phase == Phase::Gone && self.lanes.waits_to_open => {}
                 Change::Nothing => return false,
                 Change::View => return true,
                 Change::Run => {}
@@ -302,11 +303,7 @@ impl App {
             Msg::OtherTab => self.take_stored_work(),
             Msg::Leave => _ = page.store(),
             Msg::Open(dialog) => _ = self.open_dialog(dialog),
-            Msg::OpenAt(dialog, control) => {
-                if self.open_dialog(Some(dialog)) {
-                    self.page.places.focus(control);
-                }
-            }
+            Msg::OpenAt(dialog, control) => self.open_dialog_at(dialog, control),
             Msg::Theme(theme) => page.device.choose_theme(theme),
             Msg::Language(name) => self.speak(&name),
             Msg::English(files) => self.english = English::read(files),
@@ -341,6 +338,7 @@ impl App {
     fn measure(&mut self) {
         self.stage.measure();
         self.diagram.measure();
+        self.lanes.measure();
     }
 
     fn print(&mut self, prints: bool) {
@@ -375,6 +373,12 @@ impl App {
         }
         page.places.open(dialog);
         true
+    }
+
+    fn open_dialog_at(&mut self, dialog: Dialog, control: String) {
+        if self.open_dialog(Some(dialog)) {
+            self.page.places.focus(control);
+        }
     }
 
     fn present(&mut self, presenting: bool) {

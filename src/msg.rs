@@ -3,6 +3,7 @@
 //! The features send them, and [`crate::app`] passes them on. So a feature never needs to know another one.
 
 mod features;
+mod lanes;
 mod places;
 
 use recraft_scene::hand::{Phase, Pointer};
@@ -19,6 +20,7 @@ pub use features::{
     MarksMsg, OutageMsg, Pane, PresentationMsg, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg,
     StartLogsMsg, TeachersMsg, TimelineMsg, Waits, WhatIfMsg,
 };
+pub use lanes::{LaneItem, LanesMsg};
 pub use places::{Chapter, Dialog, PresenterPanel, Tab};
 
 #[derive(Clone, Debug)]
@@ -39,8 +41,8 @@ pub enum Msg {
     Resized,
     /// The browser starts to print the page, or has finished.
     Print(bool),
-    /// The user has dragged the timeline to this simulated time, in microseconds.
-    Scrub(u64),
+    Lanes(LanesMsg),
+    SaveLanes,
     Start {
         preset: Preset,
         /// `None` means a random seed.

@@ -21,7 +21,7 @@ use yew::prelude::*;
 use crate::activity::{Activities, Activity, Setting};
 use crate::browser::FrameLoop;
 use crate::msg::{Msg, Tab};
-use crate::session::{Action, LessonStep, Session};
+use crate::session::{Action, LessonStep, Session, Travel};
 use crate::work::{Job, Jobs, Sent};
 
 use browser_tab::BrowserTab;
@@ -104,6 +104,14 @@ impl Page {
         let layout = self.layout();
         let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
         self.has_travelled |= is_run && matches!(action, Action::NextEvent | Action::Travel(_));
+        if matches!(action, Action::Travel(Travel::Compare(Some(_)))) {
+            // The lanes of two runs need the room of the views.
+            self.places.collapsed = true;
+            self.places.more = false;
+            if self.device.width() == Width::Narrow {
+                self.session.act(Action::Select(None));
+            }
+        }
         let closes = self.activities.act(action, &mut self.session);
         if self.device.is_still() {
             self.session.skip_rewinding();

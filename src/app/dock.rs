@@ -14,11 +14,11 @@ use crate::ui::press::{icon_button, press, send};
 
 fn tabs_of(width: Width) -> &'static [Tab] {
     match width {
-        Width::Narrow => Tab::ALL,
+        Width::Narrow => Tab::IN_DOCK,
         // The inspector is beside the stage.
-        Width::Medium => &Tab::ALL[1..],
+        Width::Medium => &Tab::IN_DOCK[1..],
         // The events are beside the other tabs.
-        Width::Wide => &Tab::ALL[2..],
+        Width::Wide => &Tab::IN_DOCK[2..],
     }
 }
 

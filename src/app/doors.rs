@@ -1,11 +1,15 @@
 //! The three doors: Learn opens the map of the course, Sandbox shows a run without captions, and Tools lists all the rest.
 
+use recraft_protocol::settings::Settings;
+use recraft_words::punctuation::signs;
+
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::activity::Opening;
 use crate::keep;
 use crate::msg::{Dialog, Msg, RulesMsg, StageMsg, StartLogsMsg};
+use crate::session::branches::protocol_changes;
 use crate::session::{Action, Preset};
 use crate::ui::element::{Element, button, el, span};
 use crate::ui::icon::Icon;
@@ -121,12 +125,20 @@ impl App {
 
     /// Starts a new run. It plays at once if the one before it was playing.
     pub fn start_run(&mut self, preset: Preset, seed: Option<u64>) {
+        self.page.places.close_lineage();
         let was_playing = self.page.session.playback().is_playing();
         if seed.is_some() && self.page.session.origin.title.is_none() {
             // Only the seed changes, so the old seed brings the old run back.
             self.page.start_with(preset, seed, self.page.session.world().setup().chance);
         } else {
             self.page.start(preset, seed);
+        }
+        let kept = protocol_changes(&Settings::default(), self.page.session.world().settings());
+        if !kept.is_empty() {
+            self.page.complain(t!(
+                "The new run keeps your settings: {settings}.",
+                settings = kept.join(signs().comma)
+            ));
         }
         if was_playing {
             self.page.let_time_run();

@@ -48,6 +48,7 @@ impl App {
         let page = &mut self.page;
         if event == Event::Opened {
             self.stage.begin_again();
+            self.lanes.begin_again();
             self.start_logs.close(page);
             self.hands = Default::default();
             self.reader.begin_again(page);

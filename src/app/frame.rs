@@ -38,12 +38,9 @@ impl App {
         self.after_rendering(Rendering::Begun);
         let arrived = self.let_runs_arrive();
         let real_ms = self.clock.frame_at_ms.map_or(0.0, |before| time_ms - before);
-        let pointed = self.timeline.travel_to_pointer(&mut self.page);
+        let pointed = self.lanes.follow_pointer(&mut self.page);
         let moved = pointed | self.pass_time(real_ms);
         self.draw(real_ms);
-        if pointed {
-            self.timeline.place_thumb(&self.page);
-        }
         let recording = self.sharing.is_busy();
         self.sharing.record_frame(&mut self.page, real_ms);
         let recorded = recording && !self.sharing.is_busy();
@@ -68,7 +65,8 @@ impl App {
         }
         self.clock.panels_at_ms = time_ms;
         // While a run is being loaded or recorded, the page shows the progress.
-        let changed = self.refresh();
+        let changed = self.refresh() | pointed;
+        self.lanes.draw(&self.page);
         if moving && time_ms - self.clock.stored_at_ms >= STORE_EVERY_MS {
             self.clock.stored_at_ms = time_ms;
             self.page.store_work();
@@ -117,6 +115,7 @@ impl App {
     pub fn draw(&mut self, real_ms: f64) {
         self.stage.draw(real_ms, &self.page);
         self.diagram.draw(real_ms, &mut self.page);
+        self.lanes.draw(&self.page);
         // Styles of elements must change after all drawing. Setting a font on a canvas makes the browser
         // compute the styles of the page.
         self.stage.pin(&self.page);

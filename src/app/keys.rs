@@ -135,8 +135,8 @@ impl App {
             self.page.places.open(None);
         } else if self.page.notice.is_some() {
             self.dismiss();
-        } else if self.stage.give_up(&mut self.page) {
-            // `give_up` has already put the dragged item back.
+        } else if self.stage.give_up(&mut self.page) || self.lanes.escape(&mut self.page) {
+            // The dragged item is already back in its place, or its card is closed.
         } else if self.stage.hand.cutting {
             self.stage.hand.cutting = false;
         } else if self.page.session.draft_by_hand().is_some() {
@@ -145,6 +145,8 @@ impl App {
             self.present(false);
         } else if self.page.session.editor().is_some() {
             self.page.act(Action::Edit(None));
+        } else if self.legend.is_open() {
+            self.legend.toggle(&mut self.page);
         } else {
             self.page.places.more = false;
             self.page.act(Action::Select(None));

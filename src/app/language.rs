@@ -38,7 +38,7 @@ impl App {
                 kept.extend(lesson.option());
                 None
             }
-            _ => NewLink::of(&self.page.session, false, self.page.places.tab).ok(),
+            _ => NewLink::of(&self.page.session, false, self.page.places.open_view()).ok(),
         };
         let link = link.map(|link| link.text(None)).filter(|link| link.len() <= LINK_MAX).unwrap_or_default();
         browser::reload_with(&kept.join("&"), &link);

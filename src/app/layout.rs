@@ -18,6 +18,7 @@ use crate::features::inspector::cards::Inspected;
 use crate::features::inspector::view as inspector;
 use crate::features::inspector::view::node::node_of_story;
 use crate::features::introductions;
+use crate::features::lanes;
 use crate::features::lecture::sheet::bar as lecture_bar;
 use crate::features::legend;
 use crate::features::lessons::ending::{self, Ending};
@@ -88,7 +89,6 @@ impl App {
             .child(self.presenter_panel())
             .child((!self.page.has_task_beside()).then(|| self.card()))
             .child(has_presenter_bar.then(|| presenter::bar(&self.page)))
-            .child(self.offers())
             .child(self.transport())
             .child((self.shows_views(width) && !presenting).then(|| self.dock(width)));
         fragment()
@@ -200,20 +200,22 @@ impl App {
     /// The row with things to try.
     fn offers(&self) -> Option<Html> {
         let panels = self.page.places.panels;
-        let has_offers = match self.panels.state {
-            // A node decides nothing until something happens.
-            ReaderState::Waiting | ReaderState::Task { is_by_hand: false, .. } => true,
-            ReaderState::Free | ReaderState::OffScript => !panels,
-            _ => false,
-        };
-        if !has_offers {
+        let has_offers = matches!(
+            self.panels.state,
+            ReaderState::Free
+                | ReaderState::OffScript
+                | ReaderState::End { has_captions: false }
+                | ReaderState::Waiting
+                | ReaderState::Task { is_by_hand: false, .. }
+        );
+        if !has_offers || self.page.embedded.is_some() || !self.page.has_run() {
             return None;
         }
         let more = if panels { None } else { Some(self.page.places.more) };
         Some(offers(self.panels.offers.as_ref(), more, &self.page.on))
     }
 
-    /// Whether the inspector lies on the stage while it is needed, instead of having a column.
+    /// Whether the inspector stands beside the stage only while it is needed, instead of having a column of the page.
     fn inspector_floats(&self) -> bool {
         let has_column = self.page.places.panels && !self.follows_lesson();
         !has_column && !self.page.has_task_beside()
@@ -273,21 +275,26 @@ impl App {
         fragment().child(page).child(self.dialog()).into()
     }
 
-    /// The column beside the stage, or the panel on it: the legend and the inspector.
+    /// The column beside the stage: the legend and the inspector.
     fn side(&self, width: Width) -> Option<Html> {
         let floats = self.inspector_floats();
-        let is_shown = self.is_inspecting() || !floats;
+        let lane_card = lanes::cards::card(&self.lanes, &self.page).map(Html::from);
+        let is_shown = self.is_inspecting() || lane_card.is_some() || !floats;
         if width == Width::Narrow || !is_shown {
             return None;
         }
-        let inspector = self.veiled().or_else(|| self.beside_lesson()).unwrap_or_else(|| self.inspector());
+        let has_card = lane_card.is_some() || self.page.session.selection().is_some();
+        let inspector = lane_card
+            .or_else(|| self.veiled())
+            .or_else(|| self.beside_lesson())
+            .unwrap_or_else(|| self.inspector());
         Some(
             div("side")
                 .id("side")
-                .class_if("left", self.page.places.left && floats)
                 .child(self.page.has_task_beside().then(|| self.card()))
-                .child(self.explained())
-                .child(el("section").label(t!("Inspector")).child(inspector))
+                .child(
+                    self.with_legend(el("section").label(t!("Inspector")).child(inspector).into(), has_card),
+                )
                 .into(),
         )
     }
@@ -357,6 +364,9 @@ impl App {
     }
 
     fn outline_props(&self) -> outline::Props {
+        let has_lanes = self.page.has_run()
+            && !self.page.is_first_screen()
+            && !(self.hides_timeline() && self.lanes.picture.is_slim);
         outline::Props {
             outline: self.panels.outline.clone(),
             selection: self.page.watched().selection,
@@ -364,6 +374,11 @@ impl App {
             playing: self.panels.playback.is_playing()
                 || self.panels.your_move.as_ref().is_some_and(|card| card.runs),
             advice: None,
+            lanes: if has_lanes {
+                lanes::words::lines(&self.lanes.picture, &self.page.session)
+            } else {
+                Vec::new()
+            },
             names: self.page.session.names().clone(),
             on: self.page.on.clone(),
         }
@@ -407,9 +422,12 @@ impl App {
             // A bare lab has no bar, so its link to the whole lab is in this row.
             lab: is_bare.then(|| self.embedding.whole.clone()),
             logs: self.page.layout() != Layout::Ring,
-            open: self.shows_views(self.page.device.width()).then_some(self.page.places.tab),
+            shows_views: self.shows_views(self.page.device.width()),
+            tab: self.page.places.tab,
+            shows_before: self.lanes.picture.rows.iter().any(|(row, _)| row.is_before),
+            lanes: lanes::view::lanes(&self.lanes, &self.panels.timeline, &self.page),
+            offers: self.offers(),
             timeline: self.panels.timeline.clone(),
-            theme: self.page.device.palette(),
             on: self.page.on.clone(),
         }
     }
@@ -431,7 +449,7 @@ impl App {
                 inspected: panels.inspected.clone(),
                 closes: !self.page.places.panels
                     || (self.inspector_floats() && self.page.device.width() != Width::Narrow),
-                suggestions: panels.suggestions.clone(),
+                has_own_run: self.page.activities.own_run().is_some(),
                 editor: self.page.session.editor(),
                 planned: panels.planned.clone(),
                 names: self.page.session.names().clone(),
@@ -454,7 +472,7 @@ impl App {
         };
         let panel = match tab {
             _ if let Some(note) = self.veiled() => note,
-            Tab::Inspector => fragment().child(self.explained()).child(self.inspector()).into(),
+            Tab::Inspector => self.with_legend(self.inspector(), self.page.session.selection().is_some()),
             Tab::Events => events(),
             Tab::Explore => memo(
                 explorer::explore,
@@ -495,11 +513,14 @@ impl App {
         )
     }
 
-    /// The legend, which is above the inspector.
-    fn explained(&self) -> Option<Html> {
+    /// Adds the legend to the inspector. It comes first, unless it would push the card of a selected item out of view.
+    fn with_legend(&self, inspector: Html, has_card: bool) -> Html {
         let theme = self.page.device.palette();
         let on = self.page.on.clone();
-        self.legend.seen.clone().map(|seen| memo(legend::legend, legend::Props { seen, theme, on }))
+        let legend =
+            self.legend.seen.clone().map(|seen| memo(legend::legend, legend::Props { seen, theme, on }));
+        let (above, below) = if has_card { (None, legend) } else { (legend, None) };
+        fragment().child(above).child(inspector).child(below).into()
     }
 
     pub fn shows_views(&self, width: Width) -> bool {

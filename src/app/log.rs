@@ -36,9 +36,8 @@ impl App {
         self.panels.playback = shown.playback().clone();
         self.panels.lesson = None;
         self.panels.you = None;
-        self.timeline.place_thumb(&self.page);
         self.embedding.report(&mut self.page);
-        changed
+        self.lanes.refresh(&mut self.page) | changed
     }
 
     pub fn log_page(&self, shown: &LogSession) -> Html {

@@ -7,15 +7,12 @@ use recraft_telling::facts::Facts;
 use recraft_telling::now::Now;
 use recraft_telling::outline::Outline;
 
-use crate::activity::Activities;
 use crate::app::views::View;
 use crate::features::inspector::cards::Inspected;
-use crate::features::inspector::suggest::suggestions;
 use crate::features::offers::model::Offers;
 use crate::features::outline::of_session;
 use crate::features::timeline::model::Timeline;
 use crate::msg::Tab;
-use crate::session::acts::Act;
 use crate::session::draft::Planned;
 use crate::session::feed::Feed;
 use crate::session::{LessonCard, MoveCard, Playback, ReaderState, Session, TaskCard, YouCard};
@@ -32,7 +29,6 @@ pub struct Panels {
     /// Whether committed entries are on no disk any more.
     pub has_lost: bool,
     pub outline: Rc<Outline>,
-    pub suggestions: Rc<Vec<Act>>,
     pub inspected: Inspected,
     pub planned: Option<Planned>,
     pub lesson: Option<LessonCard>,
@@ -44,10 +40,9 @@ pub struct Panels {
 
 impl Panels {
     /// The content of the panels. Of the views below the stage, only the open one is made.
-    pub fn of(session: &mut Session, activities: &Activities, tab: Tab) -> Self {
+    pub fn of(session: &mut Session, tab: Tab) -> Self {
         session.refresh();
         let session = &*session;
-        let offers = Offers::of(session);
         Self {
             state: session.reader_state(),
             playback: session.playback().clone(),
@@ -57,8 +52,7 @@ impl Panels {
             violations: session.world().checks().violations().count(),
             has_lost: Facts::of(session.world()).lost_entries().is_some(),
             outline: Rc::new(of_session(session)),
-            suggestions: Rc::new(suggestions(session, offers.as_ref(), activities)),
-            offers,
+            offers: Offers::of(session),
             inspected: Inspected::of(session),
             planned: session.planned(),
             lesson: session.lesson(),

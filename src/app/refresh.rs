@@ -4,6 +4,7 @@
 //! run and from the open places.
 
 use crate::features::stage::Preview;
+use crate::features::stage::questions::is_fresh_slide;
 use crate::features::you;
 use crate::msg::{PresenterPanel, Tab};
 use crate::page::device::Width;
@@ -13,9 +14,6 @@ use crate::session::Guide;
 use super::App;
 use super::dock::tab_on;
 use super::panels::Panels;
-
-/// The width of the panel beside the stage, with its distance to the edge.
-const PANEL_PX: f32 = 326.0;
 
 fn is_target_focused() -> bool {
     crate::browser::focused_id().is_some_and(|id| id.starts_with("move-"))
@@ -36,19 +34,20 @@ impl App {
         if !self.page.has_run() {
             return self.refresh_log();
         }
-        let has_moved = self.uncover_selected();
-        self.timeline.place_thumb(&self.page);
-        let has_changed = self.compute_panels();
+        // On a slide, the future would answer the question.
+        let allows_pins = self.page.embedded.is_none() && !is_fresh_slide(&self.page);
+        self.page.session.allow_pins(allows_pins);
+        let has_changed = self.compute_panels() | self.lanes.refresh(&mut self.page);
         self.embedding.report(&mut self.page);
         self.narrate();
         let has_new_symbol = self.legend.add_symbols_of(&self.stage.scene);
-        has_changed || has_moved || has_new_symbol
+        has_changed || has_new_symbol
     }
 
     /// Returns whether they have changed.
     fn compute_panels(&mut self) -> bool {
         let tab = self.open_tab();
-        let next = Panels::of(&mut self.page.session, &self.page.activities, tab);
+        let next = Panels::of(&mut self.page.session, tab);
         you::card::move_focus(self.panels.you.as_ref(), next.you.as_ref(), &mut self.page);
         if let (Some(before), Some(now)) = (&self.panels.lesson, &next.lesson) {
             self.card_changes.note(before, now);
@@ -88,21 +87,5 @@ impl App {
             return Tab::Inspector;
         }
         tab_on(places.tab, width)
-    }
-
-    /// Moves the panel to the other side if it covers the selected item. Returns whether it has moved.
-    fn uncover_selected(&mut self) -> bool {
-        let scene = &self.stage.scene;
-        let selected = self.page.session.selection();
-        let Some(bounds) = selected.and_then(|selected| scene.bounds_of(selected)) else { return false };
-        let is_covered = |left: bool| {
-            if left { bounds.x < PANEL_PX } else { bounds.right() > scene.width - PANEL_PX }
-        };
-        let left = self.page.places.left;
-        let moves = is_covered(left) && !is_covered(!left);
-        if moves {
-            self.page.places.left = !left;
-        }
-        moves
     }
 }

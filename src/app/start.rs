@@ -58,7 +58,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     let mut page = Page::new(session, places, embedded, on.clone());
     page.places.logs = start.logs;
     page.activities.await_arrival(Arrival::of(&start));
-    let panels = Panels::of(&mut page.session, &page.activities, Tab::Inspector);
+    let panels = Panels::of(&mut page.session, Tab::Inspector);
     let stored = if page.embedded.is_none() { page.join_tab() } else { None };
     page.awaits_run = stored.is_some()
         || sharing::is_expected()
@@ -84,7 +84,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         clock: Clock::new(Stopwatch::new(start.measure)),
         stage: Default::default(),
         diagram: Default::default(),
-        timeline: Default::default(),
+        lanes: Default::default(),
         course: Course::stored(),
         practice: Practice::stored(),
         waits_for_library: None,

@@ -10,10 +10,9 @@ use yew::prelude::*;
 use crate::features::charts::model::Charts;
 use crate::features::checks::model::{CheckedProperty, checked_properties};
 use crate::features::data::model::Data;
-use crate::features::lineage::model::Lineage;
 use crate::features::quorums::model::Quorums;
 use crate::features::space_time::model::SpaceTime;
-use crate::features::{ViewProps, charts, checks, data, lineage, quorums, space_time};
+use crate::features::{ViewProps, charts, checks, data, quorums, space_time};
 use crate::msg::Tab;
 use crate::session::Session;
 use crate::ui::element::div;
@@ -28,8 +27,6 @@ pub enum View {
     None,
     /// The text beside the space-time diagram.
     SpaceTime(Rc<SpaceTime>),
-    /// The graph of the clusters.
-    Lineage(Rc<Lineage>),
     Quorums(Rc<Quorums>),
     Data(Rc<Data>),
     Charts(Rc<Charts>),
@@ -39,9 +36,8 @@ pub enum View {
 impl View {
     pub fn of(tab: Tab, session: &Session) -> Self {
         match tab {
-            Tab::Inspector | Tab::Events | Tab::Explore | Tab::Rules => Self::None,
+            Tab::Inspector | Tab::Events | Tab::Explore | Tab::Rules | Tab::Lineage => Self::None,
             Tab::SpaceTime => Self::SpaceTime(Rc::new(SpaceTime::of(session))),
-            Tab::Lineage => Self::Lineage(Rc::new(Lineage::of(session))),
             Tab::Quorums => Self::Quorums(Rc::new(Quorums::of(session))),
             Tab::Data => Self::Data(Rc::new(Data::of(session))),
             Tab::Charts => Self::Charts(Rc::new(Charts::of(session))),
@@ -66,7 +62,6 @@ impl App {
                     space_time::view::Props { canvas, told, over, selection, on },
                 )
             }
-            View::Lineage(lineage) => self.memo_view(lineage::view::lineage, lineage),
             View::Quorums(quorums) => self.memo_view(quorums::view::quorums, quorums),
             View::Data(data) => self.memo_view(data::view::data, data),
             View::Checks(checked_properties) => self.memo_view(checks::view::checks, checked_properties),

@@ -7,6 +7,7 @@ use std::cell::RefCell;
 
 use recraft_protocol::table::Table;
 use recraft_scene::geometry::{Point, Rect};
+use recraft_scene::lanes;
 use recraft_scene::paint::{Brush, Dash, Face, Layer, Stroke, paint_layer};
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_scene::scene::{Align, Scene};
@@ -52,6 +53,13 @@ pub(super) fn draw_diagram(context: &CanvasRenderingContext2d, diagram: &Diagram
     draw_with(context, diagram.theme, |brush| {
         brush.clear((diagram.width, diagram.height));
         spacetime::paint(diagram, brush);
+    });
+}
+
+pub(super) fn draw_lanes(context: &CanvasRenderingContext2d, picture: &lanes::Picture, theme: Theme) {
+    draw_with(context, theme, |brush| {
+        brush.clear((picture.width, picture.height));
+        lanes::paint(picture, brush);
     });
 }
 

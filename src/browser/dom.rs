@@ -170,6 +170,12 @@ pub fn focused_id() -> Option<String> {
     document()?.active_element().map(|element| element.id())
 }
 
+/// Whether the pointer is over an element that matches this selector.
+pub fn is_hovered(selector: &str) -> bool {
+    document()
+        .is_some_and(|document| matches!(document.query_selector(&format!("{selector}:hover")), Ok(Some(_))))
+}
+
 /// Lets a drag continue when the pointer leaves the element on which it started.
 pub fn capture(event: &PointerEvent) {
     if let Some(element) = target::<Element>(event) {
@@ -245,4 +251,12 @@ pub fn scroll_to_start(id: &str) {
     if let Some(element) = element::<Element>(id) {
         element.set_scroll_top(0);
     }
+}
+
+/// Scrolls the content of the element with this id down by some pixels. Returns whether it has moved.
+pub fn scroll_by(id: &str, down: f32) -> bool {
+    let Some(element) = element::<Element>(id) else { return false };
+    let before = element.scroll_top();
+    element.set_scroll_top(before + down as i32);
+    element.scroll_top() != before
 }

@@ -58,7 +58,7 @@ pub fn on_key(on_press: impl Fn(&KeyPress) -> bool + 'static) -> Option<[Listene
 }
 
 /// Closes the open menu, unless this element is inside it. Returns whether it was closed.
-fn close_popup(pressed: Option<&Element>) -> bool {
+pub fn close_popup(pressed: Option<&Element>) -> bool {
     let popup = document().and_then(|document| document.query_selector("details.popup[open]").ok()?);
     let popup = popup.filter(|popup| !pressed.is_some_and(|pressed| popup.contains(Some(pressed))));
     popup.is_some_and(|popup| popup.remove_attribute("open").is_ok())

@@ -46,16 +46,16 @@ pub use composition::{protect_composition, text_in_composition};
 pub use compression::Way;
 pub use dom::{
     capture, click_link, focus, focus_next_button, focus_sibling, focused_id, has_focused_button,
-    height_below, mark_ready, mount, part_of_width, press_focused_button, print, scroll_to_start, set_theme,
-    set_title, set_variable, show, show_choice, show_within, take_choice, take_place_of_film,
-    take_time_of_film, text_of_field, title, value_of,
+    height_below, is_hovered, mark_ready, mount, part_of_width, press_focused_button, print, scroll_by,
+    scroll_to_start, set_theme, set_title, set_variable, show, show_choice, show_within, take_choice,
+    take_place_of_film, take_time_of_film, text_of_field, title, value_of,
 };
 pub use double_click::guard_double_clicks;
 pub use files::{Given, on_drop, take_files};
 pub use focus::FocusKeeper;
 pub use hand_ins::unpack_hand_ins;
 pub use host::{Host, Peer, is_origin};
-pub use keys::{KeyPress, on_key};
+pub use keys::{KeyPress, close_popup, on_key};
 pub use listen::Listener;
 pub use media::on_print;
 pub use memory::held;

@@ -2,7 +2,9 @@
 
 use std::ops::Range;
 
+use recraft_scene::lanes::Picture;
 use recraft_scene::paint::Layer;
+use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::spacetime::Diagram;
 use wasm_bindgen::JsCast;
@@ -132,6 +134,11 @@ impl Stage {
     pub fn draw_diagram(&self, diagram: &Diagram) {
         self.prepare();
         canvas::draw_diagram(&self.context, diagram);
+    }
+
+    pub fn draw_lanes(&self, picture: &Picture, theme: Theme) {
+        self.prepare();
+        canvas::draw_lanes(&self.context, picture, theme);
     }
 
     /// Fits the canvas to its place on the page. Returns whether its size has changed, which clears it.

@@ -155,6 +155,8 @@ pub enum RulesMsg {
 pub enum WhatIfMsg {
     /// Turn the run on the stage into an experiment.
     OfRun,
+    /// The same, including the commands after the cursor.
+    OfWholeRun,
     /// Open this experiment, which was made from an outage in a log.
     OfOutage(String),
     /// Open the experiment with this text.

@@ -38,8 +38,6 @@ tabs! {
     Events "events" 2,
     /// The space-time diagram: which node sent which message, and when.
     SpaceTime "space-time" 3,
-    /// Which cluster came from which.
-    Lineage "lineage" 5,
     Quorums "quorums" 6,
     Data "data" 7,
     Charts "charts" 10,
@@ -47,9 +45,14 @@ tabs! {
     Explore "explore" 9,
     /// The rules of Raft as code, which users can change.
     Rules "rules" 11,
+    /// Which cluster came from which. It is not in the dock: it opens the lanes, folded into clusters.
+    Lineage "lineage" 5,
 }
 
 impl Tab {
+    /// All but the lineage, which must stay the last one.
+    pub const IN_DOCK: &'static [Self] = Self::ALL.split_at(Self::ALL.len() - 1).0;
+
     /// In old links, this number is a tab with the logs. It opens the board.
     pub const LOGS: u32 = 4;
 

@@ -1,5 +1,6 @@
 //! Which parts of the page are open, and where the keyboard focus goes.
 
+use recraft_scene::lanes::Detail;
 use yew::AttrValue;
 
 use crate::browser;
@@ -9,6 +10,9 @@ use crate::ui::dialog::CLOSE;
 
 /// The height of the panel below the stage, before the user changes it.
 pub const DOCK_PX: f64 = 260.0;
+/// How the storage says how far the lanes are unfolded.
+const LANES: [(Detail, &str); 3] =
+    [(Detail::Steps, "steps"), (Detail::Clusters, "clusters"), (Detail::Nodes, "lanes")];
 
 #[derive(Default)]
 pub struct Places {
@@ -23,8 +27,8 @@ pub struct Places {
     other_panels: bool,
     /// Whether the panel with more things to try is open.
     pub more: bool,
-    /// Whether the panel is on the left, because on the right it would cover the selected item.
-    pub left: bool,
+    /// How far the lanes are unfolded. With `None`, they open at the first fault.
+    pub lanes: Option<Detail>,
     /// The height of the panel below the stage, in CSS pixels, if the user has changed it.
     pub dock_px: Option<f64>,
     /// Whether the presentation view is open.
@@ -64,7 +68,7 @@ impl Places {
     /// Shows all panels, or only the most important parts of the page.
     pub fn show_panels(&mut self, panels: bool) {
         (self.panels, self.collapsed) = (panels, !panels);
-        (self.more, self.left) = (false, false);
+        self.more = false;
         if !self.is_in_story {
             keep::PANELS.set(Some(if panels { "on" } else { "off" }));
         }
@@ -76,11 +80,14 @@ impl Places {
             return;
         }
         self.is_in_story = is_in_story;
+        if is_in_story {
+            self.close_lineage();
+        }
         std::mem::swap(&mut self.panels, &mut self.other_panels);
         if self.panels != self.other_panels || !self.panels {
             self.collapsed = !self.panels;
         }
-        (self.more, self.left) = (false, false);
+        self.more = false;
     }
 
     /// The words that say what is open. [`Self::open_as_stored`] reads them after a reload.
@@ -92,18 +99,23 @@ impl Places {
             (self.is_in_story, "story"),
             (self.other_panels, "other-panels"),
         ];
-        let words = flags.into_iter().filter(|(is_so, _)| *is_so).map(|(_, word)| word);
+        let lanes = LANES.map(|(detail, word)| (self.lanes == Some(detail), word));
+        let words = flags.into_iter().chain(lanes).filter(|(is_so, _)| *is_so).map(|(_, word)| word);
         std::iter::once(self.tab.id()).chain(words).collect::<Vec<_>>().join(" ")
     }
 
     pub fn open_as_stored(&mut self, words: &str) {
         let has = |word| words.split(' ').any(|own| own == word);
-        self.tab = Tab::ALL.iter().copied().find(|tab| has(tab.id())).unwrap_or_default();
+        self.tab = Tab::IN_DOCK.iter().copied().find(|tab| has(tab.id())).unwrap_or_default();
         self.panels = has("panels");
         self.collapsed = has("collapsed");
         self.presenting = has("presenting");
         self.is_in_story = has("story");
         self.other_panels = has("other-panels");
+        self.lanes = LANES.into_iter().find(|(_, word)| has(word)).map(|(detail, _)| detail);
+        if has(Tab::Lineage.id()) && !self.collapsed {
+            self.show(Tab::Lineage);
+        }
     }
 
     /// Gives the panel below the stage this height.
@@ -112,7 +124,32 @@ impl Places {
     }
 
     pub fn show(&mut self, tab: Tab) {
-        (self.tab, self.collapsed) = (tab, false);
+        if tab == Tab::Lineage {
+            self.show_lanes(Detail::Clusters);
+        } else {
+            (self.tab, self.collapsed) = (tab, false);
+        }
+    }
+
+    /// Open lanes take the room of the views.
+    pub fn show_lanes(&mut self, detail: Detail) {
+        self.lanes = Some(detail);
+        if detail != Detail::Steps {
+            self.collapsed = true;
+        }
+    }
+
+    /// The view that is open, as a link has it.
+    pub fn open_view(&self) -> Option<Tab> {
+        if !self.collapsed {
+            return Some(self.tab);
+        }
+        if self.lanes == Some(Detail::Clusters) { Some(Tab::Lineage) } else { None }
+    }
+
+    /// Closes the lineage, which belongs to one caption or one run.
+    pub fn close_lineage(&mut self) {
+        self.lanes.take_if(|detail| *detail == Detail::Clusters);
     }
 
     /// Opens a dialog, or closes the open one. The keyboard focus moves into the dialog, and back after it is

@@ -1,6 +1,7 @@
 //! What the user can do in a session. A [`Command`] changes the run itself. All other actions change only the
 //! time or the view.
 
+use recraft_history::edit::{Edit, PinId};
 use recraft_history::{BranchId, Stop};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
@@ -42,15 +43,28 @@ pub enum Travel {
     ToEvent(u64),
     /// Continue from here on a new branch, without the later commands.
     LeaveOut,
-    /// Give the current branch the later commands that a change in the past has left out.
-    KeepLater,
-    /// Close the note about these commands.
-    ForgetLater,
     Switch(BranchId),
     Rename(BranchId, String),
     Remove(BranchId),
-    /// Compare the current branch with another, or end the comparison.
+    /// Unfold the lanes of another branch above the current ones, or fold them again.
     Compare(Option<BranchId>),
+}
+
+/// A change of a command that is already in the run, or a new one at any time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PinAction {
+    Edit(Edit),
+    /// Move a pin by key or in its card. Undo takes several such moves back at once.
+    Adjust {
+        pin: PinId,
+        at_us: u64,
+        node: Option<NodeId>,
+    },
+    /// The same, to the next or previous step.
+    Nudge {
+        pin: PinId,
+        later: bool,
+    },
 }
 
 /// A request to the player of a lesson.
@@ -142,6 +156,9 @@ pub enum Action {
     Redraft(Redraft),
     /// Give a command to the run.
     Do(Command),
+    /// Cut both directions of a link, or restore them.
+    ToggleLink(NodeId, NodeId),
+    Pin(PinAction),
     /// Write a key with one of the page's own clients.
     Write {
         key: String,

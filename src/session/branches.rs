@@ -54,6 +54,9 @@ fn name(history: &History, branch: &Branch) -> String {
         change.unwrap_or_else(|| command_words(command, history.world().names()))
     };
     match (&fork.with, &fork.without) {
+        (Some(with), Some(without)) if with == without => {
+            t!("Moved: {command}", command = words(Some(branch), with))
+        }
         (Some(with), _) => t!("With: {command}", command = words(Some(branch), with)),
         (None, Some(without)) => t!("Without: {command}", command = words(history.get(fork.parent), without)),
         (None, None) => t!("Another branch").into(),
@@ -63,7 +66,7 @@ fn name(history: &History, branch: &Branch) -> String {
 /// Which settings of the protocol and of the network are changed by the command at this place. Such a command has all
 /// settings, so its own words cannot say that. Each switch in a dialog gives a command, so those that follow at the
 /// same time count, too. `None` if it changes none.
-pub fn change_words(history: &History, branch: &Branch, place: usize) -> Option<String> {
+fn change_words(history: &History, branch: &Branch, place: usize) -> Option<String> {
     let after = |given: usize| {
         let setup = history.world().setup();
         branch.commands().take(given).fold((setup.settings, setup.network), |now, timed| {
@@ -84,7 +87,7 @@ pub fn change_words(history: &History, branch: &Branch, place: usize) -> Option<
     (!words.is_empty()).then(|| words.join(signs().comma))
 }
 
-fn protocol_changes(old: &Settings, new: &Settings) -> Vec<String> {
+pub fn protocol_changes(old: &Settings, new: &Settings) -> Vec<String> {
     let mut words = Vec::new();
     for (before, now) in extensions(old.extensions).iter().zip(extensions(new.extensions)) {
         let chosen = now.chosen(new.extensions);
@@ -111,7 +114,7 @@ fn protocol_changes(old: &Settings, new: &Settings) -> Vec<String> {
     words
 }
 
-fn network_changes(old: NetworkSetup, new: NetworkSetup) -> Vec<String> {
+pub(super) fn network_changes(old: NetworkSetup, new: NetworkSetup) -> Vec<String> {
     let percent = |ppm: u32| f64::from(ppm) / 1e4;
     let words = [
         (old.latency != new.latency).then(|| t!("latency {range}", range = range(new.latency))),
@@ -124,4 +127,58 @@ fn network_changes(old: NetworkSetup, new: NetworkSetup) -> Vec<String> {
 
 fn range(delay: Delay) -> String {
     format!("{} – {}", duration(delay.min_us), duration(delay.max_us))
+}
+
+#[cfg(test)]
+mod tests {
+    use recraft_protocol::mistakes::Mistake;
+    use recraft_protocol::settings::{MembershipScheme, Settings};
+    use recraft_protocol::types::NodeId;
+
+    use super::*;
+    use crate::session::{Action, Preset, Session, Travel};
+
+    const fn crash(node: u32) -> Action {
+        Action::Do(Command::Crash { node: NodeId(node) })
+    }
+
+    /// Crashes these nodes at 1 s, and goes back to the beginning.
+    fn before_crashes(nodes: &[u32]) -> Session {
+        let mut session = Session::new(Preset::Seven, 1);
+        session.play_to(1_000_000);
+        nodes.iter().for_each(|&node| session.act(crash(node)));
+        session.act(Action::Travel(Travel::Start));
+        session
+    }
+
+    fn set(session: &mut Session, change: impl FnOnce(&mut Settings)) {
+        let mut settings = *session.world().settings();
+        change(&mut settings);
+        session.act(Action::Do(Command::SetSettings { settings }));
+    }
+
+    #[test]
+    fn a_branch_is_named_after_the_settings_that_were_changed() {
+        let name = |session: &Session| branches(session.history()).pop().unwrap().name;
+        let mut session = before_crashes(&[1]);
+        set(&mut session, |settings| settings.extensions.membership = MembershipScheme::Joint);
+        assert_eq!(name(&session), "With: Membership changes (joint consensus)");
+        set(&mut session, |settings| settings.extensions.pre_vote = true);
+        assert_eq!(name(&session), "With: Pre-Vote on, Membership changes (joint consensus)");
+
+        session.play_to(500_000);
+        session.act(Action::Travel(Travel::To(100_000)));
+        set(&mut session, |settings| {
+            settings.extensions.pre_vote = false;
+            settings.mistakes = [Mistake::VoteForStaleLog].into_iter().collect();
+        });
+        assert_eq!(name(&session), "With: Pre-Vote off, the mistake “Voting for an outdated log”");
+
+        let mut session = before_crashes(&[1]);
+        let network = NetworkSetup { loss_ppm: 50_000, ..session.world().network() };
+        session.act(Action::Do(Command::SetNetwork { network }));
+        assert_eq!(name(&session), "With: message loss 5 %");
+        session.act(Action::Travel(Travel::Undo));
+        assert_eq!(name(&session), "Without: message loss 5 %");
+    }
 }

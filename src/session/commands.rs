@@ -1,12 +1,13 @@
 //! The user's changes to the run. Each one is a command at the present time.
 
-use recraft_history::{BRANCHES_MAX, NotDone};
+use recraft_history::NotDone;
+use recraft_history::edit::{Edit, EditError};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_script::task::ActionKind;
-use recraft_sim::command::{Command, CommandError};
+use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -16,6 +17,7 @@ use recraft_telling::words::sentence as told;
 use recraft_words::punctuation::with_full_stop;
 use recraft_words::{NodeNames, t};
 
+use super::pins::words::edit_error;
 use super::{Action, Editor, Session};
 
 /// The page's own clients. Each request goes to the first client that is not waiting for a response.
@@ -34,11 +36,36 @@ impl Session {
         // A scenario that holds everything delivers its messages one by one. After a release, its later
         // commands no longer fit, so the run continues without them.
         let ends_story = command == Command::Release && self.world().is_held() && self.has_commands_to_come();
+        if !ends_story && self.inserts(&command) {
+            return self.insert(command);
+        }
         let seq = self.world().last_seq();
         let done = if ends_story { self.history.act_instead(command) } else { self.history.act(command) };
         self.explain(done);
         self.complaint = self.complaint.take().or_else(|| refused(self.world(), seq));
         self.catch_up_with_cursor();
+    }
+
+    /// Gives two commands that belong together. Before later commands, they are one edit.
+    pub(super) fn give_both(&mut self, first: Command, second: Command) {
+        if !self.inserts(&first) {
+            self.give(first);
+            return self.give(second);
+        }
+        let at_us = self.world().now_us();
+        let edits = [first, second].map(|command| Edit::Add(TimedCommand { at_us, command }));
+        self.complaint = self.edit_run(&Edit::Both(Box::new(edits)), None).err().map(edit_error);
+        self.catch_up_with_cursor();
+    }
+
+    /// Adds a command before later ones, which stay at their times.
+    fn insert(&mut self, command: Command) {
+        self.complaint = self.failure_of(&command);
+        if self.complaint.is_none() {
+            let edit = Edit::Add(TimedCommand { at_us: self.world().now_us(), command });
+            self.complaint = self.edit_run(&edit, None).err().map(edit_error);
+            self.catch_up_with_cursor();
+        }
     }
 
     /// In the first run, a client writes by itself as soon as the leader can answer. So visitors see what the cluster is
@@ -61,13 +88,7 @@ impl Session {
         match done {
             Ok(()) => {}
             Err(NotDone::Refused(error)) => self.complaint = Some(complaint(&error, self.names())),
-            Err(NotDone::TooManyBranches) => {
-                let text = t!(
-                    "There are already {limit} branches with names. Delete one first.",
-                    limit = BRANCHES_MAX
-                );
-                self.complaint = Some(text);
-            }
+            Err(NotDone::TooManyBranches) => self.complaint = Some(edit_error(EditError::TooManyBranches)),
         }
     }
 

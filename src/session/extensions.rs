@@ -22,6 +22,14 @@ impl Extension {
     }
 }
 
+pub fn membership_schemes() -> [(&'static str, MembershipScheme); 3] {
+    [
+        ("ReCraft", MembershipScheme::ReCraft),
+        (t!("one node at a time"), MembershipScheme::OneAtATime),
+        (t!("joint consensus"), MembershipScheme::Joint),
+    ]
+}
+
 /// The extensions in the order in which they are shown.
 #[expect(clippy::too_many_lines, reason = "one entry for each extension")]
 pub fn extensions(now: Extensions) -> [Extension; 12] {
@@ -30,7 +38,6 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
     let batch = |batch| Extensions { batch, ..now };
     let after = |compact_after| Extensions { compact_after, ..now };
     let chunk = |chunk| Extensions { chunk, ..now };
-    let scheme = |membership| Extensions { membership, ..now };
     let reads = |reads| Extensions { reads, ..now };
     [
         Extension {
@@ -120,11 +127,9 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             meaning: t!(
                 "ReCraft changes any number of nodes at once, with a larger quorum in between. Raft changes one node at a time, or uses joint consensus with two majorities."
             ),
-            choices: vec![
-                ("ReCraft", scheme(MembershipScheme::ReCraft)),
-                (t!("one node at a time"), scheme(MembershipScheme::OneAtATime)),
-                (t!("joint consensus"), scheme(MembershipScheme::Joint)),
-            ],
+            choices: membership_schemes()
+                .map(|(name, membership)| (name, Extensions { membership, ..now }))
+                .into(),
         },
         Extension {
             subject: Kind::Client,

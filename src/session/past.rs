@@ -247,7 +247,7 @@ fn concerns(event: &Event, what: Selection, world: &World) -> bool {
             What::Observed { observation, .. } => about_entry(observation, id.index),
             _ => false,
         },
-        Selection::Flight(_) | Selection::Event(_) => false,
+        Selection::Flight(_) | Selection::Event(_) | Selection::Link(..) => false,
     }
 }
 

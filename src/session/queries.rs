@@ -76,6 +76,9 @@ impl Session {
     }
 
     pub fn headline(&self) -> Now {
+        if let Some(trial) = self.trial() {
+            return trial.headline.clone();
+        }
         Now::diagnosed(self.world(), &self.record.diagnosis, self.selected_cluster())
     }
 

@@ -1,7 +1,5 @@
 //! What the panels show of the run so far. It grows while the run continues, and starts again after a jump.
 
-use std::rc::Rc;
-
 use recraft_history::{History, Measurement, WINDOW};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;
@@ -9,10 +7,9 @@ use recraft_scene::kin::Kin;
 use recraft_scene::spacetime::Lives;
 use recraft_telling::diagnosis::Diagnosis;
 
-use super::compare::Compared;
 use super::feed::Feed;
-use super::later::Later;
 use super::node_state::NodeChanges;
+use super::pins::Pins;
 
 #[derive(Default)]
 pub struct Record {
@@ -26,12 +23,9 @@ pub struct Record {
     pub diagnosis: Diagnosis,
     /// The state of the selected node before and after its last event.
     pub node_changes: NodeChanges,
-    /// The comparison of two branches.
-    pub compared: Option<Rc<Compared>>,
+    pub pins: Pins,
     /// See [`super::Session::summed_up`].
     pub summed_up: Option<(u64, u64)>,
-    /// What has become of the later commands that the user wanted to keep.
-    pub kept: Option<Rc<Later>>,
     /// Measures the run for the charts. `None` until the user opens them.
     pub measurement: Option<Box<Measurement>>,
 }

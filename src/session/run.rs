@@ -14,7 +14,6 @@ use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::pace::pace;
 
 use super::action::{Action, Editor, Selection};
-use super::compare::Compared;
 use super::draft::Draft;
 use super::event::Outbox;
 use super::feed::Feed;
@@ -103,7 +102,7 @@ impl Session {
     }
 
     pub(super) fn load_history(&mut self, history: History, cursor_us: u64) {
-        // This preset has no suggestions of its own, so the suggestions fit any run.
+        // This preset has no offers of its own, so the offers fit any run.
         self.replace(Self::of(Preset::Five, history));
         self.history.play_to(cursor_us);
         self.catch_up_with_cursor();
@@ -162,6 +161,7 @@ impl Session {
     /// Carries out an action of the user.
     pub fn act(&mut self, action: Action) {
         self.complaint = None;
+        self.let_go();
         let was_moving = self.playback.is_moving();
         let before_us = self.world().now_us();
         if !matches!(action, Action::Move(_) | Action::Select(_)) {
@@ -189,6 +189,8 @@ impl Session {
             }
             Action::Redraft(change) => self.change_draft(change),
             Action::Do(command) => self.give(command),
+            Action::ToggleLink(one, other) => self.toggle_link(one, other),
+            Action::Pin(action) => self.act_on_pin(&action),
             Action::Write { key, value, at } => {
                 self.ask(Operation::Put { key: key.into(), value: value.into() }, at);
             }
@@ -235,6 +237,7 @@ impl Session {
         } else if !self.record.diagnosis.holds_for(self.world()) {
             self.record.diagnosis = Diagnosis::of(self.world());
         }
+        self.refresh_overview();
         self.watch();
     }
 
@@ -362,11 +365,6 @@ impl Session {
     /// The colour of a cluster, as a hue in degrees.
     pub fn hue_of(&self, cluster: ClusterId) -> u16 {
         self.record.hue_of(cluster)
-    }
-
-    /// The comparison of two branches, if the user has opened it.
-    pub const fn compared(&self) -> Option<&Rc<Compared>> {
-        self.record.compared.as_ref()
     }
 
     /// Why the last action failed, if it did.

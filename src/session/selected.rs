@@ -61,6 +61,7 @@ fn exists(item: Selection, world: &World) -> bool {
         Selection::Cluster(cluster) | Selection::Entry(cluster, _) => world.lineage().get(cluster).is_some(),
         Selection::Flight(flight) => flight.0 <= world.messages_sent(),
         Selection::Client(client) => world.client(client).is_some(),
+        Selection::Link(one, other) => world.server(one).is_some() && world.server(other).is_some(),
         Selection::Event(seq) => seq <= world.last_seq(),
     }
 }
@@ -81,6 +82,7 @@ pub fn selection_numbers(selection: Option<Selection>) -> Vec<u32> {
         Some(Selection::Cluster(cluster)) => vec![2, cluster.0],
         Some(Selection::Client(client)) => vec![3, client.0],
         Some(Selection::Flight(flight)) => long(4, flight.0),
+        Some(Selection::Link(one, other)) => vec![7, one.0, other.0],
         Some(Selection::Event(seq)) => long(5, seq),
         Some(Selection::Entry(cluster, id)) => {
             [long(6, id.index), vec![cluster.0, id.at.epoch, id.at.term]].concat()
@@ -101,6 +103,7 @@ pub fn selection_of(numbers: &[u32]) -> Option<Selection> {
             let id = LogId { at: EpochTerm::new(epoch, term), index: long(low, high) };
             Some(Selection::Entry(ClusterId(cluster), id))
         }
+        [7, one, other] => Some(Selection::Link(NodeId(one), NodeId(other))),
         _ => None,
     }
 }

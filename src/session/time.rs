@@ -1,15 +1,14 @@
 //! Playing, stepping, and moving through the history of the run.
 
-use std::rc::Rc;
-
 use recraft_history::{Kinds, Moment, Stop, StopReason};
 use recraft_telling::pace::pace;
+use recraft_telling::words::outside::command_words;
 use recraft_telling::words::{Importance, sentence};
 use recraft_words::{NodeNames, t};
 
 use super::Session;
 use super::action::Travel;
-use super::compare::Compared;
+use super::pins::twins::are_twins;
 
 /// How far a skip goes if no important event happens.
 const SKIP_US_MAX: u64 = 1_000_000;
@@ -172,25 +171,8 @@ impl Session {
                 self.go_back_to_turn();
             }
             Travel::On(stop) => self.go_on(stop),
-            Travel::Undo => {
-                let begins = self.task_begins().unwrap_or(Moment { at_us: 0, given: 0 });
-                let to = self.history.undo_to().filter(|to| *to >= begins);
-                if to.is_none() || self.on_script() {
-                    // A lesson is a story that the reader does not change.
-                    self.go(to, || t!("There is nothing to undo.").into());
-                } else {
-                    self.playback.pause();
-                    let done = self.history.undo().map(drop);
-                    self.explain(done);
-                }
-            }
-            Travel::Redo => {
-                self.playback.pause();
-                match self.history.redo() {
-                    Ok(false) => self.complaint = Some(t!("There is nothing to redo.").into()),
-                    done => self.explain(done.map(drop)),
-                }
-            }
+            Travel::Undo => self.undo(),
+            Travel::Redo => self.redo(),
             // The beginning of a lesson is its first beat, before any command at that time.
             Travel::Start if self.on_script() => self.go_to_place(0),
             Travel::Start => {
@@ -215,16 +197,15 @@ impl Session {
                 }
                 done => self.explain(done.map(drop)),
             },
-            Travel::KeepLater => self.keep_later(),
-            Travel::ForgetLater => self.forget_later(),
             Travel::Switch(branch) => {
                 self.playback.pause();
+                if self.compared_branch() == Some(branch) {
+                    self.record.pins.compared = Some(self.history.branch().id());
+                }
                 self.history.switch(branch);
             }
             Travel::Rename(branch, name) => self.history.rename(branch, &name),
-            Travel::Compare(other) => {
-                self.record.compared = other.and_then(|other| Compared::with(self, other)).map(Rc::new);
-            }
+            Travel::Compare(other) => self.record.pins.compared = other,
             Travel::Remove(branch) => {
                 if !self.history.remove(branch) {
                     self.complaint = Some(t!("The last branch cannot be deleted.").into());
@@ -232,6 +213,71 @@ impl Session {
             }
         }
         self.catch_up_with_cursor();
+    }
+
+    fn undo(&mut self) {
+        let undoes_edit = self.history.undoes_edit();
+        if !undoes_edit && self.undoes_from_head() {
+            self.history.seek(self.history.branch().head());
+        }
+        let begins = self.task_begins().unwrap_or(Moment { at_us: 0, given: 0 });
+        let to = self.history.undo_to().filter(|to| *to >= begins);
+        if !undoes_edit && (to.is_none() || self.on_script()) {
+            // A lesson is a story that the reader does not change.
+            self.go(to, || t!("There is nothing to undo.").into());
+        } else {
+            self.playback.pause();
+            let mut done = self.history.undo();
+            if !undoes_edit && !self.history.undoes_edit() && self.is_between_twins() {
+                done = self.history.undo();
+            }
+            self.explain(done.map(drop));
+        }
+    }
+
+    fn redo(&mut self) {
+        self.playback.pause();
+        let mut done = self.history.redo();
+        if self.is_between_twins() {
+            done = self.history.redo();
+        }
+        match done {
+            Ok(false) => self.complaint = Some(t!("There is nothing to redo.").into()),
+            done => self.explain(done.map(drop)),
+        }
+    }
+
+    fn is_between_twins(&self) -> bool {
+        let both = self.history.last_command().zip(self.history.redone());
+        self.has_pins() && both.is_some_and(|(last, next)| are_twins(last, next))
+    }
+
+    /// With pins, Undo takes the latest command back, also from the past. Otherwise, the pins after the cursor would vanish.
+    fn undoes_from_head(&self) -> bool {
+        self.has_pins() && !self.on_script() && self.history.next_command().is_some()
+    }
+
+    /// What Undo would take back, in words.
+    pub fn undoable(&self) -> Option<String> {
+        if self.history.undoes_edit() {
+            return Some(t!("the last edit").into());
+        }
+        let branch = self.history.branch();
+        let moment = if self.undoes_from_head() { branch.head() } else { self.history.moment() };
+        let last = branch.commands().nth(moment.given.checked_sub(1)?)?;
+        Some(command_words(&last.command, self.names()))
+    }
+
+    /// What Redo would bring back, in words.
+    pub fn redoable(&self) -> Option<String> {
+        if self.history.redoes_edit() {
+            return Some(t!("the last edit").into());
+        }
+        let next = self.history.redone()?;
+        if self.hidden_from_us().is_some_and(|hidden_us| next.at_us >= hidden_us) {
+            return None;
+        }
+        Some(command_words(&next.command, self.names()))
     }
 
     /// Goes to a moment of this branch, or says why there is none.

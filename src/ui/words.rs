@@ -39,6 +39,7 @@ pub fn target(target: &Selection, names: &NodeNames) -> String {
         Selection::Client(client) => client.to_string(),
         Selection::Flight(flight) => flight.to_string(),
         Selection::Entry(_, id) => id.to_string(),
+        Selection::Link(one, other) => format!("{} ↔ {}", names.of(one), names.of(other)),
         Selection::Event(seq) => seq.to_string(),
     }
 }

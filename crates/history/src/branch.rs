@@ -1,18 +1,18 @@
 //! A branch: one version of a run.
 
-use std::ops::Range;
+use std::cell::RefCell;
+use std::rc::Rc;
 
 use recraft_checks::lineage::Lineage;
 use recraft_checks::shared_vec::SharedVec;
-use recraft_protocol::observation::Observation;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::{Command, TimedCommand};
-use recraft_sim::event::What;
+use recraft_sim::tracks::Tracks;
 
 use super::checkpoints::Checkpoints;
 use super::cursor::Cursor;
-use super::edit::{Pin, SavedPins, commands_of};
-use super::marks::{Marks, can_change_stalls};
+use super::edit::{EditLinks, Pin, SavedPins, commands_of};
+use super::marks::Marks;
 use super::{HAPPENINGS_SHOWN, Moment, WINDOW};
 
 /// The longest name of a branch, in characters.
@@ -40,10 +40,11 @@ pub struct Branch {
     pub(super) fork: Option<Fork>,
     /// How many commands undo has taken back to start this branch. Redo brings them back from the parent.
     pub(super) undone: usize,
-    /// The places of the parent's commands that this branch has left out, until you keep or forget them.
-    pub(super) left_out: Range<usize>,
+    pub(super) edits: EditLinks,
     pub(super) commands: SharedVec<TimedCommand>,
     pub(super) pins: SavedPins,
+    /// What the last replay has found out about the pins. Those before the first change need no new one.
+    pub(super) known_pins: RefCell<Rc<[Pin]>>,
     /// How far the branch has been played.
     pub(super) head: Moment,
     /// How many steps the run had at the start of this branch, and how many up to its head.
@@ -51,8 +52,7 @@ pub struct Branch {
     /// The number of the last event of the branch so far.
     pub(super) noted_seq: u64,
     pub(super) marks: Marks,
-    /// All clusters up to the head.
-    pub(super) lineage: Lineage,
+    pub(super) tracks: Tracks,
     pub(super) checkpoints: Checkpoints,
 }
 
@@ -64,14 +64,15 @@ impl Branch {
             name: None,
             fork: None,
             undone: 0,
-            left_out: 0..0,
+            edits: EditLinks::default(),
             commands,
             pins: SavedPins::default(),
+            known_pins: RefCell::default(),
             head: Moment::default(),
             happenings: (0, 0),
             noted_seq: 0,
             marks: Marks::default(),
-            lineage: cursor.world.lineage().clone(),
+            tracks: Tracks::new(&cursor.world),
             checkpoints: Checkpoints::new(cursor, spacing),
         }
     }
@@ -124,7 +125,12 @@ impl Branch {
     /// All clusters up to the head.
     #[must_use]
     pub const fn lineage(&self) -> &Lineage {
-        &self.lineage
+        self.tracks.lineage()
+    }
+
+    /// The run in outline, up to the head.
+    pub const fn tracks(&self) -> &Tracks {
+        &self.tracks
     }
 
     #[must_use]
@@ -134,8 +140,6 @@ impl Branch {
 
     /// Adds the events of the cursor's last step, if the branch does not have them yet.
     pub(super) fn note(&mut self, cursor: &Cursor) {
-        let mut crossed = false;
-        let mut may_stall = false;
         for event in cursor.fresh() {
             if event.seq > self.noted_seq {
                 self.noted_seq = event.seq;
@@ -143,19 +147,9 @@ impl Branch {
                     cursor.world.server(node).and_then(|server| server.node_or_disk().cluster())
                 };
                 self.marks.note(event, cluster);
-                may_stall |= can_change_stalls(&event.what);
-                crossed |= matches!(
-                    &event.what,
-                    What::Observed { observation: Observation::EpochEntered { .. }, .. }
-                );
             }
         }
-        if may_stall {
-            self.marks.note_stalls(&cursor.world);
-        }
-        if crossed {
-            self.lineage = cursor.world.lineage().clone();
-        }
+        self.tracks.follow(&cursor.world);
         if cursor.moment() > self.head {
             self.checkpoints.offer(cursor);
         }
@@ -164,6 +158,7 @@ impl Branch {
     /// Moves the head to the cursor, if the cursor is further.
     pub(super) fn reach(&mut self, cursor: &Cursor) {
         self.head = self.head.max(cursor.moment());
+        self.tracks.follow(&cursor.world);
         self.happenings.1 = self.happenings.1.max(cursor.happenings());
     }
 
@@ -174,6 +169,7 @@ impl Branch {
 
     /// A new command is about to be given. From now on, redo cannot bring anything back.
     pub(super) fn end_redo(&mut self, command: &Command) {
+        self.edits.undone = None;
         if std::mem::take(&mut self.undone) > 0
             && let Some(fork) = self.fork.as_mut().filter(|fork| fork.at == self.head)
         {
@@ -187,12 +183,6 @@ impl Branch {
             Some(name.trim().chars().take(NAME_MAX).collect()).filter(|name: &String| !name.is_empty());
     }
 
-    /// The branch was started by taking this many commands back.
-    pub(super) const fn take_back(&mut self, count: usize) {
-        self.undone = count;
-        self.left_out.start += count;
-    }
-
     /// Replaces all commands. Those up to the head must stay the same.
     pub(super) fn set_commands(&mut self, commands: impl IntoIterator<Item = TimedCommand>) {
         self.commands = SharedVec::default();
@@ -203,6 +193,7 @@ impl Branch {
     pub(super) fn set_pins(&mut self, pins: &[Pin]) {
         self.set_commands(commands_of(pins));
         self.pins.replace(pins);
+        self.known_pins.replace(pins.into());
     }
 
     /// Inserts a command at `place`.

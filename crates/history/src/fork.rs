@@ -1,5 +1,6 @@
 //! Creates, opens, renames and deletes branches.
 
+use crate::edit::EditLinks;
 use recraft_checks::shared_vec::SharedVec;
 use recraft_sim::command::{Command, TimedCommand};
 
@@ -19,8 +20,7 @@ impl History {
             return Ok(false);
         }
         self.fork(None)?;
-        // The first one is the command that you wanted to leave out.
-        self.branches[self.current].left_out.start += 1;
+        self.branches[self.current].edits = EditLinks::default();
         Ok(true)
     }
 
@@ -30,7 +30,6 @@ impl History {
     /// If there are too many branches.
     pub fn branch_off(&mut self, commands: &[TimedCommand]) -> Result<(), NotDone> {
         self.fork(commands.first().map(|first| first.command.clone()))?;
-        self.forget_left_out();
         let branch = &mut self.branches[self.current];
         branch.forget_future();
         for timed in commands {
@@ -39,12 +38,17 @@ impl History {
         Ok(())
     }
 
-    /// Takes the last command back. The run continues from before it on a new branch, without the commands that came
+    /// Takes the last edit or command back. After an edit, it opens the earlier branch.
+    ///
+    /// After a command, the run continues from before it on a new branch, without the commands that came
     /// after it. The other future stays as it was. Returns whether there was a command.
     ///
     /// # Errors
     /// If there are too many branches.
     pub fn undo(&mut self) -> Result<bool, NotDone> {
+        if self.undo_edit() {
+            return Ok(true);
+        }
         let undone = self.branch().undone;
         if self.undo_to().is_none() {
             return Ok(false);
@@ -54,7 +58,7 @@ impl History {
             self.seek(to);
         }
         self.fork(None)?;
-        self.branches[self.current].take_back(if goes_on { undone + 1 } else { 1 });
+        self.branches[self.current].undone = if goes_on { undone + 1 } else { 1 };
         Ok(true)
     }
 
@@ -79,6 +83,9 @@ impl History {
     /// # Errors
     /// If there are too many branches.
     pub fn redo(&mut self) -> Result<bool, NotDone> {
+        if self.redo_edit() {
+            return Ok(true);
+        }
         if let Some(to) = self.redo_to() {
             self.seek(to);
             return Ok(true);
@@ -95,7 +102,7 @@ impl History {
         // The commands after it are still taken back.
         if more > 0 && self.next_command().is_some() {
             self.fork(None)?;
-            self.branches[self.current].take_back(more);
+            self.branches[self.current].undone = more;
         }
         Ok(true)
     }
@@ -111,7 +118,11 @@ impl History {
     pub(super) fn fork(&mut self, with: Option<Command>) -> Result<(), NotDone> {
         self.make_room()?;
         let played_us = self.branch().head.at_us;
+        let replaces_commands = with.is_some() && self.next_command().is_some();
         self.push_branch(with);
+        if replaces_commands {
+            self.branches[self.current].edits = EditLinks::default();
+        }
         self.refit_later_pins(played_us);
         Ok(())
     }
@@ -147,14 +158,15 @@ impl History {
                 without: self.next_command().map(|timed| timed.command.clone()),
             }),
             undone: 0,
-            left_out: at.given..parent.head.given,
+            edits: EditLinks { undone: None, ..parent.edits },
             commands,
             pins: parent.pins.clone(),
+            known_pins: parent.known_pins.clone(),
             head: at,
             happenings: (happenings, happenings),
             noted_seq: seq,
             marks: parent.marks.until(at, seq),
-            lineage: self.world().lineage().clone(),
+            tracks: parent.tracks.until(self.world()),
             checkpoints: parent.checkpoints.until(at),
         };
         self.named += 1;
@@ -206,13 +218,14 @@ impl History {
             }
         }
         for branch in &mut self.branches {
+            branch.edits = branch.edits.among(|other| other != id);
             if branch.fork.as_ref().is_some_and(|fork| fork.parent == id) {
                 branch.fork = match (&fork, branch.fork.take()) {
                     (Some(up), Some(own)) => Some(Fork { parent: up.parent, at: own.at.min(up.at), ..own }),
                     _ => None,
                 };
                 branch.happenings.0 = branch.happenings.0.min(began); // It now owns the shared part.
-                (branch.undone, branch.left_out) = (0, 0..0); // The commands of the parent are lost.
+                branch.undone = 0; // The commands of the parent are lost.
             }
         }
         self.branches.remove(place);
@@ -232,7 +245,7 @@ impl History {
 
     /// The last moment up to which the present branch and another one are the same.
     fn shared_with(&self, place: usize) -> Moment {
-        super::compare::common(self.branch(), &self.branches[place])
+        common(self.branch(), &self.branches[place])
     }
 
     fn share_checkpoints(&mut self) {
@@ -241,4 +254,12 @@ impl History {
             branch.checkpoints.share_among(branches);
         }
     }
+}
+
+/// The last moment up to which two branches are the same.
+fn common(one: &Branch, other: &Branch) -> Moment {
+    let limit = one.head.given.min(other.head.given);
+    let same = one.commands.iter().zip(other.commands.iter()).take(limit).take_while(|(a, b)| a == b).count();
+    let next_us = |branch: &Branch| branch.done(same).map_or(branch.head.at_us, |next| next.at_us);
+    Moment { at_us: next_us(one).min(next_us(other)), given: same }
 }

@@ -317,7 +317,7 @@ impl Shown {
 
 /// The views of the page that a caption can open.
 pub const VIEWS: [&str; 9] =
-    ["events", "space-time", "lineage", "quorums", "data", "charts", "checks", "explore", "rules"];
+    ["events", "space-time", "quorums", "data", "charts", "checks", "explore", "rules", "lineage"];
 
 /// A lesson, a scenario or a view that a caption names, so that the reader can open it.
 #[derive(Clone, Debug, PartialEq, Eq)]

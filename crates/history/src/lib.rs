@@ -16,7 +16,7 @@
 //! branch. The new branch shares the past up to there, and the old branch keeps its future.
 //!
 //! The events after the fork belong to the old branch alone, and so do the commands that it has carried out since.
-//! [`History::keep_left_out`] gives them to the new branch, too. Commands that were still to come, for example
+//! Commands that were still to come, for example
 //! those of a preset or a scenario, are still to come in both branches.
 //!
 //! An [edit] changes one command, keeps all others, and starts a branch, too.
@@ -55,11 +55,10 @@
 
 mod branch;
 mod checkpoints;
-mod compare;
 mod cursor;
 pub mod edit;
+mod forecast;
 mod fork;
-mod later;
 pub mod lesson;
 mod marks;
 pub mod measure;
@@ -83,12 +82,10 @@ use cursor::Cursor;
 
 pub use branch::{Branch, BranchId, Fork};
 pub use checkpoints::{ALL_CHECKPOINTS_MAX, CHECKPOINTS_MAX, SPACING};
-pub use compare::Comparison;
 pub use cursor::STORY_KEPT;
 pub use edit::Misfit;
 pub use fork::BRANCHES_MAX;
-pub use later::Kept;
-pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, Stall, is_step, kind_of};
+pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, is_step, kind_of};
 pub use measurement::Measurement;
 pub use saved::{Restoring, SavedHistory};
 pub use search::Stop;
@@ -381,7 +378,6 @@ impl History {
         self.cursor.world.clone().command(command.clone()).map_err(NotDone::Refused)?;
         self.fork(Some(command.clone()))?;
         self.branches[self.current].forget_future();
-        self.forget_left_out();
         self.act(command)
     }
 

@@ -1,4 +1,4 @@
-//! Marks: the important moments of a branch. The timeline shows them, and the search uses them to find the
+//! Marks: the important moments of a branch. The charts show them, and the search uses them to find the
 //! next election, for example.
 //!
 //! Each kind has its own list. If a list becomes too long, every two neighbours are joined into one mark, and
@@ -7,20 +7,17 @@
 
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::io::AdminRequest;
-use recraft_protocol::node::Node;
 use recraft_protocol::observation::{CommitEvidence, Observation};
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, EpochTerm, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, EpochTerm, NodeId};
 use recraft_sim::baseline::Step;
 use recraft_sim::command::{Command, CommandKind};
 use recraft_sim::event::{Event, What};
-use recraft_sim::server::Server;
-use recraft_sim::world::World;
 
 use super::Moment;
 
 pub const MARKS_MAX: usize = 512;
-/// How many times of leaders are kept at most, and how many stalls.
+/// How many times of leaders are kept at most.
 const REIGNS_MAX: usize = 1_024;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -107,20 +104,10 @@ pub struct Reign {
     pub until_us: Option<u64>,
 }
 
-/// A time in which a leader cannot commit: it is paused, or no quorum follows it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stall {
-    pub node: NodeId,
-    pub from_us: u64,
-    /// When it could commit again, or stopped leading. `None` while the stall lasts.
-    pub until_us: Option<u64>,
-}
-
 #[derive(Clone, Debug, Default)]
 pub struct Marks {
     tracks: Table<MarkKind, Vec<Mark>>,
     reigns: Vec<Reign>,
-    stalls: Vec<Stall>,
 }
 
 impl Marks {
@@ -134,31 +121,6 @@ impl Marks {
     #[must_use]
     pub fn reigns(&self) -> &[Reign] {
         &self.reigns
-    }
-
-    /// The stalls of the leaders, in the order in which they started.
-    #[must_use]
-    pub fn stalls(&self) -> &[Stall] {
-        &self.stalls
-    }
-
-    /// Begins and ends the stalls, so that they say what is true in this world now.
-    pub(super) fn note_stalls(&mut self, world: &World) {
-        let leaders = world.servers().filter_map(Server::node).filter(|node| node.is_leader());
-        let mut stalled: NodeSet = leaders.map(Node::id).filter(|node| !world.can_commit(*node)).collect();
-        for stall in self.stalls.iter_mut().filter(|stall| stall.until_us.is_none()) {
-            if !stalled.remove(stall.node) {
-                stall.until_us = Some(world.now_us());
-            }
-        }
-        self.stalls.extend(stalled.iter().map(|node| Stall {
-            node,
-            from_us: world.now_us(),
-            until_us: None,
-        }));
-        if self.stalls.len() > REIGNS_MAX {
-            thin(&mut self.stalls, |kept, _| kept);
-        }
     }
 
     pub(super) fn note(&mut self, event: &Event, cluster_of: impl Fn(NodeId) -> Option<ClusterId>) {
@@ -214,10 +176,6 @@ impl Marks {
         until.reigns.truncate(until.reigns.partition_point(|reign| reign.from_us <= moment.at_us));
         for reign in &mut until.reigns {
             reign.until_us = reign.until_us.filter(|&until_us| until_us <= moment.at_us);
-        }
-        until.stalls.truncate(until.stalls.partition_point(|stall| stall.from_us <= moment.at_us));
-        for stall in &mut until.stalls {
-            stall.until_us = stall.until_us.filter(|&until_us| until_us <= moment.at_us);
         }
         until
     }
@@ -299,16 +257,6 @@ const fn kind_of_command(command: &Command) -> MarkKind {
         CommandKind::Fault => MarkKind::Fault,
         CommandKind::Repair => MarkKind::Mend,
         CommandKind::ClientRequest | CommandKind::AdminRequest | CommandKind::Change => MarkKind::Command,
-    }
-}
-
-/// Whether an event can change which leaders can commit. To find this out after each event would take too long.
-pub(super) fn can_change_stalls(what: &What) -> bool {
-    match what {
-        // A follower in a later term no longer follows, and a new configuration has another quorum.
-        What::Observed { observation: Observation::SteppedDown { .. }, .. } => true,
-        What::Observed { observation: Observation::Proposed { entry }, .. } => entry.config().is_some(),
-        _ => is_step(what),
     }
 }
 

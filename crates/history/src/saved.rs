@@ -10,7 +10,7 @@ use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_words::NodeNames;
 
-use super::edit::SavedPins;
+use super::edit::{EditLinks, SavedPins};
 use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, Kinds, Moment, SPACING, StopReason, Watch};
 
 /// Ids and counts above this come from damage. Adding to them could overflow.
@@ -33,8 +33,7 @@ struct SavedBranch {
     name: Option<String>,
     fork: Option<Fork>,
     undone: u32,
-    /// The start and the end of [`Branch::left_out`].
-    left_out: (u32, u32),
+    edits: EditLinks,
     commands: Commands,
     head_us: u64,
     pins: SavedPins,
@@ -64,7 +63,7 @@ impl History {
             name: branch.name.clone(),
             fork: branch.fork.clone(),
             undone: branch.undone as u32,
-            left_out: (branch.left_out.start as u32, branch.left_out.end as u32),
+            edits: branch.edits,
             commands: Commands(branch.commands().cloned().collect()),
             head_us: branch.head.at_us,
             pins: branch.pins.clone(),
@@ -87,7 +86,7 @@ impl SavedHistory {
             name: None,
             fork: None,
             undone: 0,
-            left_out: (0, 0),
+            edits: EditLinks::default(),
             commands,
             head_us: at.at_us,
             pins: SavedPins::default(),
@@ -194,7 +193,7 @@ impl Restoring {
         // A link can have a branch without its parent.
         let has_parent = saved.fork.as_ref().is_some_and(|fork| all.iter().any(|one| one.id == fork.parent));
         branch.undone = if has_parent { saved.undone as usize } else { 0 };
-        branch.left_out = saved.left_out.0 as usize..saved.left_out.1 as usize;
+        branch.edits = saved.edits.among(|id| id != saved.id && all.iter().any(|one| one.id == id));
         history.named = all.iter().map(|one| one.id.0).max().unwrap_or(1);
     }
 }
@@ -213,20 +212,28 @@ impl SavedBranch {
 /// A flag in the number of undone commands, which needs only the lower 32 bits. It says that the branch ends with its pins. Old
 /// codes do not have it, so they can still be read.
 const HAS_PINS: u64 = 1 << 32;
+/// The same for the links to other edits, which come after the pins.
+const HAS_EDITS: u64 = 1 << 33;
+/// Two numbers that old codes have, and that no longer mean anything.
+type Unused = (u32, u32);
 
 impl Codec for SavedBranch {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { id, name, fork, undone, left_out, commands, head_us, pins } = self;
+        let Self { id, name, fork, undone, edits, commands, head_us, pins } = self;
         id.write(out);
         name.write(out);
         fork.write(out);
-        let flag = if pins.is_empty() { 0 } else { HAS_PINS };
-        (u64::from(*undone) | flag).write(out);
-        left_out.write(out);
+        let pins_flag = if pins.is_empty() { 0 } else { HAS_PINS };
+        let edits_flag = if *edits == EditLinks::default() { 0 } else { HAS_EDITS };
+        (u64::from(*undone) | pins_flag | edits_flag).write(out);
+        Unused::default().write(out);
         commands.write(out);
         head_us.write(out);
         if !pins.is_empty() {
             pins.write(out);
+        }
+        if edits_flag != 0 {
+            edits.write(out);
         }
     }
 
@@ -235,12 +242,13 @@ impl Codec for SavedBranch {
         let name = Codec::read(from)?;
         let fork = Codec::read(from)?;
         let number = from.number()?;
-        let undone = u32::try_from(number & !HAS_PINS).map_err(|_| Unreadable::Number)?;
-        let left_out = Codec::read(from)?;
+        let undone = u32::try_from(number & !(HAS_PINS | HAS_EDITS)).map_err(|_| Unreadable::Number)?;
+        Unused::read(from)?;
         let commands = Codec::read(from)?;
         let head_us = Codec::read(from)?;
         let pins = if number & HAS_PINS == 0 { SavedPins::default() } else { Codec::read(from)? };
-        Ok(Self { id, name, fork, undone, left_out, commands, head_us, pins })
+        let edits = if number & HAS_EDITS == 0 { EditLinks::default() } else { Codec::read(from)? };
+        Ok(Self { id, name, fork, undone, edits, commands, head_us, pins })
     }
 }
 

@@ -1,9 +1,10 @@
 //! Finds the item under the pointer.
 
-use recraft_protocol::types::ClusterId;
+use recraft_protocol::types::{ClusterId, NodeId};
 
 use crate::geometry::{Point, Rect, pt};
-use crate::scene::{Cell, Fare, Scene, Strip};
+use crate::hand::nearest;
+use crate::scene::{Fare, Link, Mark, Scene};
 use crate::view::Target;
 
 /// Every item can be pressed within at least this radius, so that fingers can hit it (44 pixels in diameter).
@@ -13,6 +14,9 @@ const CATCH: f32 = 18.0;
 
 /// The same distance for a finger, which covers the message.
 const CATCH_TOUCH: f32 = 30.0;
+const LINK_REACH: f32 = 9.0;
+/// The longest stroke that cuts a single link, in radii of a node.
+const SNIP_MAX: f32 = 2.5;
 
 /// The item at this point. Messages come first, then nodes, clients and clusters. If there are several, the
 /// nearest counts.
@@ -51,10 +55,51 @@ fn find(scene: &Scene, p: Point, catch: f32) -> Option<Target> {
         .or_else(|| nearest(&mut flights))
         .or_else(|| nearest(&mut nodes))
         .or_else(|| scene.target_on_board(p))
-        .or_else(|| strip(scene, p))
+        .or_else(|| log_cell_at(scene, p).map(|(node, _)| Target::Node(node)))
         .or_else(|| nearest(&mut clients))
         .or_else(|| island(scene, p))
         .or_else(|| cluster(scene, p))
+}
+
+/// The node and the index of the log cell at this point of a ring.
+pub fn log_cell_at(scene: &Scene, p: Point) -> Option<(NodeId, u64)> {
+    scene.strips().find_map(|strip| {
+        let cell = strip
+            .cells
+            .iter()
+            .find(|cell| Rect::new(cell.x, strip.y, cell.w, strip.h).grown(2.0).holds(p))?;
+        Some((strip.node, cell.index))
+    })
+}
+
+/// The ends of the nearest line between two nodes, if it passes this point.
+pub fn link_at(scene: &Scene, p: Point) -> Option<(NodeId, NodeId)> {
+    let distances = links(scene).map(|link| (link.ends, link.path.at(nearest(&link.path, p)).distance(p)));
+    let near = distances.filter(|(_, distance)| *distance <= LINK_REACH);
+    near.min_by(|one, other| one.1.total_cmp(&other.1)).map(|(ends, _)| ends)
+}
+
+/// The ends of the only link that a short stroke crosses. A longer stroke means a partition.
+pub fn snipped(scene: &Scene, from: Point, to: Point) -> Option<(NodeId, NodeId)> {
+    if from.distance(to) > SNIP_MAX * scene.unit {
+        return None;
+    }
+    let separates = |(start, end): (Point, Point), (one, other): (Point, Point)| {
+        let is_left = |p: Point| p.minus(start).dot(end.minus(start).left()) > 0.0;
+        is_left(one) != is_left(other)
+    };
+    let is_crossed = |link: &&Link| {
+        let at = |step: u8| link.path.at(f32::from(step) / 16.0);
+        let mut pieces = (0..16).map(|step| (at(step), at(step + 1)));
+        pieces.any(|piece| separates(piece, (from, to)) && separates((from, to), piece))
+    };
+    let mut crossed = links(scene).filter(is_crossed).map(|link| link.ends);
+    let (one, other) = crossed.next()?;
+    if crossed.all(|ends| ends == (one, other) || ends == (other, one)) { Some((one, other)) } else { None }
+}
+
+fn links(scene: &Scene) -> impl Iterator<Item = &Link> {
+    scene.marks.iter().filter_map(|mark| if let Mark::Link(link) = mark { Some(link) } else { None })
 }
 
 /// The key on the key line at this point.
@@ -110,15 +155,6 @@ pub fn cluster_at(scene: &Scene, p: Point) -> Option<ClusterId> {
         Some(Target::Cluster(cluster)) => Some(cluster),
         _ => None,
     }
-}
-
-/// The log below a node belongs to the node.
-fn strip(scene: &Scene, p: Point) -> Option<Target> {
-    let contains = |strip: &&Strip| {
-        let within = |cell: &Cell| (cell.x..=cell.x + cell.w).contains(&p.x);
-        (strip.y..=strip.y + strip.h).contains(&p.y) && strip.cells.iter().any(within)
-    };
-    scene.strips().find(contains).map(|strip| Target::Node(strip.node))
 }
 
 /// An island is all that the picture has of an old cluster, so it selects this cluster.

@@ -35,6 +35,7 @@
 //! - A [`proposal`] is a split or a merge that the user is still planning. It is drawn like one in progress.
 //! - A name in a caption has the [look](name_look) of its thing, and the sign of a move has one of the [`icons`].
 //! - [`spacetime`] draws the past: all messages, and which events could have influenced which others.
+//! - [`lanes`] draws a whole run: its steps, a lane for each node, and a pin for each command.
 //! - [`log_timeline`] draws who was down when, from the logs of real servers.
 //! - [`palette`] gives each meaning a colour, in OKLCH ([`color`]), for light and dark mode. Tests check the
 //!   contrast.
@@ -65,6 +66,7 @@ pub mod hand;
 pub mod hit;
 pub mod icons;
 pub mod kin;
+pub mod lanes;
 pub mod layout;
 pub mod log_timeline;
 pub mod motion;

@@ -167,7 +167,8 @@ const fn mark_of(hash: u64) -> [u8; 3] {
 }
 
 fn mark_of_ends(history: &History, other: BranchId) -> Option<[u8; 3]> {
-    let [own, other] = history.compare(history.branch().id(), other)?.ends;
+    let own = history.branch().world_at_head();
+    let other = history.get(other)?.world_at_head();
     Some(mark_of(own.state_hash().wrapping_add(other.state_hash())))
 }
 

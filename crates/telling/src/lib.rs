@@ -32,6 +32,7 @@ pub mod crashes;
 pub mod csv;
 pub mod data;
 pub mod diagnosis;
+pub mod difference;
 mod digest;
 pub mod doing;
 pub mod facts;

@@ -15,4 +15,6 @@ pub enum Target {
     Entry(ClusterId, LogId),
     /// An event, by its number.
     Event(u64),
+    /// The link between two nodes, in both directions.
+    Link(NodeId, NodeId),
 }

@@ -43,7 +43,7 @@ impl App {
         if !self.page.has_run() {
             return;
         }
-        let Ok(sent) = NewLink::of(&self.page.session, false, self.page.places.tab) else { return };
+        let Ok(sent) = NewLink::of(&self.page.session, false, self.page.places.open_view()) else { return };
         let address = OnStage::of(&self.page).address(Purpose::Link);
         let place = address.place_with(&looks, &sent.text(None));
         self.embedding.whole = format!("{}{place}", browser::whole_lab()).into();

@@ -43,9 +43,9 @@ impl App {
             .into()
     }
 
-    /// Whether the reader follows the captions, and so needs no timeline.
+    /// Whether the reader follows the captions, and so needs no lanes. A caption can also open them.
     fn captions_lead(&self) -> bool {
-        self.panels.lesson.as_ref().is_some_and(|card| !card.left)
+        self.panels.lesson.as_ref().is_some_and(|card| !card.left) && self.lanes.picture.is_slim
     }
 
     /// At the beginning of a run without captions, the title that its author has given. Then what is happening.

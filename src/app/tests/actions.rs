@@ -5,8 +5,9 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::presets::Preset;
 
-use super::{panels_of, suggestions};
+use super::panels_of;
 use crate::features::inspector::cards::Inspected;
+use crate::features::offers::model::Offers;
 use crate::msg::Tab;
 use crate::session::{Action, Editor, Selection, Session, Speed};
 
@@ -147,11 +148,12 @@ fn a_message_can_be_inspected_after_it_has_arrived() {
 }
 
 #[test]
-fn suggestions_split_and_merge_a_cluster_as_in_figure_3() {
+fn the_offers_split_and_merge_a_cluster_as_in_figure_3() {
     let mut session = session(Preset::Figure3);
     play_for_ms(&mut session, 1600);
     for step in ["Split c1 into three", "Merge c2 and c3"] {
-        let offers = suggestions(&session);
+        let Offers { split, merge, .. } = Offers::of(&session).unwrap();
+        let offers = split.or(merge);
         let offer = offers.iter().find(|offer| offer.title == step).map(|offer| offer.does.clone().unwrap());
         session.act(offer.unwrap_or_else(|| panic!("“{step}” is offered among {offers:?}")));
         if step == "Merge c2 and c3" {
@@ -182,23 +184,23 @@ fn halves() -> Vec<Part> {
 }
 
 #[test]
-fn after_a_split_a_suggestion_explains_why_merging_must_wait() {
+fn after_a_split_the_offer_explains_why_merging_must_wait() {
     let mut session = session(Preset::Five);
     play_for_ms(&mut session, 1600);
     session.act(Action::Do(Command::Split { cluster: ClusterId(1), into: halves() }));
     session.act(Action::SetSpeed(Speed::nearest(0.05)));
-    let offered = |session: &Session, title: &str| {
-        suggestions(session).into_iter().find(|offer| offer.title.starts_with(title))
-    };
-    let skip_offer = (0..200).find_map(|_| {
+    let merge = |session: &Session| Offers::of(session)?.merge;
+    let early = (0..200).find_map(|_| {
         play_for_ms(&mut session, 4);
-        offered(&session, "Skip ahead")
+        merge(&session)
     });
-    let why = skip_offer.map(|offer| offer.about).unwrap_or_default();
+    assert!(early.unwrap().does.unwrap_err().contains("as soon as both have a leader"));
     session.act(Action::SetSpeed(Speed::nearest(5.0)));
-    assert!(why.starts_with("c2 and c3 can merge") || why.starts_with("c3 and c2 can merge"), "{why}");
     play_for_ms(&mut session, 4000);
-    assert!(offered(&session, "Skip ahead").is_none() && offered(&session, "Merge c2 and c3").is_some());
+    assert!(merge(&session).unwrap().is_possible());
+    let writes: Vec<String> =
+        Offers::of(&session).unwrap().writes.into_iter().map(|write| write.title).collect();
+    assert_eq!(writes, ["Write apple = red in c2", "Write mango = red in c3"]);
 }
 
 #[test]

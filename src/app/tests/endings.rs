@@ -1,10 +1,9 @@
 //! After a scenario or lesson has ended, the cluster works: a write gets a response.
 
-use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 
-use super::suggestions;
 use crate::features::lessons::course::english;
+use crate::features::offers::model::Offers;
 use crate::page::library::{scenario, scenarios};
 use crate::session::{Action, Hold, LessonStep, Preset, Session, Speed, Travel};
 
@@ -24,17 +23,16 @@ fn play_until(session: &mut Session, us: u64) {
     }
 }
 
-/// Writes a key as soon as the page suggests it. Returns whether a response came.
+/// Writes a key as soon as the page offers it. Returns whether a response came.
 fn gets_response(session: &mut Session) -> bool {
     let until_us = session.world().now_us() + RESPONSE_LIMIT_US;
     let mut client = None;
     while session.world().now_us() < until_us {
-        if client.is_none() {
-            let mut actions = suggestions(session).into_iter().filter_map(|offer| offer.does.ok());
-            if let Some(write) = actions.find(|action| matches!(action, Action::Write { .. })) {
-                session.act(write);
-                client = session.asked().map(|(client, _)| client);
-            }
+        if client.is_none()
+            && let Some(Ok(write)) = Offers::of(session).map(|offers| offers.write.does)
+        {
+            session.act(write);
+            client = session.asked().map(|(client, _)| client);
         }
         let next_us = session.world().now_us() + 100_000;
         play_until(session, next_us);
@@ -129,25 +127,7 @@ fn a_hold_by_the_user_lasts_until_a_release() {
     session.act(Action::Do(Command::Hold));
     play_until(&mut session, 9_000_000);
     assert_eq!(session.hold(), Some(Hold::Everything));
-    assert_eq!(suggestions(&session)[0].does, Ok(Action::Do(Command::Release)));
+    assert_eq!(session.act_on(None, "hold-all").unwrap().does, Ok(Action::Do(Command::Release)));
     session.act(Action::Do(Command::Release));
     assert!(gets_response(&mut session));
-}
-
-#[test]
-fn isolation_is_suggested_only_if_the_others_have_a_quorum() {
-    let mut session = Session::new(Preset::Five, 1);
-    play_until(&mut session, 2_000_000);
-    let leader = session.world().clusters()[0].leader.expect("a leader");
-    let isolates = |session: &Session| {
-        suggestions(session).iter().any(|offer| offer.does == Ok(Action::Do(session.isolation(leader))))
-    };
-    assert!(isolates(&session));
-    let others = (1..=5).map(NodeId).filter(|&node| node != leader);
-    others.take(3).for_each(|node| session.act(Action::Do(Command::Crash { node })));
-    assert!(!isolates(&session));
-    let writes = |session: &Session| {
-        suggestions(session).iter().any(|offer| matches!(offer.does, Ok(Action::Write { .. })))
-    };
-    assert!(!writes(&session), "nothing can be committed");
 }

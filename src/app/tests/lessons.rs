@@ -6,10 +6,11 @@ use std::rc::Rc;
 use recraft_history::lesson::{Lesson, Link, Says};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still_at;
+use recraft_scene::lanes::Detail;
 use recraft_scene::view::View;
 use recraft_sim::chance::Chance;
 
-use super::suggestions;
+use crate::features::lanes::letters::letters;
 use crate::features::lessons::course::english;
 use crate::features::timeline::model::Timeline;
 use crate::input::{InputContext, Intent, KeyMeaning, meaning_of_key};
@@ -138,11 +139,17 @@ fn the_page_hides_what_happens_after_an_open_question() {
             if matches!(beat.says, Says::Question { .. }) && end_us > now_us {
                 questions += 1;
                 assert_eq!((line.head_us, line.past, line.redo), (now_us, false, None), "{}", lesson.name);
-                assert!(line.dots.iter().all(|dot| dot.at_us < now_us), "{}", lesson.name);
-                assert!(line.bands.iter().all(|band| band.until_us <= now_us), "{}", lesson.name);
-                let lives = line.river.iter().flat_map(|river| &river.lives);
-                assert!(lives.into_iter().all(|life| life.born_us < now_us), "{}", lesson.name);
-                assert!(suggestions(&session).is_empty());
+                let rows = session.lanes_now().rows(Detail::Clusters, &(0..u64::MAX));
+                assert!(
+                    rows.iter().flat_map(|row| &row.bars).all(|bar| bar.until_us <= now_us),
+                    "{}",
+                    lesson.name
+                );
+                assert!(
+                    rows.iter().flat_map(|row| &row.signs).all(|(at_us, _)| *at_us < now_us),
+                    "{}",
+                    lesson.name
+                );
             }
             next(&mut session);
         }
@@ -323,7 +330,6 @@ fn the_letters_of_figure_3_are_on_the_timeline_and_go_to_their_captions() {
     let mut session = begin(figure);
     // A question near the beginning hides them until it is answered.
     session.act(Action::Lesson(LessonStep::To(figure.script.beats.len())));
-    let letters = |session: &Session| Timeline::of(session).river.as_ref().clone().expect("a river").letters;
     let told: String = letters(&session).iter().map(|letter| letter.letter).collect();
     assert_eq!(told, "abcdefgh");
     for letter in letters(&session) {

@@ -7,7 +7,6 @@ use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View};
 use recraft_sim::command::Command;
 
-use crate::activity::{Activities, Setting};
 use crate::app::panels::Panels;
 use crate::msg::Tab;
 use crate::page::library::scenarios;
@@ -22,7 +21,6 @@ fn before_numbers(text: &str) -> Vec<String> {
 
 #[test]
 fn panels_and_pictures_of_the_library_have_only_names() {
-    let activities = Activities::new(Setting::Page);
     for entry in scenarios() {
         // A load writes keys that look like nodes, and these must stay as they are.
         if entry.run().commands.iter().any(|timed| matches!(timed.command, Command::Load { .. })) {
@@ -34,8 +32,8 @@ fn panels_and_pictures_of_the_library_have_only_names() {
         session.load(run, entry.run().last_command_us() + 20_000);
         session.act(Action::Select(Some(Selection::Node(NodeId(1)))));
         let mut text = String::new();
-        for tab in [Tab::SpaceTime, Tab::Charts, Tab::Lineage, Tab::Quorums, Tab::Data, Tab::Checks] {
-            text += &format!("{:?}", Panels::of(&mut session, &activities, tab));
+        for tab in [Tab::SpaceTime, Tab::Charts, Tab::Quorums, Tab::Data, Tab::Checks] {
+            text += &format!("{:?}", Panels::of(&mut session, tab));
         }
         for board in [None, Some(BoardView::default())] {
             text += &svg(&still(session.world(), &View { board, ..View::sized(1200.0, 600.0) }));

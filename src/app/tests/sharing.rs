@@ -237,7 +237,7 @@ impl Lab {
 
     fn place(&self, purpose: Purpose) -> String {
         let from_the_beginning = matches!(purpose, Purpose::Beginning | Purpose::ShortBeginning);
-        let fragment = NewLink::of(&self.session, from_the_beginning, Tab::Data).unwrap().text(None);
+        let fragment = NewLink::of(&self.session, from_the_beginning, Some(Tab::Data)).unwrap().text(None);
         self.stage().address(purpose).place(&fragment)
     }
 

@@ -7,10 +7,7 @@ use recraft_script::parse;
 use recraft_script::task::Judge;
 use recraft_sim::command::Command;
 
-use super::suggestions;
-
 use crate::features::offers::model::Offers;
-use crate::session::acts::Act;
 use crate::session::{Action, Preset, Session, Speed, TaskCard, TaskPlayer, TaskStep, Travel};
 
 const TASK: &str = r#"recraft scenario 1
@@ -84,7 +81,6 @@ fn a_forbidden_command_never_becomes_a_part_of_the_run() {
     }
     let offers = Offers::of(&session).expect("there is a leader");
     assert!(offers.fault.is_possible() && !offers.cut.is_possible() && !offers.write.is_possible());
-    assert!(suggestions(&session).iter().all(Act::is_possible));
     assert_eq!((session.run(), card(&session).left()), (before, Some(3)));
 }
 

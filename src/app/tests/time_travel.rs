@@ -10,7 +10,6 @@ use recraft_words::NUMBERS;
 
 use super::panels_of;
 use crate::app::panels::Panels;
-use crate::features::timeline::model::{Band, Timeline};
 use crate::msg::Tab;
 use crate::session::acts::cluster;
 use crate::session::{Action, Preset, Selection, Session, Travel};
@@ -62,43 +61,6 @@ fn after_a_seek_the_panels_match_a_run_without_seeks() {
             |panels: Panels| Panels { feed: Default::default(), timeline: timeline.clone(), ..panels };
         assert_eq!(comparable(there), comparable(expected), "at {to_us}");
     }
-}
-
-#[test]
-fn new_timeline_marks_do_not_move_existing_marks() {
-    let on_page = |until_us: u64| -> Vec<(MarkKind, u64)> {
-        let timeline = Timeline::of(&figure_3_session(until_us));
-        timeline.dots.iter().rev().map(|dot| (dot.kind, dot.at_us)).collect()
-    };
-    // Between these two times there are only commits, and the timeline keeps its length.
-    let (before, after) = (on_page(8_100_000), on_page(8_900_000));
-    assert!(before.len() < after.len(), "{before:?}, {after:?}");
-    assert_eq!(before, after[..before.len()]);
-}
-
-/// The colour of the river must be that of the cluster that owns the key at this time.
-#[test]
-fn the_river_shows_the_owner_of_each_key_at_each_time() {
-    let session = figure_3_session(9_000_000);
-    let timeline = Timeline::of(&session);
-    let lineage = session.world().lineage();
-    for (row, key) in ["apple", "kiwi", "plum"].into_iter().enumerate() {
-        for at_us in (1_000_000..9_000_000).step_by(250_000) {
-            let covers = |band: &&Band| {
-                let rows = band.place.first..band.place.first + band.place.rows;
-                (band.from_us..band.until_us).contains(&at_us) && rows.contains(&row)
-            };
-            let seen = timeline.bands.iter().rfind(covers).and_then(|band| band.cluster);
-            let owners = lineage.iter().filter(|record| {
-                record.born_us <= at_us
-                    && record.ended_us.is_none_or(|ended_us| ended_us > at_us)
-                    && record.ranges.contains(key)
-            });
-            let owner = owners.max_by_key(|record| record.epoch).map(|record| record.cluster);
-            assert_eq!(seen, owner, "{key} at {at_us}");
-        }
-    }
-    assert_eq!(lineage.iter().count(), 5, "the run has a split and a merge");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //! in each frame. This happens only while the charts are open.
 
 use recraft_checks::lineage::Lineage;
+use recraft_history::MarkKind;
 use recraft_history::measure::{AfterFault, Bucket, Column, Figures, Latencies, Series};
 use recraft_protocol::types::ClusterId;
 use recraft_telling::words::environment::simulated;
@@ -14,16 +15,26 @@ use crate::session::Session;
 const COLUMN_US_MIN: u64 = 100_000;
 /// A shorter wait is normal latency, not an interruption.
 const STARVES_US_MIN: u64 = 150_000;
-/// How many columns the timeline has at most.
+/// How many columns the time axis has at most.
 const COLUMNS_MAX: u64 = 120;
 /// The table has the figures for this many faults, the last ones.
 const FAULTS_MAX: usize = 12;
+/// The kinds of marks that explain changes in the curves, with their CSS classes. Later ones are drawn over earlier ones.
+const MARKS: [(MarkKind, &str); 7] = [
+    (MarkKind::Election, "election"),
+    (MarkKind::Members, "members"),
+    (MarkKind::Split, "split"),
+    (MarkKind::Merge, "merge"),
+    (MarkKind::Mend, "mend"),
+    (MarkKind::Fault, "fault"),
+    (MarkKind::Violation, "violation"),
+];
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Charts {
     /// How much of the run has been measured, in percent.
     pub read: u64,
-    /// The length of the time axis: the same as that of the timeline.
+    /// The length of the time axis.
     pub span_us: u64,
     /// The length of a column, in microseconds.
     pub column_us: u64,
@@ -41,6 +52,8 @@ pub struct Charts {
     pub range: Figures,
     /// The sentence that names latency, disks and patience.
     pub simulated: String,
+    /// The time and the CSS class of each mark.
+    pub marks: Vec<(u64, &'static str)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,12 +102,29 @@ impl Charts {
             read: series.now_us() * 100 / history.branch().head().at_us.max(1),
             span_us,
             column_us,
+            marks: marks(session, span_us),
             now: columns.len().checked_sub(1).map(|last| place.min(last)),
             columns,
             clusters: asked.iter().map(|&cluster| served(cluster, series, lineage, session)).collect(),
             answered: series.buckets().iter().map(|bucket| u64::from(bucket.done())).sum(),
         }
     }
+}
+
+/// Marks of the same kind that are close together become one.
+fn marks(session: &Session, span_us: u64) -> Vec<(u64, &'static str)> {
+    let hidden_from_us = session.hidden_from_us().unwrap_or(u64::MAX);
+    let mut marks = Vec::new();
+    for (kind, class) in MARKS {
+        let mut free_from_us = 0;
+        for mark in session.history().branch().marks().of(kind) {
+            if (free_from_us..hidden_from_us).contains(&mark.first_us) {
+                marks.push((mark.first_us, class));
+                free_from_us = mark.first_us + span_us / COLUMNS_MAX;
+            }
+        }
+    }
+    marks
 }
 
 /// How many measuring intervals form a column.

@@ -1,9 +1,8 @@
-//! The charts of the run: throughput, latency and availability. They have the same time axis as the timeline,
-//! and show its marks. Pressing a chart goes to that time.
+//! The charts of the run: throughput, latency and availability. Marks show what explains their curves.
+//! Pressing a chart goes to that time.
 
 use std::rc::Rc;
 
-use recraft_history::MarkKind;
 use recraft_history::measure::Column;
 use recraft_scene::palette::{Theme, Tone};
 use recraft_sim::command::Command;
@@ -14,8 +13,7 @@ use yew::prelude::*;
 
 use crate::browser::{capture, part_of_width};
 use crate::features::timeline::model::Timeline;
-use crate::features::timeline::scrubber::class_of;
-use crate::msg::Msg;
+use crate::msg::{LanesMsg, Msg};
 use crate::session::Action;
 use crate::ui::colour::css;
 use crate::ui::draw::{Block, HIGH, area, edge, parts, percent, round_up, tick};
@@ -29,16 +27,6 @@ use super::model::{Charts, Served, Service};
 const LOAD: Command = Command::Load { clients: 8, pause_us: 20_000 };
 /// The words about a cluster name this many interruptions, the last ones.
 const WAITS_MAX: usize = 8;
-/// The kinds of marks that explain changes in the curves.
-const EXPLAIN: [MarkKind; 7] = [
-    MarkKind::Election,
-    MarkKind::Members,
-    MarkKind::Split,
-    MarkKind::Merge,
-    MarkKind::Fault,
-    MarkKind::Mend,
-    MarkKind::Violation,
-];
 
 /// The charts of the current run.
 pub fn charts(charts: &Charts, line: &Rc<Timeline>, now_us: u64, theme: Theme, on: &Callback<Msg>) -> Html {
@@ -52,7 +40,7 @@ pub fn charts(charts: &Charts, line: &Rc<Timeline>, now_us: u64, theme: Theme, o
                 .id("charts")
                 .style(format!("--at:{}", percent(now_us, charts.span_us)))
                 .child(over_time(charts, line, on))
-                .child(marks(explained(line), line.span_us))
+                .child(marks(charts.marks.iter().copied(), line.span_us))
                 .child(rates(charts, theme))
                 .child(latencies(charts))
                 .child(service(charts, theme, on))
@@ -90,7 +78,7 @@ fn over_time(charts: &Charts, line: &Rc<Timeline>, on: &Callback<Msg>) -> Html {
                 capture(&event);
             }
             if always || event.buttons() & 1 == 1 {
-                on.emit(Msg::Scrub(line.time_at(part_of_width(&event))));
+                on.emit(Msg::Lanes(LanesMsg::Scrub(line.time_at(part_of_width(&event)))));
             }
         }
     };
@@ -99,7 +87,11 @@ fn over_time(charts: &Charts, line: &Rc<Timeline>, on: &Callback<Msg>) -> Html {
         .on_pointer_down(go(true))
         .on_pointer_move(go(false))
         .children(
-            explained(line).map(|(at_us, _)| el("i").style(format!("left:{}", percent(at_us, line.span_us)))),
+            charts
+                .marks
+                .iter()
+                .copied()
+                .map(|(at_us, _)| el("i").style(format!("left:{}", percent(at_us, line.span_us)))),
         )
         .child(
             (charts.read < 100)
@@ -109,18 +101,15 @@ fn over_time(charts: &Charts, line: &Rc<Timeline>, on: &Callback<Msg>) -> Html {
         .into()
 }
 
-/// The marks that explain the curves, with their simulated times in microseconds.
-fn explained(line: &Timeline) -> impl Iterator<Item = (u64, MarkKind)> {
-    line.dots.iter().map(|dot| (dot.at_us, dot.kind)).filter(|(_, kind)| EXPLAIN.contains(kind))
-}
-
 /// A row of marks. Their times are in microseconds, like the length of the time axis.
-fn marks(marks: impl Iterator<Item = (u64, MarkKind)>, span_us: u64) -> Html {
+fn marks(marks: impl Iterator<Item = (u64, &'static str)>, span_us: u64) -> Html {
     div("marks")
         .attr("aria-hidden", "true")
-        .children(marks.map(|(at_us, kind)| {
-            el("i").class(class_of(kind)).style(format!("left:{}", percent(at_us, span_us)))
-        }))
+        .children(
+            marks.map(|(at_us, class)| {
+                el("i").class(class).style(format!("left:{}", percent(at_us, span_us)))
+            }),
+        )
         .into()
 }
 

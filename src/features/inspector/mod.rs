@@ -2,5 +2,4 @@
 
 pub mod cards;
 pub mod members;
-pub mod suggest;
 pub mod view;

@@ -67,7 +67,7 @@ impl Lectures {
         if !address.needs_fragment {
             return self.append(LectureItem::of_address(&title, &address.place("")), page);
         }
-        if let Ok(link) = NewLink::of(&page.session, false, page.places.tab) {
+        if let Ok(link) = NewLink::of(&page.session, false, page.places.open_view()) {
             pack(title, address, link, page);
         } else {
             self.added = None;

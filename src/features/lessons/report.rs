@@ -147,6 +147,7 @@ impl Course {
         let view = card.into_iter().flat_map(LessonCard::links).find_map(view);
         if view != self.view {
             self.view = view;
+            page.places.close_lineage();
             if let Some(tab) = view {
                 page.places.show(tab);
                 page.frames.request();

@@ -5,8 +5,9 @@
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
+use recraft_sim::presets::{Preset, figure_3_parts};
 use recraft_sim::server::Server;
 use recraft_sim::steps::Phase;
 use recraft_sim::view::ClusterView;
@@ -29,6 +30,8 @@ pub struct Offers {
     /// Crash the leader, or restart a node that is down.
     pub fault: Act,
     pub write: Act,
+    /// A write for each cluster, if there are several.
+    pub writes: Vec<Act>,
     /// Isolate the leader, or heal the network.
     pub cut: Act,
     /// The words on the buttons for the fault and the cut. They name no leader, because each election would change them.
@@ -36,10 +39,6 @@ pub struct Offers {
     pub cut_words: Words,
     /// Whether a node has a value. Before that, a split would have no data to divide.
     pub has_data: bool,
-    /// Whether a leader can commit entries.
-    pub works: bool,
-    /// The button that heals the network or restarts a node, if one of them is possible.
-    pub repair: Option<&'static str>,
 }
 
 /// The words on a button, for a wide page and for a narrow one.
@@ -68,16 +67,13 @@ impl Offers {
         let facts = Facts::of(session.world());
         let clusters = running(session);
         let working = led(&facts, &clusters).next();
-        let leader = working.map(|(_, leader)| leader);
-        let is_replaceable = working.is_some_and(|(view, _)| facts.can_elect(view.cluster, leader));
+        let anyone = clusters.iter().find_map(|view| view.leader);
+        let leader = working.map(|(_, leader)| leader).or(anyone);
         // Without a leader, the buttons keep their places.
         let fault_of = |act: fn(&Session, NodeId) -> Act, title: &str| match leader {
-            Some(leader) => {
-                let why_not = t!("The other nodes could not elect a new leader.");
-                act(session, leader).unless((!is_replaceable).then_some(why_not))
-            }
+            Some(leader) => act(session, leader),
             None => Act::new(title, "", Action::TogglePlay)
-                .unless(Some(t!("This works again when a leader can commit entries."))),
+                .unless(Some(t!("This works again when there is a leader."))),
         };
         let down = restartable(session);
         let fault = match down {
@@ -85,7 +81,6 @@ impl Offers {
             None => fault_of(node::crash, t!("Crash the leader")),
         };
         let heal = session.act_on(None, "heal");
-        let repair = if heal.is_some() { Some("offer-cut") } else { down.map(|_| "offer-fault") };
         let latest = latest(&facts);
         let (crash, cut_off) = if latest.len() > 1 {
             (t!("Crash a leader"), t!("Cut a leader off"))
@@ -101,11 +96,10 @@ impl Offers {
             fault: session.checked(fault),
             write: session.checked(client::write_among(session, &keys)),
             cut: session.checked(heal.unwrap_or_else(|| fault_of(node::cut_off, t!("Cut the leader off")))),
+            writes: if clusters.len() > 1 { client::writes(session) } else { Vec::new() },
             fault_words,
             cut_words,
             has_data: session.world().servers().any(|it| !it.node_or_disk().machine().data.is_empty()),
-            works: working.is_some(),
-            repair,
         })
     }
 }
@@ -138,22 +132,25 @@ fn keys_to_write(latest: &[&ClusterRecord], working: Option<&ClusterView>, world
     }
 }
 
-/// An even split of the only cluster. It cannot begin while it would have to wait for nodes that are down or cut off.
+/// An even split of the only cluster. It may get stuck: that is a part of the experiment.
 fn split(session: &Session, facts: &Facts) -> Option<Act> {
     let [only] = latest(facts)[..] else { return None };
     let only = facts.cluster(only.cluster)?;
     if only.configuration.members.len() < SPLIT_MIN {
         return None;
     }
-    let act = cluster::halve(session, only.id)?;
-    let ends = match &act.does {
-        Ok(Action::Do(Command::Split { into, .. })) => only
-            .leader
-            .is_some_and(|leader| facts.reaches_majorities(leader, into.iter().map(|part| &part.members))),
-        _ => false,
+    let act = if session.preset() == Preset::Figure3 && only.id == ClusterId(1) {
+        let why = t!("As in the paper: each subcluster gets three nodes and a third of the keys.");
+        let split = Action::Do(Command::Split { cluster: only.id, into: figure_3_parts() });
+        Act {
+            name: cluster::halve(session, only.id)?.name,
+            ..Act::new(t!("Split c1 into three"), why, split)
+        }
+    } else {
+        cluster::halve(session, only.id)?
     };
     let not_yet = t!("The cluster can split as soon as it has a leader and no other change is in progress.");
-    Some(act.unless((!is_ready(facts, only) || !ends).then_some(not_yet)))
+    Some(act.unless((!is_ready(facts, only)).then_some(not_yet)))
 }
 
 /// The first two clusters whose keys are next to each other, and which are ready for a merge.
@@ -208,8 +205,8 @@ mod tests {
         }
         for _ in 0..20_000 {
             session.advance(16.0);
-            if let Some(offers) = Offers::of(session).filter(|offers| offers.works) {
-                return offers;
+            if Phase::of(session.world(), ClusterId(1)).working_leader().is_some() {
+                return Offers::of(session).unwrap();
             }
         }
         panic!("no leader")
@@ -237,7 +234,7 @@ mod tests {
 
     #[test]
     fn one_button_splits_a_cluster_and_then_merges_the_parts() {
-        let mut session = Session::new(Preset::Figure3, 1);
+        let mut session = Session::new(Preset::Seven, 1);
         session.history_mut().play_to(2_000_000);
         let offers = Offers::of(&session).unwrap();
         assert_eq!(offers.merge, None);
@@ -275,14 +272,26 @@ mod tests {
         session.act(Action::Do(Command::Pause { node: leader }));
         let meanwhile = Offers::of(&session).unwrap();
         let after = play_until_leader(&mut session);
-        assert!(!meanwhile.works && after.fault.does != before.fault.does);
+        assert!(after.fault.does != before.fault.does);
         for offers in [meanwhile, after] {
             assert_eq!((&offers.fault_words, &offers.cut_words), (&before.fault_words, &before.cut_words));
         }
     }
 
     #[test]
-    fn without_a_quorum_the_user_can_still_write_but_not_cut() {
+    fn no_button_is_disabled_because_the_cluster_would_get_stuck() {
+        let mut session = Session::new(Preset::Five, 7);
+        session.play_to(2_000_000);
+        let leader = session.world().clusters()[0].leader.unwrap();
+        let others = (1..=5).rev().map(NodeId).filter(|node| *node != leader);
+        session.act(Action::Do(Command::Partition { groups: vec![others.take(2).collect()] }));
+        let offers = Offers::of(&session).unwrap();
+        assert_eq!(offers.fault.does, Ok(Action::Do(Command::Crash { node: leader })));
+        assert!(offers.split.unwrap().is_possible());
+    }
+
+    #[test]
+    fn without_a_quorum_the_user_can_still_write() {
         let mut session = Session::new(Preset::Five, 7);
         play_until_leader(&mut session);
         for node in 1..=3 {
@@ -290,7 +299,6 @@ mod tests {
         }
         let offers = Offers::of(&session).unwrap();
         assert_eq!(offers.fault.title, "Restart n1");
-        assert!(!offers.works && !offers.cut.is_possible());
         session.act(offers.write.does.unwrap());
         assert_eq!((session.complaint(), session.own_requests()), (None, 1));
     }

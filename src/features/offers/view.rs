@@ -3,16 +3,18 @@
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::browser;
 use crate::msg::Msg;
 use crate::session::acts::Act;
-use crate::ui::element::{button, div, span};
+use crate::ui::element::{Element, button, div, el, span};
+use crate::ui::icon::Icon;
 use crate::ui::press::{acting, press};
 
 use super::model::{Offers, Words};
 
 /// `more` says whether the panel with more things to try is open. It is `None` if this panel is always open.
 pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -> Html {
-    let row = div("tries").id("offers").role("group").label(t!("Try this"));
+    let row = div("tries").id("offers").role("group").label(t!("Things to try"));
     let Some(offers) = offers else {
         return row.into();
     };
@@ -21,7 +23,8 @@ pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -
         acting(button("button offer").id(id).child(long).child(short), act, on).once()
     };
     let split = |act: &Act| one("offer-split", act, &Words::of(act)).class_if("adventure", offers.has_data);
-    row.child(one("offer-write", &offers.write, &Words::of(&offers.write)))
+    let write = one("offer-write", &offers.write, &Words::of(&offers.write));
+    row.child(div("offer writes").child(write).child(other_writes(&offers.writes, on)))
         .child(one("offer-fault", &offers.fault, &offers.fault_words))
         .child(one("offer-cut", &offers.cut, &offers.cut_words))
         .child(offers.split.as_ref().map(split))
@@ -35,4 +38,35 @@ pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -
                 .child(t!("More"))
         }))
         .into()
+}
+
+/// The menu at the end of Write, with a key of each cluster.
+fn other_writes(writes: &[Act], on: &Callback<Msg>) -> Option<Element> {
+    if writes.is_empty() {
+        return None;
+    }
+    let name = t!("Write to another cluster");
+    let entry = |(index, write): (usize, &Act)| {
+        acting(button("entry").id(format!("offer-write-{index}")).child(&write.title), write, on)
+    };
+    Some(
+        el("details")
+            .class("popup")
+            .child(
+                el("summary")
+                    .class("button")
+                    .id("offer-writes")
+                    .label(name)
+                    .title(name)
+                    .child(Icon::ChevronUp.draw()),
+            )
+            .child(
+                div("write-menu")
+                    .on_click(|_: MouseEvent| {
+                        browser::close_popup(None);
+                        browser::focus("offer-writes");
+                    })
+                    .children(writes.iter().enumerate().map(entry)),
+            ),
+    )
 }

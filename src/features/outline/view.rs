@@ -40,6 +40,8 @@ pub struct Props {
     pub playing: bool,
     /// What Enter does, if it does not select.
     pub advice: Option<&'static str>,
+    /// The steps and pins of the run.
+    pub lanes: Vec<String>,
     pub names: NodeNames,
     pub on: Callback<Msg>,
 }
@@ -99,6 +101,10 @@ pub fn outline(props: &Props) -> Html {
             Some((node, known)) => Some(item(Selection::Node(*node), known.clone(), &choice).into()),
             None => outline.flights.map(|count| messages(count, outline, &choice)),
         })
+        .child((!props.lanes.is_empty()).then(|| {
+            el("section").id("outline-lanes").child(el("h3").child(t!("Steps and commands"))).child(
+                el("ol").children(props.lanes.iter().map(|line| el("li").child(line))))
+        }))
         .into()
 }
 

@@ -14,6 +14,7 @@ pub mod worksheet;
 use std::rc::Rc;
 
 use recraft_protocol::edition::Edition;
+use recraft_scene::lanes::Detail;
 use recraft_scene::view::View;
 use recraft_share::scenario::{BEGINS as SCENARIO_LINK, ScenarioLink};
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX, WORTH_PACKING, library, text};
@@ -268,7 +269,7 @@ impl Sharing {
         let from_the_beginning = self.form.from_the_beginning;
         self.form_mut().say("");
         students::make_link(page, number);
-        let Ok(sent) = NewLink::of(&page.session, from_the_beginning, page.places.tab) else {
+        let Ok(sent) = NewLink::of(&page.session, from_the_beginning, page.places.open_view()) else {
             self.form_mut().link = Link::TooLong;
             self.form_mut().fragment = Link::TooLong;
             return;
@@ -342,7 +343,9 @@ impl Sharing {
         let same = coming.open_in(&mut session);
         session.origin.title = title.map(Rc::from);
         page.open(Opening::Shared(Box::new(session)));
-        if let Some(tab) = tab {
+        if page.session.compared_branch().is_some() {
+            page.places.show_lanes(Detail::Nodes);
+        } else if let Some(tab) = tab {
             page.places.show(tab);
         }
         if logs {

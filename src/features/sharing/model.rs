@@ -111,14 +111,10 @@ fn title_of(run: &Run) -> String {
 ///
 /// # Errors
 /// If the run is too long for a link.
-pub fn shared(session: &Session, from_the_beginning: bool, tab: Tab) -> Result<Vec<u8>, Bad> {
+pub fn shared(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> Result<Vec<u8>, Bad> {
     let history = session.history();
-    let mut looks = Looks {
-        speed: session.playback().speed,
-        tab: Some(tab),
-        selection: session.selection(),
-        logs: false,
-    };
+    let mut looks =
+        Looks { speed: session.playback().speed, tab, selection: session.selection(), logs: false };
     let mut shared = if from_the_beginning {
         looks.selection = None;
         let start = History::new(history.run());
@@ -137,6 +133,11 @@ pub fn shared(session: &Session, from_the_beginning: bool, tab: Tab) -> Result<V
 pub fn branches_note(session: &Session) -> Option<&'static str> {
     if session.compared_branch().is_some() {
         return Some(t!("The link contains both compared branches, and opens their comparison."));
+    }
+    if session.lanes_now().pins.iter().any(|named| !named.pin.is_in_run) {
+        return Some(t!(
+            "The link leaves out the pins that are off or hollow. To include them, click the row Before first."
+        ));
     }
     let note = t!("The link contains only the current branch. To share two branches, compare them first.");
     (session.history().branches().count() > 1).then_some(note)
@@ -162,7 +163,7 @@ impl NewLink {
     ///
     /// # Errors
     /// If the run is too long for a link.
-    pub fn of(session: &Session, from_the_beginning: bool, tab: Tab) -> Result<Self, Bad> {
+    pub fn of(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> Result<Self, Bad> {
         let Some(text) = text_to_share(session) else {
             let content = shared(session, from_the_beginning, tab)?;
             return Ok(Self { content, kind: Kind::Run });
@@ -223,7 +224,7 @@ mod tests {
 
     /// Shares a session's run as a link, and opens the link in another session.
     fn open_shared_link(session: &Session, from_the_beginning: bool) -> Session {
-        let sent = NewLink::of(session, from_the_beginning, Tab::Data).expect("it is short enough");
+        let sent = NewLink::of(session, from_the_beginning, Some(Tab::Data)).expect("it is short enough");
         let link = sent.text(None);
         let (packing, code) = read(link.strip_prefix(RUN_LINK).expect("it is a run")).expect("it is a link");
         assert_eq!(packing, Packing::Plain);
@@ -244,7 +245,7 @@ mod tests {
         session.load(run, 0);
         session.origin.text = Some(text.into());
         let link = |session: &Session, from_the_beginning| {
-            NewLink::of(session, from_the_beginning, Tab::Data).unwrap().text(None)
+            NewLink::of(session, from_the_beginning, Some(Tab::Data)).unwrap().text(None)
         };
         let begins = format!("scenario={}&edition=2", text::write(Packing::Plain, text.as_bytes()));
         assert_eq!(link(&session, true), begins);
@@ -295,12 +296,12 @@ mod tests {
         session.act(Action::Travel(Travel::Compare(Some(second))));
         for from_the_beginning in [false, true] {
             let reader = open_shared_link(&session, from_the_beginning);
-            assert!(reader.compared().is_some() && reader.compared() == session.compared());
+            assert_eq!(reader.compared_branch(), Some(second));
             assert_eq!(reader.history().branches().count(), 2);
             assert_eq!(reader.world().now_us(), if from_the_beginning { 0 } else { 1_800_000 });
         }
         session.act(Action::Travel(Travel::Remove(second)));
-        assert_eq!(open_shared_link(&session, false).compared(), None);
+        assert_eq!(open_shared_link(&session, false).compared_branch(), None);
     }
 
     #[test]
@@ -355,7 +356,7 @@ mod tests {
     fn a_link_cannot_select_a_missing_node() {
         let mut session = session_with_branch();
         session.act(Action::Select(None));
-        let code = shared(&session, false, Tab::Data).unwrap();
+        let code = shared(&session, false, Some(Tab::Data)).unwrap();
         let mut coming = IncomingRun::read(&code, &[]).unwrap();
         coming.looks.selection = Some(Selection::Node(NodeId(99)));
         coming.open_in(&mut session);
@@ -364,7 +365,7 @@ mod tests {
 
     #[test]
     fn a_run_that_differs_is_detected() {
-        let code = shared(&session_with_branch(), false, Tab::Data).unwrap();
+        let code = shared(&session_with_branch(), false, Some(Tab::Data)).unwrap();
         let mut changed = Shared::read(&code, &[]).unwrap();
         changed.run.commands[0].command = Command::Crash { node: NodeId(3) };
         let mut coming = IncomingRun::read(&changed.write().unwrap(), &[]).unwrap();
@@ -387,7 +388,7 @@ mod tests {
         let mut session = Session::new(Preset::Hundred, 7);
         session.act(Action::Do(Command::Load { clients: 60, pause_us: 1 }));
         session.history_mut().play_to(6_000_000);
-        let mut coming = IncomingRun::read(&shared(&session, false, Tab::Data).unwrap(), &[]).unwrap();
+        let mut coming = IncomingRun::read(&shared(&session, false, Some(Tab::Data)).unwrap(), &[]).unwrap();
         let mut frames = 1;
         while !coming.go_on() {
             frames += 1;

@@ -114,6 +114,13 @@ impl Sharing {
         self.say_saved(saved);
     }
 
+    /// Saves the SVG that `draw` makes in the chosen colours.
+    pub fn save_lanes(&mut self, page: &Page, draw: impl FnOnce(palette::Theme) -> String) {
+        let name = format!("{}-lanes.svg", file_name(page));
+        let saved = browser::save(&name, "image/svg+xml", &draw(palette::Theme::of(self.form.dark, false)));
+        self.say_saved(saved);
+    }
+
     pub fn save_png(&self, page: &Page, view: &View) {
         let name = format!("{}.png", file_name(page));
         let on = page.on.clone();

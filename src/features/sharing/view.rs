@@ -171,6 +171,12 @@ fn picture(sharing: &Form, on: &Callback<Msg>) -> Html {
             SharingMsg::Png,
             on,
         )))
+        .child(
+            button("button")
+                .id("save-lanes")
+                .on_click(press(on, Msg::SaveLanes))
+                .child(t!("Save the lanes as SVG")),
+        )
         .into()
 }
 

@@ -36,7 +36,7 @@ const FOR_MOUSE: Sizes = Sizes {
     few_buttons: 106.0,
     all_buttons: 166.0,
     heal_button: 40.0,
-    column_with_words: (100.0, 110.0),
+    column_with_words: (116.0, 110.0),
     row_with_words: (230.0, 46.0),
     note: 42.0,
 };
@@ -46,7 +46,7 @@ const FOR_FINGER: Sizes = Sizes {
     few_buttons: 156.0,
     all_buttons: 248.0,
     heal_button: 48.0,
-    column_with_words: (106.0, 156.0),
+    column_with_words: (120.0, 156.0),
     row_with_words: (240.0, 62.0),
     note: 58.0,
 };

@@ -110,6 +110,7 @@ const fn kinds_of(selection: Selection) -> &'static [Kind] {
         Selection::Node(_) => &[Kind::Entries, Kind::Timers],
         Selection::Cluster(_) => &[Kind::Keys, Kind::Followers],
         Selection::Client(_) => &[Kind::Clients],
+        Selection::Link(..) => &[Kind::Followers],
         Selection::Entry(..) => &[Kind::Entries],
         Selection::Flight(_) | Selection::Event(_) => &[Kind::Messages],
     }

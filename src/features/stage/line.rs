@@ -1,6 +1,8 @@
 //! A line that the user draws between nodes. It cuts the network at once.
 
+use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::Point;
+use recraft_scene::hit::snipped;
 use recraft_sim::command::Command;
 use recraft_words::t;
 
@@ -11,7 +13,25 @@ use crate::session::Action;
 use super::Stage;
 
 impl Stage {
+    /// Cuts or restores both directions of a link. Lessons and tasks count single commands, so there it is only one direction.
+    pub(super) fn toggle_link(&mut self, from: NodeId, to: NodeId, page: &Page) {
+        let action = if self.view(page).has_headline {
+            Action::ToggleLink(from, to)
+        } else if page.session.is_link_cut(from, to) {
+            Action::Do(Command::MendLink { from, to })
+        } else {
+            Action::Do(Command::CutLink { from, to })
+        };
+        self.hand.cutting = false;
+        page.on.emit(Msg::Act(action));
+    }
+
     pub(super) fn divide(&mut self, ends: (Point, Point), page: &mut Page) {
+        if self.view(page).has_headline
+            && let Some((one, other)) = snipped(&self.scene, ends.0, ends.1)
+        {
+            return self.toggle_link(one, other, page);
+        }
         let world = page.session.world();
         let Some(groups) = self.motion.divided(world.partition(), ends) else {
             return page.complain(t!(

@@ -77,15 +77,14 @@ pub struct Preview {
 }
 
 impl Stage {
-    /// Connects to the canvas after a rendering, which can create another one. Returns whether it has.
-    pub fn connect(&mut self, page: &Page) -> bool {
+    /// Connects to the canvas after a rendering, which can create another one.
+    pub fn connect(&mut self, page: &Page) {
         if self.surface.as_ref().is_some_and(|surface| surface.is_on(&self.canvas)) {
-            return false;
+            return;
         }
         let on = page.on.clone();
         self.surface = browser::Stage::new(&self.canvas, move || on.emit(Msg::Resized));
         page.frames.request();
-        true
     }
 
     pub fn measure(&mut self) {

@@ -97,7 +97,7 @@ impl Stage {
             told: page.session.told_violation(),
             ..View::live(width as f32, height as f32, time)
         };
-        let mut view = self.staging(page).view(page.session.world(), &stage);
+        let mut view = self.staging(page).view(page.session.shown_world(), &stage);
         view.board = self.board(view.board, page);
         if page.is_first_screen() {
             return first_screen::view(&view);
@@ -109,8 +109,10 @@ impl Stage {
             view.covered = Covered::default();
             view.asks = preview.crowning.is_final;
             view.you = None;
-        } else if view.board.is_some() && matches!(selection, Some(Target::Entry(..))) {
-            // The rings show only the cluster of a selected entry. The board shows the entry itself.
+        } else if (view.board.is_some() || page.session.has_pins())
+            && matches!(selection, Some(Target::Entry(..)))
+        {
+            // In a lesson, the rings show only the cluster of a selected entry.
             view.selection = selection;
         }
         view
@@ -246,7 +248,7 @@ fn asks_reader(page: &Page) -> bool {
 }
 
 fn scene_of(session: &Session, view: &View, cue: &Cue, motion: &mut Motion, seconds: f32) -> Scene {
-    let world = session.world();
+    let world = session.shown_world();
     let proposal = session.draft().map(|draft| draft.proposal(world));
     let mut scene = frame_with(world, proposal.as_ref(), view, cue, motion, seconds);
     // The card of the session, not the one in the panels: the panels change only after this picture.

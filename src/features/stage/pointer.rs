@@ -5,7 +5,7 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::cutting::Landing;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::{Gesture, Phase, Pointer, Pull};
-use recraft_scene::hit::{is_manager_at, key_at};
+use recraft_scene::hit::{is_manager_at, key_at, link_at, log_cell_at};
 use recraft_scene::scene::CellKind;
 use recraft_scene::view::Target;
 use recraft_sim::command::Command;
@@ -88,7 +88,7 @@ impl Stage {
             Gesture::Select(_) if is_manager_at(&self.scene, pointer.at) => switch_manager(page),
             Gesture::Select(target) => match key_at(&self.scene, pointer.at) {
                 Some(key) if page.session.draft().is_none() => self.motion.choose_key(key),
-                _ => select(target, page),
+                _ => select(self.detail_at(pointer.at, target, page).or(target), page),
             },
             Gesture::Border(border, by) => self.move_border(border, by, page),
             Gesture::Merge(one, other) => {
@@ -102,14 +102,7 @@ impl Stage {
             Gesture::Let(flight, pull) => self.let_go(flight, pull, page),
             Gesture::Divide(from, to) => self.divide((from, to), page),
             Gesture::Put(node, at) => self.put_node(node, at, page),
-            Gesture::Link(from, to) => {
-                let is_cut = page.session.world().cut_links().any(|link| link == (from, to));
-                give(
-                    page,
-                    if is_cut { Command::MendLink { from, to } } else { Command::CutLink { from, to } },
-                );
-                self.hand.cutting = false;
-            }
+            Gesture::Link(from, to) => self.toggle_link(from, to, page),
         }
         Change::Run
     }
@@ -139,6 +132,26 @@ impl Stage {
         };
         page.on.emit(Msg::Act(Action::Move(step)));
         Some(Change::Run)
+    }
+
+    /// The entry or the link at this point of a ring. Outside the Sandbox, a click there means the node or the cluster.
+    fn detail_at(&self, at: Point, target: Option<Target>, page: &Page) -> Option<Target> {
+        if !page.session.has_pins() || page.session.draft().is_some() {
+            return None;
+        }
+        if matches!(target, None | Some(Target::Cluster(_))) {
+            return link_at(&self.scene, at).map(|(one, other)| Target::Link(one, other));
+        }
+        let world = page.session.world();
+        let (node, index) = log_cell_at(&self.scene, at)?;
+        let node = world.server(node)?.node_or_disk();
+        let id = node.log().get(index)?.id;
+        // After a split, a log still has the entries of the old cluster.
+        let mut record = world.lineage().get(node.cluster()?)?;
+        while record.epoch > id.at.epoch {
+            record = world.lineage().get(*record.parents.first()?)?;
+        }
+        Some(Target::Entry(record.cluster, id))
     }
 
     /// The nodes on the smaller side of a line. `None` if it does not go between any nodes.

@@ -2,17 +2,15 @@
 
 use std::rc::Rc;
 
+use recraft_words::punctuation::with_brackets;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::{focus, value_of};
 use crate::msg::Msg;
 use crate::session::branches::BranchItem;
-use crate::session::compare::{Compared, Side};
-use crate::session::later::Later;
 use crate::session::{Action, Travel};
-use crate::ui::element::{SLOT, button, div, el, fragment, p, section, span, text};
-use crate::ui::figures;
+use crate::ui::element::{button, el, fragment, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button};
 use crate::ui::words::milliseconds;
@@ -22,6 +20,8 @@ use super::model::Timeline;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub timeline: Rc<Timeline>,
+    /// The branch that the lanes call Before, if the menu stands there.
+    pub before: Option<recraft_history::BranchId>,
     pub on: Callback<Msg>,
 }
 
@@ -47,17 +47,18 @@ pub fn Branches(props: &Props) -> Html {
             },
         )
     }));
+    let count = tn!(line.branches.len(), "{count} branch", "{count} branches");
+    let summary = el("summary").class("button quiet");
+    let summary = if let Some(before) = line.branches.iter().find(|item| Some(item.id) == props.before) {
+        summary
+            .title(count)
+            .child(span("word").child(with_brackets(t!(in "run": "Before"), &before.name)))
+            .child(Icon::ChevronUp.draw())
+    } else {
+        summary.child(count)
+    };
     // The menu opens over the stage, which keeps its size.
-    el("details")
-        .class("branches-menu popup")
-        .id("branches")
-        .child(el("summary").class("button quiet").child(tn!(
-            line.branches.len(),
-            "{count} branch",
-            "{count} branches"
-        )))
-        .child(lanes)
-        .into()
+    el("details").class("branches-menu popup").id("branches").child(summary).child(lanes).into()
 }
 
 fn lane(line: &Timeline, item: &BranchItem, on: &Callback<Msg>) -> Html {
@@ -148,114 +149,4 @@ fn name_field(
                 .on_key_down(onkeydown),
         )
         .into()
-}
-
-/// The note about the commands that a change in the past has left out.
-pub fn later_note(later: &Later, on: &Callback<Msg>) -> Html {
-    let missing = later.missing.iter().map(|line| el("li").child(line));
-    let keep = button("button").id("keep-later").on_click(act(on, Action::Travel(Travel::KeepLater)));
-    div("notice later")
-        .id("later")
-        .role("alert")
-        .child(
-            el("div")
-                .child(el("p").child(&later.text))
-                .child((!later.missing.is_empty()).then(|| el("ul").children(missing)))
-                .child(later.can_keep.then(|| keep.child(t!("Keep later commands")))),
-        )
-        .child(
-            icon_button(Icon::Close, t!("Dismiss"), t!("Dismiss"))
-                .id("forget-later")
-                .on_click(act(on, Action::Travel(Travel::ForgetLater))),
-        )
-        .into()
-}
-
-#[derive(PartialEq)]
-pub struct CompareProps {
-    pub compared: Rc<Compared>,
-    pub on: Callback<Msg>,
-}
-
-pub fn comparison(props: &CompareProps) -> Html {
-    let compared = &*props.compared;
-    let [one, other] = &compared.sides;
-    let measured = [one, other].map(|side| figures::values(&side.figures));
-    let row = |title: &'static str, value: fn(&Side) -> Html| {
-        el("tr")
-            .child(el("th").attr("scope", "row").child(title))
-            .child(el("td").child(value(one)))
-            .child(el("td").child(value(other)))
-    };
-    section("comparison")
-        .id("comparison")
-        .label(t!("Comparison of two branches"))
-        .child(
-            el("header").child(el("h3").child(t!("Two branches"))).child(
-                icon_button(Icon::Close, t!("Close the comparison"), t!("Close"))
-                    .id("comparison-close")
-                    .on_click(act(&props.on, Action::Travel(Travel::Compare(None)))),
-            ),
-        )
-        .child(
-            el("p")
-                .child(t!("Identical until {until} ms.", until = milliseconds(compared.same_until_us)))
-                .child(" ")
-                .child(t!("Gaps, elections and latency count from there.")),
-        )
-        .child(
-            el("table")
-                .child(
-                    el("thead").child(
-                        el("tr")
-                            .child(el("td"))
-                            .child(el("th").attr("scope", "col").child(&one.name))
-                            .child(el("th").attr("scope", "col").child(&other.name)),
-                    ),
-                )
-                .child(
-                    el("tbody")
-                        .child(row(t!("First different command"), |side| timed(side.command.as_ref())))
-                        .child(row(t!("First different event"), |side| timed(side.event.as_ref())))
-                        .child(row(t!("Ends at"), |side| {
-                            fragment().child(milliseconds(side.until_us)).child(" ms").into()
-                        }))
-                        .children(figures::names().into_iter().enumerate().map(|(nth, name)| {
-                            el("tr")
-                                .child(el("th").attr("scope", "row").child(name))
-                                .children(measured.iter().map(|side| el("td").child(&side[nth])))
-                        }))
-                        .child(row(t!("Clusters"), |side| {
-                            side.clusters.iter().map(|text| el("p").child(text)).collect()
-                        }))
-                        .child(row(t!("Keys stored"), |side| text(side.keys)))
-                        .child(row(t!("Violations"), |side| text(side.violations)))
-                        .children(compared.keys.iter().map(|(key, values)| {
-                            el("tr")
-                                .child(
-                                    el("th")
-                                        .attr("scope", "row")
-                                        .around(&t!("Key {key}", key = SLOT), el("code").child(key)),
-                                )
-                                .children(values.iter().map(|value| {
-                                    el("td").child(value.as_deref().unwrap_or(t!("not set")).to_owned())
-                                }))
-                        })),
-                ),
-        )
-        .child((compared.more > 0).then(|| {
-            p("dim").child(tn!(compared.more, "{count} more key differs.", "{count} more keys differ."))
-        }))
-        .into()
-}
-
-fn timed(what: Option<&(u64, String)>) -> Html {
-    match what {
-        Some((at_us, text)) => fragment()
-            .child(el("time").child(milliseconds(*at_us)).child(" ms"))
-            .child(" ")
-            .child(text)
-            .into(),
-        None => span("dim").child(t!("nothing")).into(),
-    }
 }

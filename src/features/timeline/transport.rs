@@ -1,9 +1,8 @@
-//! The controls of time: the timeline, and the row of buttons below it.
+//! The controls of time: the lanes, and the row of buttons below it.
 
 use std::rc::Rc;
 
 use recraft_history::Stop;
-use recraft_scene::palette::Theme;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
@@ -13,14 +12,12 @@ use crate::session::log::{EVENT_US, Log};
 use crate::session::{Action, Playback, Speed, Travel};
 use crate::ui::element::{Element, button, component, div, el, fragment, section, span};
 use crate::ui::icon::Icon;
-use crate::ui::memo::memo;
 use crate::ui::press::{act, icon_button, layout_button, press, send, unless, word_button};
 use crate::ui::whole_lab::open_in_lab;
 use crate::ui::words::milliseconds;
 
-use super::branches::{self, Branches, CompareProps, comparison};
+use super::branches::{self, Branches};
 use super::model::Timeline;
-use super::scrubber::{self, Scrubber};
 use super::travel::{menu, past, undo_and_redo};
 
 #[derive(PartialEq)]
@@ -34,30 +31,27 @@ pub struct Props {
     pub lab: Option<AttrValue>,
     /// Whether the stage shows the board.
     pub logs: bool,
-    pub open: Option<Tab>,
+    pub shows_views: bool,
+    /// The view that is open, or was open last.
+    pub tab: Tab,
+    /// Whether the lanes show Before, which has the list of branches.
+    pub shows_before: bool,
+    pub lanes: Html,
+    /// The things to try. They are below the lanes, so that they stay in place when the lanes open.
+    pub offers: Option<Html>,
     pub timeline: Rc<Timeline>,
-    pub theme: Theme,
     pub on: Callback<Msg>,
 }
 
 pub fn transport(props: &Props) -> Html {
-    let on = &props.on;
     let line = &props.timeline;
     section("transport")
         .class_if("moving", props.playback.is_moving())
         .id("transport")
         .label(t!("Playback controls"))
-        .child(
-            line.compared.as_ref().map(|compared| {
-                memo(comparison, CompareProps { compared: compared.clone(), on: on.clone() })
-            }),
-        )
-        .child(component::<Scrubber>(scrubber::Props {
-            timeline: line.clone(),
-            theme: props.theme,
-            on: on.clone(),
-        }))
+        .child(props.lanes.clone())
         .child(pause_note(props))
+        .child(props.offers.clone())
         .child(match (&line.log, props.full) {
             (Some(log), true) => log_controls(log, props),
             (None, true) => all_controls(props),
@@ -78,6 +72,11 @@ fn few_controls(props: &Props) -> Html {
     let on = &props.on;
     let line = &props.timeline;
     let has_views = props.lab.is_none() && line.log.is_none();
+    let ends = if has_views { div("ends") } else { fragment() }
+        .child(branches_menu(props))
+        .child(layout_button("layout", props.logs, on))
+        .child(props.lab.as_ref().map(|address| open_in_lab(address, on)))
+        .child(has_views.then(|| views(props)));
     div("controls few")
         .child(has_views.then(|| previous_step(props)))
         .child(play(props))
@@ -85,40 +84,30 @@ fn few_controls(props: &Props) -> Html {
         .child(clock(props))
         .child(past(line, on))
         .child(span("gap"))
-        .child(component::<Branches>(branches::Props { timeline: line.clone(), on: on.clone() }))
-        .child(layout_button("layout", props.logs, on))
-        .child(props.lab.as_ref().map(|address| open_in_lab(address, on)))
-        .child(has_views.then(|| {
-            span("views")
-                .child(view(Tab::Events, t!("Events"), props))
-                .child(view(Tab::SpaceTime, t!("Diagram"), props))
-                .child(view(Tab::Quorums, t!("More views"), props))
-        }))
-        .child(has_views.then(|| {
-            button("button quiet views-below")
-                .id("views-below")
-                .truth("aria-expanded", props.open.is_some())
-                .on_click(press(
-                    on,
-                    if props.open.is_some() { Msg::Collapse(true) } else { Msg::Show(Tab::Events) },
-                ))
-                .child(t!("Views"))
-        }))
+        .child(ends)
         .into()
 }
 
-/// A button that opens a view, or closes it again.
-fn view(tab: Tab, title: &'static str, props: &Props) -> Html {
-    let is_more = tab == Tab::Quorums;
-    let named = [Tab::Inspector, Tab::Events, Tab::SpaceTime];
-    let is_open = props.open.is_some_and(|open| open == tab || (is_more && !named.contains(&open)));
-    let does = if is_open { Msg::Collapse(true) } else { Msg::Show(tab) };
+/// The button that opens the views, or closes them again.
+fn views(props: &Props) -> Element {
+    let tab = if props.tab == Tab::Inspector { Tab::Events } else { props.tab };
     button("button quiet")
-        .id(format!("view-{}", &tab.id()[4..]))
-        .truth("aria-expanded", is_open)
-        .on_click(press(&props.on, does))
-        .child(title)
-        .into()
+        .id("views")
+        .title(t!("Events, diagram, charts and more"))
+        .truth("aria-expanded", props.shows_views)
+        .on_click(press(&props.on, if props.shows_views { Msg::Collapse(true) } else { Msg::Show(tab) }))
+        .child(t!("Views"))
+}
+
+fn branches_menu(props: &Props) -> Option<Html> {
+    if props.shows_before {
+        return None;
+    }
+    Some(component::<Branches>(branches::Props {
+        timeline: props.timeline.clone(),
+        before: None,
+        on: props.on.clone(),
+    }))
 }
 
 fn all_controls(props: &Props) -> Html {
@@ -133,7 +122,7 @@ fn all_controls(props: &Props) -> Html {
         .child(undo_and_redo(line, on))
         .child(speed(props))
         .child(past(line, on))
-        .child(component::<Branches>(branches::Props { timeline: line.clone(), on: on.clone() }))
+        .child(branches_menu(props))
         .child(layout_button("layout", props.logs, on))
         .child(clock(props))
         .into()

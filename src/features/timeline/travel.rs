@@ -60,7 +60,7 @@ fn choices(line: &Timeline) -> Vec<(&'static str, Vec<(String, Action)>)> {
     if let Some(redo) = &line.redo {
         run.push((t!("Redo: {redo}", redo), Action::Travel(Travel::Redo)));
     }
-    if line.past
+    if line.can_leave_out
         && let Some(redo) = &line.redo
     {
         run.push((t!("Continue without: {redo}", redo), Action::Travel(Travel::LeaveOut)));
@@ -108,7 +108,7 @@ pub fn past(line: &Timeline, on: &Callback<Msg>) -> Html {
                 .title(t!("You are in the past. Play repeats what happened; any change starts a new branch. This button goes to the latest moment (End)."))
                 .on_click(act(on, Action::Travel(Travel::Head)))
                 .child(Icon::ToEnd.draw())
-                .child(t!("Latest")),
+                .label(t!("Latest")).child(span("word").child(t!("Latest"))),
         )
         .into()
 }

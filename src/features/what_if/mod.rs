@@ -111,7 +111,8 @@ impl WhatIf {
             WhatIfMsg::OfRun if page.log().is_some() => {
                 page.on.emit(Msg::Log(LogMsg::Outage(OutageMsg::Play(None))));
             }
-            WhatIfMsg::OfRun => self.ask_about_run(page),
+            WhatIfMsg::OfRun => self.ask_about_run(page.session.history().moment().given, page),
+            WhatIfMsg::OfWholeRun => self.ask_about_run(usize::MAX, page),
             WhatIfMsg::OfOutage(text) => {
                 show(page);
                 if self.begin_unless_same(&text) {
@@ -207,14 +208,14 @@ impl WhatIf {
         self.played.as_ref().is_some_and(|played| played.refused_texts != self.refused_texts)
     }
 
-    /// Turns the run on the stage into an experiment, unless that has happened before.
-    fn ask_about_run(&mut self, page: &mut Page) {
+    /// Turns the first `commands` of the run on the stage into an experiment, unless that has happened before.
+    fn ask_about_run(&mut self, commands: usize, page: &mut Page) {
         let history = page.session.history();
         let mut run = history.run();
         if self.watched(page).is_some() && !page.activities.has_work(&page.session) {
             return self.go_back(page);
         }
-        run.commands.truncate(history.moment().given);
+        run.commands.truncate(commands);
         show(page);
         let replaces_log = self.of_log == Some(page.activities.now().number);
         if replaces_log && !page.activities.has_work(&page.session) {

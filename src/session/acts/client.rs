@@ -22,6 +22,14 @@ pub fn write(session: &Session, view: Option<&ClusterView>, is_one_of_many: bool
     }
 }
 
+/// A write for each cluster, in the order of their keys.
+pub fn writes(session: &Session) -> Vec<Act> {
+    let mut clusters: Vec<ClusterView> =
+        session.world().clusters().into_iter().filter(|view| !view.ended).collect();
+    clusters.sort_by_key(|view| key_in(view.ranges()));
+    clusters.iter().map(|view| session.checked(write(session, Some(view), clusters.len() > 1))).collect()
+}
+
 /// Writes an example key that is among these keys.
 pub fn write_among(session: &Session, keys: &KeyRanges) -> Act {
     let key = key_in(keys);

@@ -1,10 +1,11 @@
-//! What you can do to a run: one table for nodes, one for clusters, one for messages, and one for the whole run.
+//! What you can do to a run: one table for nodes, one for clusters, one for messages, one for links, and one for the whole run.
 //!
-//! The buttons, the offers and suggestions, the search, the keyboard, the help and the tasks read these tables. So an act
+//! The buttons, the offers, the search, the keyboard, the help and the tasks read these tables. So an act
 //! has the same words, the same key and the same conditions everywhere. A new act is one [`Entry`].
 
 pub mod client;
 pub mod cluster;
+pub mod link;
 mod message;
 pub mod node;
 pub mod region;
@@ -80,6 +81,7 @@ impl Act {
         }
     }
 
+    #[cfg(test)]
     pub const fn is_possible(&self) -> bool {
         self.does.is_ok()
     }
@@ -103,6 +105,7 @@ impl Session {
             Some(Selection::Node(node)) => self.look_up(&node::ACTS, node),
             Some(Selection::Cluster(cluster)) => self.look_up(&cluster::ACTS, cluster),
             Some(Selection::Flight(flight)) => self.look_up(&message::ACTS, flight),
+            Some(Selection::Link(one, other)) => self.look_up(&link::ACTS, (one, other)),
             Some(Selection::Client(_) | Selection::Entry(..) | Selection::Event(_)) => Vec::new(),
         }
     }

@@ -1,8 +1,7 @@
 //! What the timeline of a log shows: the leaders, crashes, and the evidence of a broken rule.
 
 use recraft_history::{Kinds, MarkKind};
-use recraft_scene::palette::step_of_term;
-use recraft_trace::event::What;
+use recraft_trace::event::{Node, What};
 use recraft_trace::{Sign, Trace};
 
 /// The marks at which a skip stops.
@@ -18,8 +17,8 @@ pub struct Stretch {
     pub cluster: usize,
     pub from: usize,
     pub until: usize,
-    /// The shade of the leader's term. `None` if there is no leader.
-    pub step: Option<u8>,
+    /// `None` if the log shows no leader.
+    pub leader: Option<Node>,
 }
 
 /// The marks of each kind, in the order of their events.
@@ -43,20 +42,20 @@ pub fn stretches(trace: &Trace) -> Vec<Stretch> {
     let last = trace.events().len().saturating_sub(1).max(1);
     let count = trace.clusters().len().max(1);
     let mut stretches: Vec<Stretch> =
-        (0..count).map(|cluster| Stretch { cluster, from: 0, until: last, step: None }).collect();
+        (0..count).map(|cluster| Stretch { cluster, from: 0, until: last, leader: None }).collect();
     // The last stretch of each cluster.
     let mut latest: Vec<usize> = (0..count).collect();
     for election in trace.elections().iter().filter(|election| election.sign != Sign::Past) {
-        let Some((_, from)) = election.leader else { continue };
+        let Some((leader, from)) = election.leader else { continue };
         let cluster = election.cluster.map_or(0, |cluster| cluster.0 as usize);
-        let step = Some(election.term.map_or(0, |term| step_of_term(term.term as u32)));
+        let leader = Some(leader);
         let before = &mut stretches[latest[cluster]];
         if from >= before.from + last / STRETCHES {
             before.until = from;
             latest[cluster] = stretches.len();
-            stretches.push(Stretch { cluster, from, until: last, step });
+            stretches.push(Stretch { cluster, from, until: last, leader });
         } else if from >= before.from {
-            before.step = step;
+            before.leader = leader;
         }
     }
     for gap in trace.gaps().iter().filter(|gap| count == 1 && !gap.is_open_doubt()) {
@@ -64,7 +63,7 @@ pub fn stretches(trace: &Trace) -> Vec<Stretch> {
         let includes = |stretch: &Stretch| stretch.from < from && from < stretch.until;
         if let Some(place) = stretches.iter().position(includes) {
             stretches[place].until = from;
-            stretches.insert(place + 1, Stretch { cluster: 0, from, until, step: None });
+            stretches.insert(place + 1, Stretch { cluster: 0, from, until, leader: None });
         }
     }
     stretches.retain(|stretch| stretch.until > stretch.from);
@@ -89,7 +88,7 @@ mod tests {
         let trace = open(&[Source { name: "log", text: LOG }]).unwrap();
         let stretches: Vec<_> = stretches(&trace)
             .iter()
-            .map(|stretch| (stretch.from, stretch.until, stretch.step.is_some()))
+            .map(|stretch| (stretch.from, stretch.until, stretch.leader.is_some()))
             .collect();
         assert_eq!(
             stretches,

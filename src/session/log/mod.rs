@@ -26,7 +26,6 @@ use super::speed::Speed;
 #[cfg(test)]
 pub use content::log_of;
 pub use content::{Log, role_words};
-pub use marks::Stretch;
 pub use timeline::{TimelineView, Zoom};
 
 /// How long an event takes on the timeline, in microseconds.

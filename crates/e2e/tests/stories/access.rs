@@ -26,7 +26,7 @@ fn wait_for_speech(page: &Page, words: &str) -> Outcome {
 #[test]
 fn the_focus_moves_on_when_its_button_disappears() {
     in_each_browser(|page| {
-        page.open_as_is("preset=figure-3&seed=7&speed=1&panels=0")?;
+        page.open_as_is("preset=seven&seed=7&speed=1&panels=0")?;
         assert_eq!(heir_of(page, "begin")?, "play");
         assert_eq!(heir_of(page, "offer-split")?, "offer-merge");
         assert_eq!(heir_of(page, "offer-merge")?, "offer-split");

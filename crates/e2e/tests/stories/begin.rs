@@ -92,7 +92,7 @@ fn a_grey_button_says_why_it_does_not_work() {
         page.click_at(x, y)?;
         let [x, y, width, height] = page.find("#offer-cut[aria-disabled]")?.place()?;
         page.click_at(x + width / 2.0, y + height / 2.0)?;
-        page.wait_for_text("This works again when a leader can commit entries.")?;
+        page.wait_for_text("This works again when there is a leader.")?;
         // The page still reacts.
         page.find("#lessons-button")?.click()?;
         page.find("#sheet-title").map(drop)

@@ -19,21 +19,14 @@ fn open_before_crashes(page: &Page, query: &str) -> Outcome {
 }
 
 #[test]
-fn a_change_in_the_past_offers_the_later_commands_and_a_link_opens_the_comparison() {
+fn a_change_in_the_past_keeps_the_later_commands_and_a_link_opens_the_comparison() {
     in_each_browser(|page| {
         open_before_crashes(page, "panels=1")?;
         page.press("2c")?;
-        page.wait_for_text("does not have the 2 commands that came later")?;
-        page.expect_accessible("the note about later commands")?;
-        page.find("#keep-later")?.click()?;
-        page.wait_for_text("Kept: 1 of 2.")?;
-        assert!(page.find("#later")?.text()?.contains("crash n2 (n2 is down)"));
-        page.find("#forget-later")?.click()?;
-        page.wait_until("the note to close", || Ok(page.all("#later")?.is_empty()))?;
-
         page.find("#branches summary")?.click()?;
         page.by_role("button", "Compare with Original")?.click()?;
-        let compared = page.find("#comparison")?.text()?;
+        page.find("#pin-1[aria-label*='n2 is down']")?;
+        let compared = page.find(".lanes-bar.unfolded")?.text()?;
         page.find("#menu-button")?.click()?;
         page.find("#menu-share")?.click()?;
         page.wait_for_text("The link contains both compared branches")?;
@@ -42,8 +35,8 @@ fn a_change_in_the_past_offers_the_later_commands_and_a_link_opens_the_compariso
         })?;
         page.go_to("about:blank")?;
         page.go_to(&link)?;
-        assert_eq!(page.find("#comparison")?.text()?, compared);
-        assert!(compared.contains("With: crash n2") && page.all("#notice")?.is_empty(), "{compared}");
+        assert_eq!(page.find(".lanes-bar.unfolded")?.text()?, compared);
+        assert!(compared.contains("Before (Original)") && page.all("#notice")?.is_empty(), "{compared}");
         page.expect_no_trouble()
     });
 }

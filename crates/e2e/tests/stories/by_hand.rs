@@ -31,8 +31,9 @@ fn a_dragged_title_merges_two_clusters() {
     in_each_browser(|page| {
         let ways: [(Size, Drag); 2] = [(Size::DESKTOP, Page::drag), (Size::PHONE, Page::drag_by_touch)];
         for (size, drag) in ways {
-            open(page, size)?;
-            page.find("#offer-split")?.click()?;
+            page.resize(size)?;
+            page.open_as_is("preset=seven&seed=3&speed=1&play=1&panels=0")?;
+            page.find("#offer-split:not([aria-disabled])")?.click()?;
             page.leader("c2")?;
             page.leader("c3")?;
             page.find("#offer-merge:not([aria-disabled])")?;

@@ -22,7 +22,7 @@ fn texts_have_high_contrast_in_light_and_dark_colours() {
             })?;
             page.press(" ")?;
             page.wait_until(&format!("a stage of {stage:?}"), || Ok(corner(page)? == stage))?;
-            for tab in ["Diagram", "Lineage", "Quorums", "Data", "Charts", "Checks", "Explore"] {
+            for tab in ["Diagram", "Quorums", "Data", "Charts", "Checks", "Explore"] {
                 page.by_role("tab", tab)?.click()?;
                 page.expect_high_contrast(&format!("the tab {tab}"))?;
             }

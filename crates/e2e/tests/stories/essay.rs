@@ -133,7 +133,7 @@ fn on_a_phone_a_figure_with_captions_keeps_its_height_and_its_controls() {
                 for control in ["#lesson-next", "#play", "#open-in-lab"] {
                     assert!(page.find(control)?.is_shown()?, "{control}");
                 }
-                assert_eq!(page.find(".scrubber")?.is_shown()?, has_timeline);
+                assert_eq!(page.find(".run-lanes")?.is_shown()?, has_timeline);
                 page.wait_for_rest()
             })?;
             assert_eq!(page.script::<u32>(HEIGHT)?, height, "{attributes}");

@@ -87,8 +87,7 @@ fn check_cards(page: &Page) -> Outcome {
     click(page, ".partition summary")?;
     audit(page, "nothing selected")?;
     select(page, "n1")?;
-    // This element is at the bottom, where "Try this" covers the scrolling part. A user who moves on with Tab
-    // must still see the focus.
+    // This element is at the bottom. A user who moves on with Tab must still see the focus.
     let state = page.find("#whole-state")?;
     state.focus()?;
     page.wait_until("what has the keyboard to be in sight", || {
@@ -228,9 +227,9 @@ fn check_every_view(scheme: Scheme) {
             check_tabs(page)?;
             click(page, "#branches summary")?;
             click(page, ".branches button[aria-label^='Compare']")?;
-            page.find("#comparison")?;
+            page.find(".lanes-bar.unfolded")?;
             audit(page, "a comparison of branches")?;
-            click(page, "#comparison-close")?;
+            click(page, "#lanes-toggle")?;
             check_message_tools(page)?;
             check_merge_form(page)?;
             check_lesson(page)?;

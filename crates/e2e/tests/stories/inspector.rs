@@ -12,19 +12,6 @@ fn open_with_leader(page: &Page) -> Outcome<String> {
 }
 
 #[test]
-fn suggestions_are_available_for_every_selection() {
-    in_each_browser(|page| {
-        let leader = open_with_leader(page)?;
-        let crash = format!("Crash {leader}, the leader");
-        page.select("c1")?;
-        page.find("#try-this")?.click()?;
-        page.wait_for_text(&crash)?;
-        page.select("n1")?;
-        page.wait_for_text(&crash)
-    });
-}
-
-#[test]
 fn buttons_stay_in_their_places_when_a_node_crashes() {
     in_each_browser(|page| {
         let leader = open_with_leader(page)?;
@@ -108,7 +95,8 @@ fn checkboxes_keep_all_fast_clicks() {
         page.find("#open-members")?.click()?;
         tick("leave")?;
         page.find("#members-editor .outcome")?;
-        let chosen = "return [...document.querySelectorAll('#members-editor :checked')].map(box => box.id);";
+        let chosen =
+            "return [...document.querySelectorAll('#members-editor input:checked')].map(box => box.id);";
         assert_eq!(page.script::<Vec<String>>(chosen)?, ["leave-n1", "leave-n2"]);
         Ok(())
     });
@@ -138,41 +126,6 @@ fn a_phone_panel_opens_at_the_top_and_scrolls_completely() {
         page.script::<()>("document.getElementById('open-split').click();")?;
         page.find("#split-editor")?;
         at_the_top("the form at its top")?;
-        page.press(key::ESCAPE)?;
-        page.press(key::ESCAPE)?;
-        page.select(&leader)?;
-        page.find("#crash")?.click()?;
-        page.wait_for_text("unknown while it is down")?;
-        page.find("#try-this")?.click()?;
-        // The opened part scrolls into view, and has no scroll bar of its own.
-        page.wait_until("what there is to try", || {
-            let seen: bool = page.script(
-                "const [panel, trying] = ['panel', 'trying'].map((id) => document.getElementById(id).getBoundingClientRect());
-                 return trying.top >= panel.top - 1 && (trying.top <= panel.top + 1 || trying.bottom <= panel.bottom + 1);",
-            )?;
-            Ok(seen)
-        })?;
-        let inner: f64 = page.script("const { scrollHeight, clientHeight } = document.getElementById('trying'); return scrollHeight - clientHeight;")?;
-        assert!(inner < 2.0, "{inner}");
-        to_the_end()?;
-        let last: bool = page.script(
-            "const bottom = (element) => element.getBoundingClientRect().bottom;
-             return bottom(document.querySelector('#trying li:last-child')) <= bottom(document.getElementById('panel'));",
-        )?;
-        assert!(last, "the last of what there is to try can be reached");
-        Ok(())
-    });
-}
-
-#[test]
-fn the_panel_moves_away_from_the_selected_node() {
-    in_each_browser(|page| {
-        page.open_as_is("preset=five-by-five&seed=5&panels=0")?;
-        page.resize(Size::DESKTOP)?;
-        for (node, side) in [("n22", "#side.left"), ("n1", "#side:not(.left)"), ("n22", "#side.left")] {
-            page.select(node)?;
-            page.find(side)?;
-        }
         Ok(())
     });
 }

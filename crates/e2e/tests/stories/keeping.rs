@@ -44,8 +44,8 @@ fn work(page: &Page) -> Outcome<String> {
     crash(page, 2)?;
     page.press_holding(key::CONTROL, "z")?;
     crash(page, 3)?;
-    page.find("#tab-lineage")?.click()?;
-    page.find("#tab-lineage[aria-selected=true]")?;
+    page.find("#tab-data")?.click()?;
+    page.find("#tab-data[aria-selected=true]")?;
     page.find("#clock")?.text()
 }
 
@@ -53,7 +53,7 @@ fn expect_work(page: &Page, time: &str) -> Outcome {
     page.find("#outline-n3[data-role=down]")?;
     page.find("#outline-n2:not([data-role=down])")?;
     page.find(".card[data-inspecting=n3]")?;
-    page.find("#tab-lineage[aria-selected=true]")?;
+    page.find("#tab-data[aria-selected=true]")?;
     assert!(page.find("#branches")?.text()?.contains('2'), "it has both branches");
     assert_eq!(page.find("#clock")?.text()?, time);
     Ok(())

@@ -235,11 +235,11 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         page.wait_until("one's own run", || Ok(looks(page)? == own))?;
         let said = page.find("#narration")?.text()?;
         assert!(said.contains("Your own run is back"), "{said}");
-        // After a scenario, the first suggestion is the way back.
+        // After a scenario, the inspector has the way back.
         page.find("#preset")?.choose("More scenarios…")?;
         page.find("#story-figure-8")?.click()?;
         page.find("#outline-n5")?;
-        let first = page.find(".suggestions li:first-child button")?;
+        let first = page.find("#own-run")?;
         assert!(first.text()?.contains("Back to your run"), "{}", first.text()?);
         first.click()?;
         page.wait_until("one's own run", || Ok(looks(page)? == own))?;

@@ -30,6 +30,7 @@ mod introductions;
 mod keeping;
 mod keeping_each;
 mod keyboard;
+mod lanes;
 mod lecture;
 mod lessons;
 mod loading;

@@ -222,13 +222,7 @@ fn the_user_can_switch_between_two_runs() {
         let second = clock(page)?;
         let switch_run = || -> Outcome {
             page.press(key::ESCAPE)?;
-            let way = page.wait_for("the way back", || {
-                let offers = page.all(".card .suggestions button")?;
-                Ok(offers
-                    .into_iter()
-                    .find(|offer| offer.text().is_ok_and(|text| text.contains("Back to your run"))))
-            })?;
-            way.click()
+            page.find("#own-run")?.click()
         };
         switch_run()?;
         page.find("#outline-n3[data-role=down]")?;
@@ -278,7 +272,8 @@ fn notices_can_be_closed_and_embedded_runs_opened_in_full() {
         assert!(!there.contains("embed.html") && link.starts_with(&page.url()), "{there}");
         open.script::<()>("element.removeAttribute('target');", &().into())?;
         let outline = |page: &Page| -> Outcome<[String; 2]> {
-            page.script("const { dataset, textContent } = document.querySelector('#outline'); return [dataset.nowUs, textContent];")
+            // Only the whole lab lists pins and the steps to come.
+            page.script("const copy = document.querySelector('#outline').cloneNode(true); copy.querySelector('#outline-lanes')?.remove(); return [copy.dataset.nowUs, copy.textContent];")
         };
         page.press(".")?;
         page.wait_until("time to go on", || Ok(outline(page)?[0] != "0"))?;

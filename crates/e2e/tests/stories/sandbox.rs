@@ -12,19 +12,21 @@ fn first_visit(page: &Page) -> Outcome {
     page.open("")
 }
 
-/// Opens the page like a visitor who has pressed Sandbox the last time, and waits until the apple is saved.
+/// Opens the page like a visitor who has pressed Sandbox the last time, opens the lanes, and waits until the apple is saved.
 fn return_and_play(page: &Page) -> Outcome<[f64; 4]> {
     first_visit(page)?;
     page.find("#sandbox-button")?.click()?;
     page.find("#transport")?;
     page.open("")?;
+    page.find("#lanes-toggle")?.click()?;
+    page.find(".run-lanes.open")?;
     let stage = page.script(STAGE)?;
     page.wait_for_text("apple = green")?;
     Ok(stage)
 }
 
 #[test]
-fn the_offers_and_a_branch_never_move_the_stage() {
+fn with_open_lanes_the_offers_and_a_branch_never_move_the_stage() {
     in_each_browser(|page| {
         let before = return_and_play(page)?;
         for offer in ["#offer-write", "#offer-fault", "#offer-cut"] {
@@ -44,7 +46,7 @@ fn the_offers_and_a_branch_never_move_the_stage() {
 
 #[test]
 fn the_offers_keep_their_places_whatever_they_say() {
-    const PLACES: &str = "return [...document.querySelectorAll('#offers button')].map((it) => it.getBoundingClientRect()).flatMap((it) => [Math.round(it.x), Math.round(it.width)]);";
+    const PLACES: &str = "return [...document.querySelectorAll('#offers > *')].map((it) => it.getBoundingClientRect()).flatMap((it) => [Math.round(it.x), Math.round(it.y), Math.round(it.width)]);";
     in_each_browser(|page| {
         for size in [Size::DESKTOP, Size::PHONE] {
             page.resize(size)?;
@@ -156,7 +158,6 @@ fn the_legend_explains_only_symbols_on_the_stage() {
         let first = shown()?;
         assert!(first.contains("Follower") && first.contains("Election timer"), "{first}");
         assert!(!first.contains("crown"), "{first}");
-        page.press(key::ESCAPE)?;
         page.find("#play")?.click()?;
         page.wait_until("the leader in the legend", || Ok(shown()?.contains("Leader")))?;
         page.wait_until("a message in the legend", || Ok(shown()?.contains("Heartbeat")))?;
@@ -168,7 +169,9 @@ fn the_legend_explains_only_symbols_on_the_stage() {
         page.press("k")?;
         page.find("#legend")?;
         page.resize(Size::PHONE)?;
-        page.wait_until("the legend on a phone", || page.find("#legend")?.is_shown())
+        page.wait_until("the legend on a phone", || page.find("#legend")?.is_shown())?;
+        page.press(key::ESCAPE)?;
+        page.wait_until("the legend to close", || Ok(page.all("#legend")?.is_empty()))
     });
 }
 
@@ -177,7 +180,7 @@ fn in_the_first_run_a_client_writes_and_a_split_does_not_move_the_stage() {
     in_each_browser(|page| {
         let before = return_and_play(page)?;
         page.find("#offer-split:not([aria-disabled])")?.click()?;
-        page.find(".has-river")?;
+        page.find("#offer-merge")?;
         assert_eq!(page.script::<[f64; 4]>(STAGE)?, before);
         Ok(())
     });

@@ -61,7 +61,7 @@ fn buttons_keys_and_pointer_can_reach_any_moment() {
         page.find("#go")?.choose("Next election")?;
         wait_for_clock(page, "the same election", |now| now == elected)?;
 
-        let line = page.find("#scrubber")?;
+        let line = page.find("#lanes")?;
         line.focus()?;
         let keys =
             [(key::HOME, 0.0, 0.0), (key::END, head, head), (key::PAGE_DOWN, head * 0.85, head * 0.95)];
@@ -82,14 +82,14 @@ fn buttons_keys_and_pointer_can_reach_any_moment() {
         let pressed =
             wait_for_clock(page, "the line to follow a click", |now| now > 100.0 && now < head * 0.6)?;
         page.drag(at(0.3), at(0.4))?;
-        let dragged =
-            wait_for_still_clock(page, "the line to follow the pointer", |now| now > pressed * 1.2)?;
+        let dragged = wait_for_still_clock(page, "the line to follow the pointer", |now| now > pressed)?;
+        let [thumb_x, ..] = page.find("#lanes .thumb")?.place()?;
         assert!(
-            (dragged / pressed - 4.0 / 3.0).abs() < 0.04,
-            "the line is where the pointer is: {pressed}, {dragged}"
+            (thumb_x - at(0.4).0).abs() < 4.0,
+            "the cursor is where the pointer is: {pressed}, {dragged}"
         );
         page.hover_at(at(0.2).0, at(0.2).1)?;
-        page.find("#scrubber .tip")?.text().map(|text| assert!(text.contains("ms"), "{text}"))?;
+        page.find(".run-lanes .tip")?.text().map(|text| assert!(text.contains("ms"), "{text}"))?;
         page.press(key::SPACE)?;
         wait_for_clock(page, "playing to repeat the past and go on", |now| now > head + 50.0)?;
         assert!(page.all(".branches li")?.is_empty(), "playing begins no branch");
@@ -125,10 +125,10 @@ fn a_command_can_be_undone_and_two_branches_compared() {
         page.wait_for_text("With: crash n2")?;
 
         page.by_role("button", "Compare with Original")?.click()?;
-        page.wait_for_text("Identical until")?;
-        let compared = page.find("#comparison")?.text()?;
-        assert!(compared.contains("crash n1") && compared.contains("crash n2"), "{compared}");
-        page.find("#comparison-close")?.click()?;
+        page.find(".lanes-bar.unfolded")?;
+        page.wait_for_text("Before (Original)")?;
+        page.find("#lanes-toggle")?.click()?;
+        page.find(".controls #branches")?;
 
         let is_open = || page.script::<bool>("return document.querySelector('#branches').open;");
         assert!(!is_open()?, "a click elsewhere closes the menu");

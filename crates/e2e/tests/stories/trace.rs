@@ -76,7 +76,7 @@ fn a_log_can_be_played_and_shared_as_a_link() {
         page.find("#speed-menu")?.choose("10 events per second")?;
         page.find("#play")?.click()?;
         page.wait_until("the end of the log", || {
-            let event = page.find("#scrubber")?.attribute("aria-valuenow")?;
+            let event = page.find("#lanes")?.attribute("aria-valuenow")?;
             Ok(page.find("#play")?.text()? == "Play" && event.as_deref() == Some("2"))
         })?;
 

@@ -65,10 +65,7 @@ fn the_quorum_view_calculates_quorums_and_membership_changes() {
         let joint = page.find("[data-scheme=joint]")?.text()?;
         assert!(joint.contains("5 to 7 votes"), "{joint}");
         show(page, "data")?;
-        page.wait_for_text("apple = red")?;
-        show(page, "lineage")?;
-        page.find("[data-life=c1]")?.click()?;
-        page.find("[data-inspecting=c1]").map(drop)
+        page.wait_for_text("apple = red")
     });
 }
 

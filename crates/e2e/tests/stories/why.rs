@@ -1,5 +1,5 @@
 //! Views that explain a run: long logs, the past and future of an item, charts, and membership changes in the
-//! lineage. Also tests speeds and settings.
+//! steps. Also tests speeds and settings.
 
 use recraft_e2e::{Look, Outcome, Page, in_each_browser, in_each_browser_as, key};
 
@@ -201,7 +201,7 @@ fn change_the_speed(page: &Page) -> Outcome {
     page.find("#play")?.click()
 }
 
-/// Adds a node to a cluster. The lineage must show when, and lead to that time.
+/// Adds a node to a cluster. The steps must show it, and the menu must lead to that time.
 fn find_a_membership_change(page: &Page) -> Outcome {
     page.find("#outline-c1")?.focus()?;
     page.press(key::ENTER)?;
@@ -220,8 +220,9 @@ fn find_a_membership_change(page: &Page) -> Outcome {
     page.find("#play")?.click()?;
     page.find("#outline[data-playing=false]")?;
     let now = clock(page)?;
-    show(page, "lineage")?;
-    page.wait_for("a tick in the life of c1", || Ok(page.all(".ticks button")?.pop()))?.click()?;
+    let steps: String = page.script("return document.getElementById('outline-lanes').textContent;")?;
+    assert!(steps.contains("Members"), "{steps}");
+    page.find("#go")?.choose("Previous reconfiguration")?;
     wait_for_clock(page, "the membership change", |there| there < now)?;
     page.find("#head").map(drop)
 }

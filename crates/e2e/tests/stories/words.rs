@@ -264,7 +264,7 @@ fn time_runs_to_the_right_in_right_to_left_languages() {
             assert!(start[0] < play[0], "what moves time is ordered as time is");
             assert!(of(".brand")?[0] > of("#help-button")?[0], "the header begins at the right");
             let thumb: String =
-                page.script("return getComputedStyle(document.querySelector('#scrubber')).direction;")?;
+                page.script("return getComputedStyle(document.querySelector('#lanes')).direction;")?;
             assert_eq!(thumb, "ltr");
             if size == Size::DESKTOP {
                 assert!(of(".side")?[0] < of(".stage")?[0], "the inspector is at the left of the stage");

@@ -21,6 +21,8 @@ pub enum Edit {
     },
     /// Add a command after all others of its time. It can name the clusters and messages that the run has at this time.
     Add(TimedCommand),
+    /// Two edits as one. The first one counts as the edited pin.
+    Both(Box<[Self; 2]>),
 }
 
 /// Why an edit is not possible.

@@ -1,11 +1,13 @@
 //! Tries edits of one branch, without changing it.
 
+use recraft_sim::tracks::Tracks;
 use recraft_sim::world::World;
 
 use super::change::{Edit, EditError, check_time, find, move_in_time, move_to_node};
 use super::pin::{Pin, PinId};
 use super::read::pins_of;
 use super::replay::Replay;
+use crate::forecast::FORECAST_STEPS;
 use crate::{Branch, Moment};
 
 /// How far a preview plays beyond the edited pin, in microseconds.
@@ -16,7 +18,7 @@ pub const PREVIEW_US: u64 = 2_000_000;
 pub struct Editor {
     branch: Branch,
     pins: Vec<Pin>,
-    pub(super) next_id: PinId,
+    next_id: PinId,
     steps_max: u64,
 }
 
@@ -28,6 +30,16 @@ pub struct Preview {
     pub pins: Vec<Pin>,
 }
 
+/// What follows from an edit.
+#[derive(Clone, Debug)]
+pub struct Outlook {
+    /// The world at the time of the edited pin.
+    pub world: World,
+    pub tracks: Tracks,
+    /// All pins. Those after the end of the tracks have not been tried again.
+    pub pins: Vec<Pin>,
+}
+
 /// Like a [`Moment`], but it also counts the pins that are not in the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Position {
@@ -36,11 +48,11 @@ pub(super) struct Position {
 }
 
 impl Editor {
-    pub(super) fn new(branch: Branch, steps_max: u64) -> Result<Self, EditError> {
+    pub(super) fn new(branch: &Branch, steps_max: u64) -> Result<Self, EditError> {
         // A full history can be a little longer than its limit.
         let steps_max = steps_max.max(branch.happenings.1);
-        let (pins, next_id) = pins_of(&branch, steps_max)?;
-        Ok(Self { branch, pins, next_id, steps_max })
+        let (pins, next_id) = pins_of(branch, steps_max)?;
+        Ok(Self { branch: branch.clone(), pins, next_id, steps_max })
     }
 
     /// All pins in order of time, also those that are hollow or off.
@@ -51,10 +63,11 @@ impl Editor {
 
     /// The pin that an edit changes or adds.
     #[must_use]
-    pub const fn edited_pin(&self, edit: &Edit) -> PinId {
+    pub fn edited_pin(&self, edit: &Edit) -> PinId {
         match edit {
             Edit::Move { pin, .. } | Edit::Switch { pin, .. } => *pin,
             Edit::Add(_) => self.next_id,
+            Edit::Both(edits) => self.edited_pin(&edits[0]),
         }
     }
 
@@ -77,36 +90,66 @@ impl Editor {
         self.play(&self.pins_after(edit)?, at_us)
     }
 
+    /// Plays the edited run to its pin, and then towards `until_us` as far as a [forecast](Branch::forecast) would.
+    ///
+    /// # Errors
+    /// Says why the edit is not possible.
+    pub fn outlook(&self, edit: &Edit, until_us: u64) -> Result<Outlook, EditError> {
+        let mut pins = self.pins_after(edit)?;
+        let at_us = find(&mut pins, self.edited_pin(edit))?.at_us;
+        // The tracks of the branch end at its head.
+        let latest_start = self.position_after(at_us.min(self.branch.head.at_us));
+        let start =
+            self.first_difference(&pins).map_or(latest_start, |difference| difference.min(latest_start));
+        let mut replay = self.replay_at(start)?;
+        replay.tracks = Some(self.branch.tracks.until(&replay.world));
+        replay.play_until(&pins, at_us)?;
+        let world = replay.world.clone();
+
+        replay.steps_max = world.statistics().events + FORECAST_STEPS;
+        // If the steps run out, the tracks end earlier.
+        _ = replay.play_until(&pins, until_us);
+        pins[..replay.pins.len()].clone_from_slice(&replay.pins);
+        Ok(Outlook { world, tracks: replay.tracks.unwrap_or_default(), pins })
+    }
+
     fn play(&self, wanted: &[Pin], until_us: u64) -> Result<Preview, EditError> {
         let end = self.position_after(until_us);
         let start = self.first_difference(wanted).map_or(end, |difference| difference.min(end));
         let mut replay = self.replay_at(start)?;
-        for pin in wanted[start.pins_before..].iter().take_while(|pin| pin.at_us <= until_us) {
-            replay.play(pin)?;
-        }
-        replay.run_until(until_us)?;
+        replay.play_until(wanted, until_us)?;
         Ok(Preview { world: replay.world, pins: replay.pins })
     }
 
     /// The list that an edit makes. Only a replay can tell what becomes of its pins.
     pub(super) fn pins_after(&self, edit: &Edit) -> Result<Vec<Pin>, EditError> {
         let mut pins = self.pins.clone();
+        self.apply(edit, &mut pins)?;
+        sort(&mut pins);
+        Ok(pins)
+    }
+
+    fn apply(&self, edit: &Edit, pins: &mut Vec<Pin>) -> Result<(), EditError> {
         match edit {
             Edit::Move { pin, at_us, node } => {
-                move_in_time(&mut pins, *pin, *at_us)?;
+                move_in_time(pins, *pin, *at_us)?;
                 if let Some(node) = node {
-                    move_to_node(&mut pins, *pin, *node)?;
+                    move_to_node(pins, *pin, *node)?;
                 }
             }
-            Edit::Switch { pin, on } => find(&mut pins, *pin)?.is_on = *on,
+            Edit::Switch { pin, on } => find(pins, *pin)?.is_on = *on,
             Edit::Add(timed) => {
                 check_time(timed.at_us)?;
                 let replay = self.replay_at(self.position_after(timed.at_us))?;
-                pins.push(replay.new_pin(self.next_id, timed));
+                let id = PinId(self.next_id.0 + (pins.len() - self.pins.len()) as u32);
+                pins.push(replay.new_pin(id, timed));
+            }
+            Edit::Both(edits) => {
+                self.apply(&edits[0], pins)?;
+                self.apply(&edits[1], pins)?;
             }
         }
-        sort(&mut pins);
-        Ok(pins)
+        Ok(())
     }
 
     /// What becomes of all `wanted` pins. Before `start`, they must have the commands of the editor.
@@ -147,6 +190,6 @@ impl Editor {
     }
 }
 
-pub(super) fn sort(pins: &mut [Pin]) {
+fn sort(pins: &mut [Pin]) {
     pins.sort_unstable_by_key(|pin| (pin.at_us, pin.id));
 }

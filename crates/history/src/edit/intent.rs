@@ -133,17 +133,6 @@ impl Intent {
             _ => None,
         }
     }
-
-    /// The other pins to which it refers.
-    pub(super) fn references_mut(&mut self) -> Vec<&mut PinId> {
-        let mut references: Vec<&mut PinId> =
-            self.makers.iter_mut().flatten().map(|maker| &mut maker.pin).collect();
-        references.extend(&mut self.fault);
-        if let Context::Merge(pin) = &mut self.context {
-            references.push(pin);
-        }
-        references
-    }
 }
 
 fn context_of(command: &Command, world: &World, ledger: &Ledger) -> Option<Context> {

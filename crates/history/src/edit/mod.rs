@@ -38,7 +38,7 @@
 //!
 //! # What it costs
 //!
-//! [`History::editor`] replays to each command from the checkpoint before it. A preview replays from the checkpoint before the
+//! [`History::editor`] replays to each new command from the checkpoint before it. A preview replays from the checkpoint before the
 //! change. [`History::edit`] makes an editor, and replays to the last pin and to the cursor. On an edited branch, so does each
 //! command or undo before the last pin, because it can change what the later pins refer to.
 
@@ -50,16 +50,16 @@ mod pin;
 mod read;
 mod replay;
 mod saved;
-mod take_over;
+mod undo;
 
 pub use change::{Edit, EditError};
-pub use editor::{Editor, PREVIEW_US, Preview};
+pub use editor::{Editor, Outlook, PREVIEW_US, Preview};
 pub(crate) use pin::commands_of;
 pub use pin::{Misfit, Pin, PinId};
 pub(crate) use saved::SavedPins;
-pub(crate) use take_over::take_over;
+pub(crate) use undo::EditLinks;
 
-use crate::History;
+use crate::{Branch, History};
 
 impl History {
     /// The pins of the present branch, ready for previews. Their ids are valid until the branch gets another command.
@@ -67,10 +67,18 @@ impl History {
     /// # Errors
     /// If the run belongs to a task, or if its last command is too far ahead.
     pub fn editor(&self) -> Result<Editor, EditError> {
+        self.editor_of(self.branch())
+    }
+
+    /// The same for any branch.
+    ///
+    /// # Errors
+    /// See [`Self::editor`].
+    pub fn editor_of(&self, branch: &Branch) -> Result<Editor, EditError> {
         if self.cursor.watcher.is_some() {
             return Err(EditError::InTask);
         }
-        Editor::new(self.branch().clone(), self.kept_max)
+        Editor::new(branch, self.kept_max)
     }
 
     /// Starts a branch with the edited run, and opens it at the same time. Returns its pins, which keep their ids. An edit that
@@ -88,10 +96,12 @@ impl History {
         let now = self.moment();
         self.seek(editor.moment_of(start));
         let fork_at = self.moment();
+        let before = Some(self.branch().id);
+        self.branches[self.current].edits.undone = None;
         self.push_branch(None);
-        self.forget_left_out();
         let branch = &mut self.branches[self.current];
         branch.set_pins(&pins);
+        branch.edits = EditLinks { before, commands: branch.commands.len(), undone: None };
         if let Some(fork) = &mut branch.fork {
             let edited = editor.edited_pin(edit);
             let command_in = |pins: &[Pin]| {

@@ -1,10 +1,12 @@
 //! A pin: a command as a thing that you can edit.
 
+use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClusterId, NodeId, TxId};
 use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::event::Event;
+use recraft_sim::setup::NetworkSetup;
 
-use super::intent::Intent;
+use super::intent::{Context, Intent};
 
 /// Identifies a pin across edits. Pins with the same time are carried out in the order of their ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -80,6 +82,27 @@ impl Pin {
     #[must_use]
     pub const fn fault(&self) -> Option<PinId> {
         self.intent.fault
+    }
+
+    /// Whether the pin cuts its node off (`true`) or lets it return (`false`). `None` for other commands.
+    pub const fn cuts_off(&self) -> Option<bool> {
+        if let Context::Isolation { cuts_off, .. } = self.intent.context { Some(cuts_off) } else { None }
+    }
+
+    /// The settings before and after the command, when it was given. The pin means only their difference.
+    pub const fn settings_change(&self) -> Option<(&Settings, &Settings)> {
+        match (&self.intent.context, &self.intent.command) {
+            (Context::Settings(old), Command::SetSettings { settings }) => Some((old, settings)),
+            _ => None,
+        }
+    }
+
+    /// The same for the behaviour of the network.
+    pub const fn network_change(&self) -> Option<(NetworkSetup, NetworkSetup)> {
+        match (&self.intent.context, &self.intent.command) {
+            (Context::Network(old), Command::SetNetwork { network }) => Some((*old, *network)),
+            _ => None,
+        }
     }
 
     #[must_use]

@@ -4,6 +4,7 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::types::ClusterId;
 use recraft_sim::command::{CommandKind, TimedCommand};
 use recraft_sim::event::{Event, What};
+use recraft_sim::tracks::Tracks;
 use recraft_sim::world::World;
 
 use super::change::EditError;
@@ -15,15 +16,17 @@ pub(super) struct Replay {
     pub world: World,
     /// The pins up to the present moment of the world.
     pub pins: Vec<Pin>,
+    /// If there are tracks, they follow the world.
+    pub tracks: Option<Tracks>,
     ledger: Ledger,
     /// How many steps the run may have. A command can be a day ahead, and a run under load never rests.
-    steps_max: u64,
+    pub steps_max: u64,
 }
 
 impl Replay {
     /// `world` has had the `earlier` pins.
     pub(super) fn new(world: World, earlier: &[Pin], steps_max: u64) -> Self {
-        Self { world, pins: earlier.to_vec(), ledger: Ledger::of(earlier), steps_max }
+        Self { world, pins: earlier.to_vec(), tracks: None, ledger: Ledger::of(earlier), steps_max }
     }
 
     pub(super) fn run_until(&mut self, us: u64) -> Result<(), EditError> {
@@ -32,9 +35,17 @@ impl Replay {
                 return Err(EditError::TooLong);
             }
             self.world.step();
+            self.extend_tracks();
         }
         self.world.run_until(us);
+        self.extend_tracks();
         Ok(())
+    }
+
+    fn extend_tracks(&mut self) {
+        if let Some(tracks) = &mut self.tracks {
+            tracks.follow(&self.world);
+        }
     }
 
     /// The pin for a command that is given now.
@@ -55,6 +66,14 @@ impl Replay {
         Ok(())
     }
 
+    /// Plays to a time, with those of `all` pins that it has not had yet.
+    pub(super) fn play_until(&mut self, all: &[Pin], until_us: u64) -> Result<(), EditError> {
+        for pin in all[self.pins.len()..].iter().take_while(|pin| pin.at_us <= until_us) {
+            self.play(pin)?;
+        }
+        self.run_until(until_us)
+    }
+
     /// Notes a pin that is not in the run, with the reason.
     pub(super) fn leave_out(&mut self, mut pin: Pin) {
         self.try_on_copy(&mut pin);
@@ -66,6 +85,7 @@ impl Replay {
         let first_cluster = self.world.next_cluster();
         let txid = self.world.next_transaction();
         pin.misfit = give(&pin, &mut self.world).err();
+        self.extend_tracks();
         pin.is_in_run = true;
         pin.made = Made {
             clusters: (first_cluster.0..self.world.next_cluster().0).map(ClusterId).collect(),

@@ -3,7 +3,6 @@
 use recraft_history::{BRANCHES_MAX, History, Kinds, Moment, NotDone, StopReason};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
-use recraft_sim::event::What;
 use recraft_sim::presets::Preset;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
@@ -208,29 +207,6 @@ fn redo_brings_commands_back_one_by_one_until_you_do_something_else() {
     assert_eq!((history.redo(), history.redone()), (Ok(false), None));
     let fork = history.branch().fork().cloned().unwrap();
     assert_eq!((fork.with, fork.without), (Some(crash(4)), Some(crash(3))));
-}
-
-#[test]
-fn a_comparison_shows_the_first_difference_and_both_ends() {
-    let mut history = history_with_a_crash();
-    let first = history.branch().id();
-    history.seek_us(1_900_000);
-    assert_eq!(history.leave_out(), Ok(true));
-    let other = history.branch().id();
-    history.play_to(6_000_000);
-    let comparison = history.compare(first, other).unwrap();
-    assert_eq!(comparison.same_until, Moment { at_us: 2_000_000, given: 0 });
-    assert_eq!(comparison.commands[0].as_ref().map(|timed| &timed.command), Some(&crash(2)));
-    assert_eq!(comparison.commands[1], None);
-    let [a, b] = comparison.events;
-    assert!(matches!(a.map(|event| event.what), Some(What::Crashed { node: NodeId(2) })));
-    assert_eq!(b, None, "nothing happens in a quiet cluster");
-    assert_eq!(comparison.ends[0].now_us(), 3_000_000);
-    let world = Preset::Five.run(1).play(6_000_000);
-    let clusters = comparison.ends[1].clusters();
-    assert_eq!(clusters[0].leader, world.clusters()[0].leader);
-    assert_eq!(clusters[0].commit, world.clusters()[0].commit);
-    assert_eq!(history.compare(first, first).unwrap().events, [None, None]);
 }
 
 #[test]

@@ -156,57 +156,6 @@ fn a_split_without_a_leader_turns_hollow_and_takes_no_numbers() {
 }
 
 #[test]
-fn commands_that_are_kept_after_undo_keep_their_clusters() {
-    let mut history = history_of(&[split(1), split(2), merge(3, 4), merge(5, 6)]);
-    history.seek_us(SECOND);
-    history.undo().unwrap();
-    let kept = history.keep_left_out().unwrap();
-    assert_eq!(
-        kept.misfits,
-        [(TimedCommand { at_us: 3 * SECOND, command: merge(3, 4) }, Misfit::NoSuchCluster(ClusterId(3)))]
-    );
-    assert_eq!(commands(&history), [split(2), merge(3, 4)]);
-}
-
-#[test]
-fn a_split_that_is_given_again_takes_over_the_later_commands() {
-    let mut history = history_of(&[split(1), merge(3, 4)]);
-    history.seek_us(SECOND);
-    history.undo().unwrap();
-    history.act(split(2)).unwrap();
-    history.act(split(1)).unwrap();
-    history.keep_left_out().unwrap();
-    assert_eq!(commands(&history), [split(2), split(1), merge(5, 6)]);
-}
-
-#[test]
-fn later_pins_find_a_command_again_that_was_left_out_and_kept() {
-    for given in
-        [vec![split(1), split(2), merge(5, 6)], vec![split(1), merge(3, 4)], vec![crash(1), restart(1)]]
-    {
-        let mut history = history_of(&given);
-        history.seek_us(1_500_000);
-        history.edit(&moved(0, 1_001_000, None)).unwrap();
-        history.seek_us(500_000);
-        history.act(Command::Heal).unwrap();
-        assert_eq!(history.keep_left_out().unwrap().count, 1);
-        assert_eq!(commands(&history)[1..], given);
-    }
-}
-
-#[test]
-fn a_kept_command_does_not_follow_another_merge_with_the_same_numbers() {
-    let remove =
-        |cluster| Command::ChangeMembers { cluster: ClusterId(cluster), add: [].into(), remove: [3].into() };
-    let mut history = history_of(&[Command::Heal, Command::Heal, split(1), merge(3, 4), remove(5)]);
-    history.seek_us(SECOND);
-    give(&mut history, split(2));
-    history.act(merge(3, 4)).unwrap();
-    history.keep_left_out().unwrap();
-    assert!(commands(&history).ends_with(&[split(1), merge(6, 7), remove(8)]));
-}
-
-#[test]
 fn a_hollow_pin_survives_a_command_in_its_past() {
     let mut history = history_of(&[split(1), merge(3, 4)]);
     switch(&mut history, 0, false);
@@ -217,11 +166,12 @@ fn a_hollow_pin_survives_a_command_in_its_past() {
 }
 
 #[test]
-fn undo_does_not_bring_in_a_hollow_pin() {
+fn leaving_a_command_out_does_not_bring_in_a_hollow_pin() {
     for at_us in [SECOND, 2 * SECOND] {
         let mut history = history_of(&[crash(1), crash(2)]);
         history.edit(&moved(1, at_us, Some(1))).unwrap();
-        history.undo().unwrap();
+        history.seek(history.undo_to().unwrap());
+        history.leave_out().unwrap();
         assert_eq!(commands(&history), []);
         assert!(!history.editor().unwrap().pins()[0].is_on);
     }
@@ -306,7 +256,6 @@ fn a_drag_starts_one_branch_and_leaves_the_cursor_and_the_old_branch_alone() {
     history.edit(&moved(0, END_US, Some(2))).unwrap();
     assert_eq!(history.branches().count(), 2);
     assert_eq!(history.moment().at_us, 500_000);
-    assert_eq!(history.left_out().count(), 0);
     let fork = history.branch().fork().unwrap();
     assert_eq!((&fork.with, &fork.without), (&Some(crash(2)), &Some(crash(1))));
     history.switch(parent);

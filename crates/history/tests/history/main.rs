@@ -8,6 +8,7 @@ mod measurement;
 mod saved;
 mod search;
 mod seek;
+mod tracks;
 
 use recraft_history::{History, Moment};
 use recraft_search::explore::{explore, seed_of};

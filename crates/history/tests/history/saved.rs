@@ -1,5 +1,6 @@
 //! A restored history has the same branches, and behaves the same from then on.
 
+use recraft_history::edit::{Edit, PinId};
 use recraft_history::{BranchId, History, Moment, Restoring, SavedHistory};
 use recraft_protocol::types::NodeId;
 use recraft_sim::code;
@@ -22,7 +23,7 @@ fn act(history: &mut History, rng: &mut Rng) {
         9 => _ = history.redo(),
         10 => _ = history.switch(id),
         11 => history.rename(id, "año <b>1</b>"),
-        12 => _ = history.keep_left_out(),
+        12 => _ = history.edit(&Edit::Switch { pin: PinId(0), on: false }),
         _ => _ = history.remove(id),
     }
 }
@@ -44,7 +45,7 @@ fn a_restored_history_is_the_same_after_any_actions() {
         assert_eq!(again.save(), history.save(), "seed {seed}");
         assert_eq!(again.world().full_hash(), history.world().full_hash(), "seed {seed}");
         assert_eq!((again.redone(), again.last_command()), (history.redone(), history.last_command()));
-        assert!(again.left_out().eq(history.left_out()));
+        assert_eq!(again.undoes_edit(), history.undoes_edit());
         assert!(again.kept() <= history.kept(), "the branches share their past");
         for branch in history.branches() {
             let same = again.get(branch.id()).expect("it is there");
@@ -88,7 +89,7 @@ fn a_changed_code_is_refused_or_gives_a_history_that_works() {
             continue;
         };
         let mut again = Restoring::new(saved, None).finish();
-        let _ = (again.keep_left_out(), again.redo(), again.undo());
+        let _ = (again.redo(), again.undo());
         assert_same(&again, &again.run());
     }
     assert!(refused > 50, "{refused}");

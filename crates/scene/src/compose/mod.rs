@@ -36,6 +36,7 @@ mod pointers;
 mod quorum;
 mod refusal;
 mod regions;
+mod selection;
 mod space;
 mod titles;
 mod traces;
@@ -164,6 +165,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     let lines = all_lines(subject, motion, division.as_ref(), &links, arrows, &scene);
     scene.marks.splice(after_hulls..after_hulls, islands.into_iter().chain(lines));
     motion.show_changes(subject.now_us, view, dt_s, &mut scene);
+    selection::mark(subject, view, &mut scene);
     traces::traces(subject, view, motion, &mut scene);
     scene
 }

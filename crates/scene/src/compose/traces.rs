@@ -7,7 +7,7 @@ use recraft_words::t;
 use crate::cutting::Landing;
 use crate::geometry::{Point, pt};
 use crate::hand::{Pull, pulled};
-use crate::hit::{cluster_at, hit};
+use crate::hit::{cluster_at, hit, snipped};
 use crate::motion::Motion;
 use crate::palette::Ink;
 use crate::scene::{Mark, Scene, Trace, Words};
@@ -20,8 +20,15 @@ pub(super) fn traces(subject: &Subject, view: &View, motion: &Motion, scene: &mu
         Grip::Free | Grip::Camera | Grip::Border(..) => return,
         Grip::Title(cluster, at) => (merge(cluster, at, scene), at),
         Grip::Node(node, at) => (node_text(subject, motion, node, at, scene), at),
+        Grip::Line(from, to)
+            if view.has_headline
+                && let Some(ends) = snipped(scene, from, to) =>
+        {
+            scene.marks.push(Mark::Trace(Trace::Line { whole: (from, to), drawn: (from, to) }));
+            (both_ways(subject, ends), to)
+        }
         Grip::Line(from, to) => (line(subject, motion, from, to, scene), to),
-        Grip::Link(from, to) => (link(subject, motion, from, to, scene), to),
+        Grip::Link(from, to) => (link(subject, view, motion, from, to, scene), to),
         Grip::Flight(flight, at) => {
             let message = subject.messages.iter().find(|message| message.id == flight);
             let way_us = message.and_then(|message| message.way_us).unwrap_or(0);
@@ -93,11 +100,19 @@ fn line(subject: &Subject, motion: &Motion, from: Point, to: Point, scene: &mut 
     }
 }
 
-fn link(subject: &Subject, motion: &Motion, from: NodeId, to: Point, scene: &mut Scene) -> String {
+fn link(
+    subject: &Subject,
+    view: &View,
+    motion: &Motion,
+    from: NodeId,
+    to: Point,
+    scene: &mut Scene,
+) -> String {
     let Some((start, radius)) = motion.at(from) else { return String::new() };
     let start = start.plus(to.minus(start).direction().times(1.3 * radius));
     scene.marks.push(Mark::Trace(Trace::Link { from: start, to }));
     match hit(scene, to.x, to.y) {
+        Some(Target::Node(node)) if node != from && view.has_headline => both_ways(subject, (from, node)),
         Some(Target::Node(node)) if node != from => {
             let cut = subject.cut_links.contains(&(from, node));
             if cut {
@@ -108,6 +123,12 @@ fn link(subject: &Subject, motion: &Motion, from: NodeId, to: Point, scene: &mut
         }
         _ => t!("to which node?").to_owned(),
     }
+}
+
+fn both_ways(subject: &Subject, (one, other): (NodeId, NodeId)) -> String {
+    let is_cut = subject.cut_links.contains(&(one, other)) && subject.cut_links.contains(&(other, one));
+    let [one, other] = [one, other].map(|node| subject.names.of(node));
+    if is_cut { t!("restore {one} ↔ {other}", one, other) } else { t!("cut {one} ↔ {other}", one, other) }
 }
 
 fn flight_text(pull: Pull, way_us: u64) -> String {

@@ -270,9 +270,8 @@ fn crown(crown: &Crown, brush: &mut dyn Brush) {
     let ink = if crown.is_refused { Ink::Alarm } else { Ink::Text };
     brush.plate(crown.frame, 0.5 * half, Ink::OnSolid, 1.0);
     brush.stroke(if crown.is_chosen { Stroke::new(ink, 2.5) } else { Stroke::new(Ink::Down, 1.0) });
-    let corners = [(-0.9, 0.6), (-1.1, -0.5), (-0.5, 0.0), (0.0, -0.8), (0.5, 0.0), (1.1, -0.5), (0.9, 0.6)];
     brush.begin();
-    brush.polygon(&corners.map(|(x, y)| middle.plus(pt(x, y).times(half))));
+    brush.crown(middle, half);
     if crown.is_chosen {
         brush.fill(ink, 1.0);
     }

@@ -206,6 +206,12 @@ impl dyn Brush + '_ {
         self.close();
     }
 
+    pub(crate) fn crown(&mut self, middle: Point, half: f32) {
+        let corners =
+            [(-0.9, 0.6), (-1.1, -0.5), (-0.5, 0.0), (0.0, -0.8), (0.5, 0.0), (1.1, -0.5), (0.9, 0.6)];
+        self.polygon(&corners.map(|(x, y)| middle.plus(pt(x, y).times(half))));
+    }
+
     pub(crate) fn cross(&mut self, centre: Point, arm: f32) {
         self.line(centre.plus(pt(-arm, -arm)), centre.plus(pt(arm, arm)));
         self.line(centre.plus(pt(arm, -arm)), centre.plus(pt(-arm, arm)));

@@ -91,7 +91,7 @@ impl Light {
             }
             Some(Target::Client(client)) => self.clients.push(client),
             Some(Target::Flight(message)) => self.messages.push(message),
-            Some(Target::Entry(..) | Target::Event(_)) | None => {}
+            Some(Target::Entry(..) | Target::Event(_) | Target::Link(..)) | None => {}
         }
     }
 

@@ -8,7 +8,7 @@ use recraft_scene::camera::Camera;
 use recraft_scene::compose::frame_with;
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::hand::{Gesture, Hand, Phase, Pointer, Pull, pulled};
-use recraft_scene::hit::{hit, touch};
+use recraft_scene::hit::{hit, link_at, log_cell_at, snipped, touch};
 use recraft_scene::motion::Motion;
 use recraft_scene::proposal::Proposal;
 use recraft_scene::scene::{Mark, Scene, Trace};
@@ -359,4 +359,27 @@ fn a_title_that_is_dropped_on_another_cluster_merges_them() {
     assert!(stage.picture().words().any(|words| words.text == text));
     let nowhere = drag(&mut Hand::default(), &scene, (from, from.plus(pt(20.0, 0.0))), false);
     assert_eq!(nowhere[3], Some(Gesture::Seen));
+}
+
+#[test]
+fn a_short_stroke_across_a_link_means_only_this_link() {
+    let mut stage = Stage::with_leader(5);
+    stage.until(|world| world.now_us() > 1_000_000);
+    let scene = stage.picture();
+    let links: Vec<_> = scene
+        .marks
+        .iter()
+        .filter_map(|mark| if let Mark::Link(link) = mark { Some(link) } else { None })
+        .collect();
+    assert_eq!(links.len(), 4);
+    for link in links {
+        let on_link = link.path.at(0.3);
+        let across = link.path.heading(0.3).direction().left().times(scene.unit);
+        let stroke =
+            |from, to| snipped(&scene, on_link.plus(across.times(from)), on_link.plus(across.times(to)));
+        assert_eq!([link_at(&scene, on_link), stroke(-0.3, 0.3)], [Some(link.ends); 2]);
+        assert_eq!([stroke(0.1, 0.3), stroke(-3.0, 3.0)], [None; 2]);
+    }
+    let strip = scene.strips().next().expect("a log");
+    assert_eq!(log_cell_at(&scene, pt(strip.cells[0].x + 5.0, strip.y + 5.0)), Some((strip.node, 1)));
 }

@@ -153,7 +153,7 @@ fn edits_mix_with_commands_undo_and_time_travel() {
                 2 => _ = history.act(pin.command.clone()),
                 3 => _ = history.undo().unwrap(),
                 4 => _ = history.redo().unwrap(),
-                5 => _ = history.keep_left_out().unwrap(),
+                5 => _ = history.amend(&random_edit(&editor, rng)[0]).unwrap(),
                 _ => {
                     let before = history.run();
                     let [edit, reverse] = random_edit(&editor, rng);

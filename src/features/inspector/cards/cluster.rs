@@ -2,7 +2,7 @@
 
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::Configuration;
-use recraft_protocol::settings::MembershipScheme;
+use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClusterId, Epoch, NodeId, NodeSet};
 use recraft_sim::view::ClusterView;
 
@@ -26,8 +26,8 @@ pub struct ClusterCard {
     pub data: Option<(NodeId, Stored)>,
     /// Its learners. `None` if the learners extension is off.
     pub learners: Option<NodeSet>,
-    /// How it changes its members.
-    pub scheme: MembershipScheme,
+    /// They say how it changes its members.
+    pub settings: Settings,
     pub waits: Vec<String>,
     pub acts: Vec<Act>,
     pub parents: Vec<ClusterId>,
@@ -73,7 +73,7 @@ impl ClusterCard {
             children,
             ended,
             learners: world.settings().extensions.learners.then(|| config.learners.clone()),
-            scheme: world.settings().extensions.membership,
+            settings: *world.settings(),
             spares: world.can_join(record.cluster).without(&config.members),
             next_node: session.next_node(),
             asking: Asking::of(session, &config.ranges, None),

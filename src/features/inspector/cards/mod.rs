@@ -30,7 +30,7 @@ pub use node::{NodeCard, Peer};
 /// The selected item with its card.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Inspected {
-    /// Nothing is selected: the card says what to try next.
+    /// Nothing is selected: the card is about the whole run.
     Nothing(Rc<StartCard>),
     Node(Rc<NodeCard>),
     Cluster(Rc<ClusterCard>),
@@ -38,6 +38,7 @@ pub enum Inspected {
     Client(Rc<ClientCard>),
     Entry(Rc<EntryCard>),
     Event(Rc<EventCard>),
+    Link(Selection, Vec<Act>),
 }
 
 impl Inspected {
@@ -56,6 +57,7 @@ impl Inspected {
             Selection::Flight(_) => Self::Message(Rc::new(MessageCard::new(session.kept()?, session))),
             Selection::Entry(cluster, id) => Self::Entry(Rc::new(EntryCard::new(cluster, id, session)?)),
             Selection::Event(seq) => Self::Event(Rc::new(EventCard::new(event_of(world, seq)?, session))),
+            link @ Selection::Link(..) => Self::Link(link, session.acts(Some(link))),
             Selection::Client(client) => {
                 Self::Client(Rc::new(ClientCard::new(world.client(client)?, session)))
             }

@@ -27,8 +27,15 @@ pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Ht
         .key("event")
         .attr("data-event", event.seq.to_string())
         .child(heading(sentence.kind.title(), &role, None, on))
-        .child(walk(card.along.as_deref(), on))
+        .child(
+            button("button")
+                .id("go-there")
+                .title(t!("Show everything as it was at this moment"))
+                .on_click(act(on, Action::Travel(Travel::ToEvent(event.seq))))
+                .child(t!("Go to this moment")),
+        )
         .child(p("say").child(&sentence.text))
+        .child(walk(card.along.as_deref(), on))
         .child(
             el("dl")
                 .class("facts")
@@ -41,13 +48,6 @@ pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Ht
                 }))
                 .child(cluster.map(|cluster| fact(t!("Cluster"), cluster_link(on, cluster))))
                 .child(card.cause.as_ref().map(|cause| fact(t!("Caused by"), message(cause)))),
-        )
-        .child(
-            button("button")
-                .id("go-there")
-                .title(t!("Show everything as it was at this moment"))
-                .on_click(act(on, Action::Travel(Travel::ToEvent(event.seq))))
-                .child(t!("Go to this moment")),
         )
         .child(rule_behind(event).map(|_| {
             button("button")

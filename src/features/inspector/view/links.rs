@@ -1,16 +1,15 @@
 //! The links of a node, separately for each direction.
 
 use recraft_protocol::types::NodeId;
-use recraft_sim::command::Command;
 use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;
 use crate::msg::Msg;
-use crate::session::Action;
-use crate::ui::element::{button, div, el};
-use crate::ui::press::unless;
+use crate::session::acts::{Act, link};
+use crate::ui::element::{div, el};
+use crate::ui::press::act_button;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -37,20 +36,8 @@ pub fn Links(props: &Props) -> Html {
         move |event: Event| chosen.set(value_of(&event).parse().ok().map(NodeId))
     };
     let way = |id: &'static str, from: NodeId, to: NodeId, cut: bool| {
-        let command = if cut { Command::MendLink { from, to } } else { Command::CutLink { from, to } };
-        let (title, word) = if cut {
-            (
-                t!("Restore the link from {from} to {to}", from = names.of(from), to = names.of(to)),
-                t!("Restore {from} → {to}", from = names.of(from), to = names.of(to)),
-            )
-        } else {
-            (
-                t!("Cut the link from {from} to {to}", from = names.of(from), to = names.of(to)),
-                t!("Cut {from} → {to}", from = names.of(from), to = names.of(to)),
-            )
-        };
         let why_not = if cut { None } else { props.no_cut.as_deref() };
-        unless(button("button").id(id).title(title).child(word), why_not, Action::Do(command), on)
+        act_button(&Act { id, ..link::toggle(from, to, cut, names).unless(why_not) }, on)
     };
     div("links")
         .child(el("select").class("select").id("link").label(t!("Link to")).on_change(onchange).children(

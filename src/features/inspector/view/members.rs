@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeSet;
 use recraft_sim::command::Command;
 use recraft_telling::words::refusals::refusal;
@@ -9,13 +10,16 @@ use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::browser::{show_choice, value_of};
 use crate::features::inspector::cards::ClusterCard;
 use crate::features::inspector::members::MembersDraft;
 use crate::msg::Msg;
 use crate::session::Action;
 use crate::session::draft::{only_copy, toggle};
+use crate::session::extensions::membership_schemes;
 use crate::ui::checkbox::checkbox;
-use crate::ui::element::{button, div, el, p, section, span};
+use crate::ui::element::{Element, button, div, el, p, section, span};
+use crate::ui::press::send;
 
 use super::parts::{edit, finish};
 
@@ -54,7 +58,7 @@ pub fn MembersEditor(props: &Props) -> Html {
         };
     let members = card.config.members.union(&current.add).without(&current.remove);
     let warning = (!current.is_empty()).then(|| only_copy(&members, &card.config.ranges, names)).flatten();
-    let is_possible = current.plan(&card.config, card.scheme).is_ok();
+    let is_possible = current.plan(&card.config, card.settings.extensions.membership).is_ok();
     section("editor")
         .id("members-editor")
         .label(t!("Change the members of {cluster}", cluster = card.id))
@@ -66,10 +70,13 @@ pub fn MembersEditor(props: &Props) -> Html {
         )))
         .child(
             el("fieldset").child(el("legend").class("label").child(t!("Add"))).child(
-                choices("join", &card.spares, &current.add, |draft| &mut draft.add)
-                    .child(button("button").id("add-spare").on_click(new_node).child(t!("New node"))),
+                // The button comes first, so that a new checkbox does not push it away.
+                div("row")
+                    .child(button("button").id("add-spare").on_click(new_node).child(t!("New node")))
+                    .child(choices("join", &card.spares, &current.add, |draft| &mut draft.add)),
             ),
         )
+        .child(method(card.settings, &props.on))
         .child(steps(&current, card, names))
         .child(warning.map(|text| p("note warn").role("status").child(text)))
         .child(div("row").child(finish(
@@ -81,13 +88,39 @@ pub fn MembersEditor(props: &Props) -> Html {
         .into()
 }
 
+/// The method is a setting of the whole run, so choosing one gives a command.
+fn method(settings: Settings, on: &Callback<Msg>) -> Element {
+    let choose = send(on, move |event: Event| {
+        let mut settings = settings;
+        let chosen = membership_schemes().get(value_of(&event).parse::<usize>().ok()?)?.1;
+        // A task can refuse the command. Only the run decides what the menu shows.
+        show_choice(
+            &event,
+            membership_schemes().iter().position(|(_, scheme)| *scheme == settings.extensions.membership)?,
+        );
+        settings.extensions.membership = chosen;
+        Some(Msg::Act(Action::Do(Command::SetSettings { settings })))
+    });
+    let options = membership_schemes().into_iter().enumerate().map(|(index, (name, scheme))| {
+        el("option")
+            .value(index.to_string())
+            .attr("selected", scheme == settings.extensions.membership)
+            .child(name)
+    });
+    let menu = el("select").class("select").id("members-method").key(settings.extensions.membership as usize);
+    el("label")
+        .class("field")
+        .child(el("span").child(t!("Method")))
+        .child(menu.on_change(choose).children(options))
+}
+
 fn steps(draft: &MembersDraft, card: &ClusterCard, names: &NodeNames) -> Html {
     if draft.is_empty() {
         return p("dim small")
             .child(t!("You can add any number of nodes at once, but you can only remove fewer than a quorum at once."))
             .into();
     }
-    match draft.plan(&card.config, card.scheme) {
+    match draft.plan(&card.config, card.settings.extensions.membership) {
         Err(reason) => p("note bad").role("status").child(refusal(&reason, names)).into(),
         Ok(steps) => el("ol")
             .class("outcome")

@@ -14,19 +14,16 @@ pub mod parts;
 mod split;
 mod start;
 
-use std::rc::Rc;
-
 use recraft_scene::palette::Theme;
 use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::msg::Msg;
 use crate::session::Editor;
-use crate::session::acts::Act;
 use crate::session::draft::Planned;
-use crate::ui::element::{div, el};
+use crate::ui::element::div;
+use crate::ui::words::target;
 
 use super::cards::Inspected;
 
@@ -35,15 +32,15 @@ use cluster::cluster_card;
 use event::{entry_card, event_card};
 use message::message_card;
 use node::node_card;
-use start::{start_card, suggestion_list};
+use start::start_card;
 
 #[derive(PartialEq)]
 pub struct Props {
     pub inspected: Inspected,
     /// Whether closing it hides the panel.
     pub closes: bool,
-    /// What to try next. These suggestions are always available.
-    pub suggestions: Rc<Vec<Act>>,
+    /// Whether another run of the user has been kept.
+    pub has_own_run: bool,
     pub editor: Option<Editor>,
     /// The split or merge that the user is planning.
     pub planned: Option<Planned>,
@@ -53,22 +50,7 @@ pub struct Props {
 }
 
 pub fn inspector(props: &Props) -> Html {
-    let selected = !matches!(props.inspected, Inspected::Nothing(_));
-    div("inspector")
-        .child(card(props))
-        // A user who is working in an editor gets no other suggestions.
-        .child((selected && props.editor.is_none() && !props.suggestions.is_empty()).then(|| {
-            el("details")
-                .class("trying")
-                .id("trying")
-                // The content may be below the visible part.
-                .on_toggle(|_| {
-                    browser::show("trying");
-                })
-                .child(el("summary").id("try-this").child(t!("Try this")))
-                .child(suggestion_list(&props.suggestions, &props.on))
-        }))
-        .into()
+    div("inspector").child(card(props)).into()
 }
 
 /// The card of the selected item. Each kind has its own key, so that text from one form does not appear in
@@ -78,7 +60,7 @@ fn card(props: &Props) -> Html {
     let on = &props.on;
     let theme = props.theme;
     match &props.inspected {
-        Inspected::Nothing(card) => start_card(card, &props.suggestions, props.closes, on, names),
+        Inspected::Nothing(card) => start_card(card, props),
         Inspected::Node(card) => node_card(card, theme, on, names),
         Inspected::Cluster(card) => {
             cluster_card(card, props.editor, props.planned.as_ref(), theme, on, names)
@@ -86,6 +68,11 @@ fn card(props: &Props) -> Html {
         Inspected::Client(card) => client_card(card, on, names),
         Inspected::Event(card) => event_card(card, on, names),
         Inspected::Entry(card) => entry_card(card, on, names),
+        Inspected::Link(link, acts) => div("card")
+            .key("link")
+            .child(parts::heading(&target(link, names), t!(in "between nodes": "link"), None, on))
+            .child(parts::actions(acts.iter(), on))
+            .into(),
         Inspected::Message(card) => message_card(card, on, names),
     }
 }

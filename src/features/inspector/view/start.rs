@@ -1,67 +1,66 @@
-//! The inspector when nothing is selected: what to try next, and the settings of the network and the load.
+//! The inspector when nothing is selected: more things to try, and the settings of the network and the load.
 
-use recraft_words::{NodeNames, t};
+use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::inspector::cards::StartCard;
 use crate::msg::{Dialog, Msg};
-use crate::session::acts::{Act, LOAD_CLIENTS};
+use crate::session::Action;
+use crate::session::acts::LOAD_CLIENTS;
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{button, component, div, el};
 use crate::ui::icon::Icon;
-use crate::ui::press::{acting, icon_button, press, send};
+use crate::ui::press::{icon_button, press, send};
 
 use super::key_form::key_form;
 use super::network::{Partition, PartitionProps, network};
 use super::parts::{actions, titled};
 
-/// `closes` says whether closing it hides the panel.
-pub fn start_card(
-    card: &StartCard,
-    suggestions: &[Act],
-    closes: bool,
-    on: &Callback<Msg>,
-    names: &NodeNames,
-) -> Html {
+pub fn start_card(card: &StartCard, props: &super::Props) -> Html {
+    let super::Props { closes, has_own_run, on, names, .. } = props;
+    let way_back = || {
+        button("button")
+            .id("own-run")
+            .on_click(press(on, Msg::Act(Action::OpenOwnRun)))
+            .child(t!("Back to your run"))
+    };
     let open = |id: &'static str, title: &'static str, dialog: Dialog, name: &'static str| {
         button("button").id(id).title(title).on_click(press(on, Msg::Open(Some(dialog)))).child(name)
     };
     div("card start")
         .key("start")
+        .child(has_own_run.then(way_back))
         .child(
             el("section")
-                .child(el("header").child(el("h2").child(t!("Try this"))).child(closes.then(|| {
+                .child(el("header").child(el("h2").child(t!("More to try"))).child(closes.then(|| {
                     icon_button(Icon::Close, t!("Close"), t!("Close (Esc)"))
                         .id("more-close")
                         .on_click(press(on, Msg::More(false)))
                 })))
-                .child(suggestion_list(suggestions, on)),
-        )
-        .child(
-            titled(t!("More to try")).child(
-                div("actions")
-                    .child(open(
-                        "library",
-                        t!("Elections, figures from the papers, splits, merges, deliberate mistakes"),
-                        Dialog::Library,
-                        t!("Scenarios…"),
-                    ))
-                    .child(open(
-                        "protocol",
-                        t!("Timing and Raft extensions"),
-                        Dialog::Protocol,
-                        t!("Protocol…"),
-                    ))
-                    .child(
-                        open(
-                            "mistakes",
-                            t!("See how Raft fails if one rule is missing"),
-                            Dialog::Mistakes,
-                            t!("Break a rule…"),
-                        )
-                        .class("wide"),
-                    ),
-            ),
+                .child(
+                    div("actions")
+                        .child(open(
+                            "library",
+                            t!("Elections, figures from the papers, splits, merges, deliberate mistakes"),
+                            Dialog::Library,
+                            t!("Scenarios…"),
+                        ))
+                        .child(open(
+                            "protocol",
+                            t!("Timing and Raft extensions"),
+                            Dialog::Protocol,
+                            t!("Protocol…"),
+                        ))
+                        .child(
+                            open(
+                                "mistakes",
+                                t!("See how Raft fails if one rule is missing"),
+                                Dialog::Mistakes,
+                                t!("Break a rule…"),
+                            )
+                            .class("wide"),
+                        ),
+                ),
         )
         .child(titled(t!("Read or write a key")).child(key_form(0, &card.asking, on)).child(load(card, on)))
         .child(
@@ -86,18 +85,6 @@ pub fn start_card(
                 })),
         )
         .into()
-}
-
-/// The suggestions as a list of buttons.
-pub fn suggestion_list(suggestions: &[Act], on: &Callback<Msg>) -> Html {
-    let item = |suggestion: &Act| {
-        let made = el("button")
-            .child(el("strong").child(&suggestion.title))
-            .child(el("span").child(&suggestion.about))
-            .child(Icon::Forward.draw());
-        el("li").key(suggestion.title.clone()).child(acting(made, suggestion, on))
-    };
-    el("ul").class("suggestions").children(suggestions.iter().map(item)).into()
 }
 
 fn load(card: &StartCard, on: &Callback<Msg>) -> Html {

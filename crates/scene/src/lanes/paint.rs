@@ -1,0 +1,234 @@
+//! How the lanes look, for every renderer.
+
+use recraft_telling::words::lists::duration;
+
+use super::picture::{TIMES_PX, level};
+use super::{Bar, Drag, Fill, LETTERS, Lane, Picture, PinMark, PinState, Row, Sign};
+use crate::geometry::{Point, Rect, pt};
+use crate::paint::{Brush, Face, Stroke};
+use crate::palette::{Ink, Theme, Tone};
+use crate::scene::Align;
+use crate::svg::drawn;
+use crate::text::{clip, width};
+
+/// How much of the background covers what has not been played yet.
+const PALE: f32 = 0.55;
+const SMALL_LETTERS: f32 = 11.0;
+
+pub fn svg(picture: &Picture, theme: Theme) -> String {
+    drawn((picture.width, picture.height), theme, |brush| paint(picture, brush))
+}
+
+pub fn paint(picture: &Picture, brush: &mut dyn Brush) {
+    for (row, frame) in &picture.rows {
+        paint_row(picture, row, *frame, brush);
+    }
+    if let Some(drag) = &picture.drag {
+        drag_aids(picture, drag, brush);
+    }
+    for (row, frame) in &picture.rows {
+        let is_selected = |mark: &PinMark| picture.selected == Some(mark.id) && !row.is_before;
+        let (front, back): (Vec<_>, Vec<_>) =
+            picture.pins(row, *frame).into_iter().partition(|(mark, _)| is_selected(mark));
+        for (mark, frame) in back.into_iter().chain(front) {
+            pin(mark, frame, is_selected(mark), brush);
+        }
+    }
+    if !picture.is_slim {
+        names(picture, brush);
+        times(picture, brush);
+    }
+}
+
+fn paint_row(picture: &Picture, row: &Row, frame: Rect, brush: &mut dyn Brush) {
+    let line = level(row, frame, row.levels - 1);
+    if !matches!(row.lane, Lane::Node(_) | Lane::Cluster(_)) && row.levels == 1 {
+        across(line, Stroke::new(Ink::Faint, 1.0).alpha(0.7), brush);
+    }
+    for (shown, frame) in picture.bars(row, frame) {
+        bar(shown, frame, brush);
+    }
+    let mut last: Option<(f32, Sign)> = None;
+    for &(at_us, kind) in &row.signs {
+        let x = picture.axis.x(at_us);
+        let is_crowded = last.is_some_and(|(last_x, last_kind)| last_kind == kind && x - last_x < 5.0);
+        if !is_crowded && (frame.x..=frame.right()).contains(&x) {
+            sign(kind, x, if kind == Sign::Violation { frame } else { line }, brush);
+            last = Some((x, kind));
+        }
+    }
+    let future_x = picture.axis.x(row.played_us).max(frame.x);
+    if future_x < frame.right() {
+        brush.blocks(
+            &mut [Rect { x: future_x, w: frame.right() - future_x, ..frame }].into_iter(),
+            Ink::Stage,
+            PALE,
+        );
+    }
+    // The words come after the pale layer, so that they keep their contrast.
+    let pins: Vec<Rect> = picture.pins(row, frame).into_iter().map(|(_, frame)| frame).collect();
+    for (shown, frame) in picture.bars(row, frame) {
+        label(shown, widest_gap(frame, &pins), shown.from_us > row.played_us, brush);
+    }
+}
+
+fn across(frame: Rect, stroke: Stroke, brush: &mut dyn Brush) {
+    brush.begin();
+    brush.line(pt(frame.x, frame.centre().y), pt(frame.right(), frame.centre().y));
+    brush.stroke(stroke);
+}
+
+fn upright(x: f32, frame: Rect, stroke: Stroke, brush: &mut dyn Brush) {
+    brush.begin();
+    brush.line(pt(x, frame.y + 1.0), pt(x, frame.bottom() - 1.0));
+    brush.stroke(stroke);
+}
+
+fn bar(bar: &Bar, frame: Rect, brush: &mut dyn Brush) {
+    let ink = |tone| bar.hue.map_or(Ink::Down, |hue| Ink::cluster(hue, 0, tone));
+    let boxed = Rect::centred(frame.centre(), (frame.w - 2.0).max(1.0), (frame.h - 3.0).max(1.0));
+    let strip = Rect::centred(frame.centre(), frame.w, (frame.h - 4.0).min(18.0));
+    match bar.fill {
+        Fill::Step | Fill::LedStep => {
+            brush.plate(boxed, 5.0, if bar.fill == Fill::Step { Ink::Stage } else { ink(Tone::Tint) }, 1.0);
+            brush.stroke(Stroke::new(ink(Tone::Line), 1.0).alpha(0.55));
+        }
+        Fill::StuckStep | Fill::Request => {
+            brush.plate(if bar.fill == Fill::Request { strip } else { boxed }, 5.0, Ink::Patience, 1.0);
+            brush.stroke(Stroke::new(Ink::PatienceLine, 1.0));
+        }
+        Fill::Member => brush.blocks(&mut [strip].into_iter(), ink(Tone::Solid), 0.22),
+        Fill::Leader => {
+            brush.blocks(&mut [strip].into_iter(), ink(Tone::Solid), 1.0);
+            if strip.w > 18.0 {
+                crown(pt(strip.x + 10.0, strip.centre().y), 0.36 * strip.h, brush);
+            }
+        }
+        Fill::Hint => brush.blocks(&mut [strip].into_iter(), Ink::Stage, 1.0),
+        Fill::Paused => across(frame, Stroke::new(ink(Tone::Line), 2.0).dashed(7.0, 6.0), brush),
+        Fill::Down => across(frame, Stroke::new(Ink::Down, 1.6).dashed(0.5, 5.0), brush),
+    }
+}
+
+fn crown(middle: Point, half: f32, brush: &mut dyn Brush) {
+    brush.begin();
+    brush.crown(middle, half);
+    brush.fill(Ink::OnSolid, 1.0);
+}
+
+fn sign(sign: Sign, x: f32, frame: Rect, brush: &mut dyn Brush) {
+    let middle = pt(x, frame.centre().y);
+    match sign {
+        Sign::Candidacy => {
+            brush.disc(middle, (0.27 * frame.h).min(6.0), Ink::OnSolid, 1.0);
+            brush.stroke(Stroke::new(Ink::Muted, 1.5));
+        }
+        Sign::PreVote => brush.disc(middle, 2.0, Ink::Muted, 1.0),
+        Sign::NewEpoch => upright(x, frame, Stroke::new(Ink::Text, 2.0), brush),
+        Sign::Violation => upright(x, frame, Stroke::new(Ink::Alarm, 3.0), brush),
+    }
+}
+
+/// The widest part of a bar that no pin covers.
+fn widest_gap(bar: Rect, pins: &[Rect]) -> Rect {
+    let mut widest = Rect { w: 0.0, ..bar };
+    let mut x = bar.x;
+    let end = Rect { x: bar.right(), ..bar };
+    for pin in pins.iter().filter(|pin| pin.overlaps(&bar)).chain([&end]) {
+        if pin.x - x > widest.w {
+            widest = Rect { x, w: pin.x - x, ..bar };
+        }
+        x = x.max(pin.right());
+    }
+    widest
+}
+
+fn label(bar: &Bar, room: Rect, is_future: bool, brush: &mut dyn Brush) {
+    let size = if room.h < 18.0 { SMALL_LETTERS } else { LETTERS };
+    let fits = |text: &&String| width(text, size) + 8.0 <= room.w && size + 2.0 <= room.h;
+    let Some(text) = bar.labels.iter().find(fits) else { return };
+    let ink = match bar.fill {
+        Fill::StuckStep | Fill::Request => Ink::PatienceWord,
+        fill if is_future || fill == Fill::Hint => Ink::Muted,
+        _ => Ink::Text,
+    };
+    brush.text(text, room.centre(), Face::middle(ink, size));
+}
+
+/// A tag whose point is at the time of the command.
+fn outline_of_pin(frame: Rect, brush: &mut dyn Brush) {
+    let right = frame.right() - 1.0;
+    brush.begin();
+    brush.move_to(pt(frame.x, frame.centre().y));
+    brush.line_to(pt(frame.x + 7.0, frame.y));
+    brush.line_to(pt(right - 4.0, frame.y));
+    brush.quad_to(pt(right, frame.y), pt(right, frame.y + 4.0));
+    brush.line_to(pt(right, frame.bottom() - 4.0));
+    brush.quad_to(pt(right, frame.bottom()), pt(right - 4.0, frame.bottom()));
+    brush.line_to(pt(frame.x + 7.0, frame.bottom()));
+    brush.close();
+}
+
+fn pin(pin: &PinMark, frame: Rect, is_selected: bool, brush: &mut dyn Brush) {
+    let ink = if is_selected { Ink::You } else { Ink::Text };
+    let middle = frame.centre().plus(pt(2.0, 0.0));
+    outline_of_pin(frame, brush);
+    if pin.state == PinState::On {
+        brush.stroke(Stroke::new(Ink::Stage, 2.0));
+        brush.fill(ink, 1.0);
+        return brush.text(&pin.label, middle, Face::middle(Ink::OnSolid, LETTERS).bold());
+    }
+    brush.fill(Ink::Stage, 1.0);
+    let stroke = Stroke::new(ink, 1.2);
+    brush.stroke(if pin.state == PinState::Off { stroke.dashed(3.0, 3.0) } else { stroke });
+    brush.text(&pin.label, middle, Face::middle(ink, LETTERS));
+    if pin.state == PinState::Off {
+        across(Rect::centred(middle, frame.w - 18.0, 0.0), Stroke::new(ink, 1.0), brush);
+    }
+}
+
+fn drag_aids(picture: &Picture, drag: &Drag, brush: &mut dyn Brush) {
+    let lanes = picture.rows.iter().filter(|(row, _)| !row.is_before && row.lane != Lane::Steps);
+    let Some(frame) = lanes.map(|(_, frame)| *frame).reduce(|all, frame| all.joined(&frame)) else { return };
+    for &at_us in &drag.targets_us {
+        upright(picture.axis.x(at_us), frame, Stroke::new(Ink::Accent, 1.0).dashed(2.0, 4.0), brush);
+    }
+    outline_of_pin(drag.origin, brush);
+    brush.fill(Ink::Stage, PALE);
+    brush.stroke(Stroke::new(Ink::Muted, 1.2).dashed(3.0, 3.0));
+}
+
+fn names(picture: &Picture, brush: &mut dyn Brush) {
+    let right = picture.plot().start;
+    // This covers the pins that have partly left the window.
+    brush.blocks(&mut [Rect::new(0.0, 0.0, right - 1.0, picture.height)].into_iter(), Ink::Stage, 1.0);
+    for (row, frame) in &picture.rows {
+        let ink = if row.is_before { Ink::Muted } else { Ink::Text };
+        let bold = matches!(row.lane, Lane::Node(_) | Lane::Client(_) | Lane::Cluster(_));
+        let face = Face { size: LETTERS, bold, align: Align::Start, ink };
+        brush.text(&clip(&row.name, LETTERS, right - 8.0), pt(4.0, frame.centre().y), face);
+    }
+}
+
+/// The times at which steps begin, as far as they have room. The axis is uneven, so round times would say little.
+fn times(picture: &Picture, brush: &mut dyn Brush) {
+    let Some((_, last)) = picture.rows.last() else { return };
+    let line = Rect { y: last.bottom(), h: TIMES_PX, ..*last };
+    let face = Face { size: SMALL_LETTERS, bold: false, align: Align::Start, ink: Ink::Muted };
+    let end = duration(picture.time_in_view().end);
+    brush.text(&end, pt(line.right() - 2.0, line.centre().y), Face { align: Align::End, ..face });
+
+    let mut starts_us: Vec<u64> = picture.steps().map(|step| step.from_us).collect();
+    starts_us.sort_unstable();
+    let mut free = line.x..line.right() - width(&end, SMALL_LETTERS);
+    for at_us in starts_us {
+        let x = picture.axis.x(at_us);
+        let text = if at_us == 0 { "0".into() } else { duration(at_us) };
+        let right = x + width(&text, SMALL_LETTERS) + 28.0;
+        if x >= free.start && right <= free.end {
+            upright(x, line, Stroke::new(Ink::Faint, 1.0), brush);
+            brush.text(&text, pt(x + 4.0, line.centre().y), face);
+            free.start = right;
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! The cards of a pin, a lane and a step. They can do everything that a drag does, for keyboards and small screens.
+
+use recraft_history::edit::{Edit, EditError, Pin};
+use recraft_protocol::settings::{Extensions, MembershipScheme, Settings};
+use recraft_protocol::types::NodeId;
+use recraft_scene::lanes::{Bar, Lane, NamedPin};
+use recraft_sim::command::{Command, TimedCommand};
+use recraft_telling::words::lists::{duration, sentence};
+use recraft_words::t;
+use yew::prelude::*;
+
+use super::Lanes;
+use crate::browser::value_of;
+use crate::msg::{Dialog, LaneItem, LanesMsg, Msg, Tab};
+use crate::page::Page;
+use crate::session::acts::client;
+use crate::session::branches::protocol_changes;
+use crate::session::pins::words::{edit_error, why_idle};
+use crate::session::{Action, PinAction, Selection, Session};
+use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
+use crate::ui::icon::Icon;
+use crate::ui::press::{act, act_button, acting, icon_button, press, send, unless};
+use crate::ui::words::milliseconds;
+
+pub const CARD: &str = "lane-card";
+
+pub fn card(lanes: &Lanes, page: &Page) -> Option<Element> {
+    Some(match lanes.selected.as_ref()? {
+        LaneItem::Pin(id) => of_pin(page.session.pin(*id)?, page),
+        LaneItem::Step(step) => of_step(step, page),
+        LaneItem::Lane(Lane::Settings) => of_settings(page),
+        LaneItem::Lane(lane) => {
+            let (row, _) = lanes.picture.rows.iter().find(|(row, _)| row.lane == *lane)?;
+            let at = t!("at {at} ms", at = milliseconds(page.session.world().now_us()));
+            frame(&row.name, at, page).child(additions(*lane, page))
+        }
+    })
+}
+
+fn frame(title: &str, detail: String, page: &Page) -> Element {
+    let close = icon_button(Icon::Close, t!("Close"), t!("Close (Esc)"))
+        .id("lane-card-close")
+        .on_click(press(&page.on, Msg::Lanes(LanesMsg::Close)));
+    let heading = el("h2").child(title.to_owned()).child(" ").child(span("dim").child(detail));
+    section("lane-card")
+        .id(CARD)
+        .attr("tabindex", "-1")
+        .label(title.to_owned())
+        .child(el("header").child(heading).child(close))
+}
+
+fn of_pin(NamedPin { pin, label, title }: &NamedPin, page: &Page) -> Element {
+    let on = &page.on;
+    let names = page.session.names();
+    let tied = if pin.can_move() { None } else { Some(edit_error(EditError::TiedToMessage)) };
+    let nudge = |id, name: &'static str, later| {
+        let action = Action::Pin(PinAction::Nudge { pin: pin.id, later });
+        unless(button("button").id(id).child(name), tied.as_deref(), action, on)
+    };
+    let switch = button("button")
+        .id("pin-switch")
+        .on_click(act(on, Action::Pin(PinAction::Edit(Edit::Switch { pin: pin.id, on: !pin.is_on }))))
+        .child(if pin.is_on { t!("Switch off") } else { t!("Switch on") });
+    let has_repair = page.session.lanes_now().pins.iter().any(|other| other.pin.fault() == Some(pin.id));
+    frame(label, t!("at {at} ms", at = milliseconds(pin.at_us)), page)
+        .child(
+            div("row")
+                .child(nudge("pin-earlier", t!(in "pin": "Earlier"), false))
+                .child(nudge("pin-later", t!(in "pin": "Later"), true))
+                .child(switch),
+        )
+        .child(pin.can_move().then(|| {
+            div("row").child(time_field(pin, page)).child(pin.node().map(|node| node_menu(pin, node, page)))
+        }))
+        .child(why_idle(pin, names).map(|why| p("note warn").id("pin-idle").child(why)))
+        .child((label != title).then(|| p("dim small").child(sentence(title, names))))
+        .child(has_repair.then(|| p("dim small").child(t!("Its repair moves with it."))))
+}
+
+fn time_field(pin: &Pin, page: &Page) -> Element {
+    let id = pin.id;
+    let last_ms = page.session.lanes_now().end_us.max(pin.at_us).div_ceil(1_000);
+    let change =
+        page.on.reform(move |event: Event| match value_of(&event).trim().replace(',', ".").parse::<f64>() {
+            Ok(ms) if (0.0..=last_ms as f64).contains(&ms) => Msg::Act(Action::Pin(PinAction::Adjust {
+                pin: id,
+                at_us: (ms * 1_000.0).round() as u64,
+                node: None,
+            })),
+            _ => Msg::Complain(t!("Enter a time from 0 to {last} ms.", last = last_ms)),
+        });
+    // With another key, the field gets the new time. Otherwise it keeps what the user types.
+    let field = el("input").class("input").id("pin-time").key(pin.at_us).attr("inputmode", "decimal");
+    let field = field.first_value((pin.at_us as f64 / 1_000.0).to_string()).on_change(change);
+    el("label").class("field").child(el("span").child(t!("Time (ms)"))).child(field)
+}
+
+fn node_menu(pin: &Pin, own: NodeId, page: &Page) -> Element {
+    let Pin { id, at_us, .. } = *pin;
+    let change = send(&page.on, move |event: Event| {
+        let node = Some(NodeId(value_of(&event).parse().ok()?));
+        Some(Msg::Act(Action::Pin(PinAction::Adjust { pin: id, at_us, node })))
+    });
+    let option = |node: NodeId| {
+        el("option")
+            .value(node.0.to_string())
+            .attr("selected", node == own)
+            .child(page.session.names().of(node))
+    };
+    let menu = el("select").class("select").id("pin-node").key(own.0).on_change(change);
+    el("label")
+        .class("field")
+        .child(el("span").child(t!("Node")))
+        .child(menu.children(page.session.lanes_now().tracks.nodes().map(option)))
+}
+
+/// What the user can add to a lane at the cursor.
+fn additions(lane: Lane, page: &Page) -> Element {
+    let session = &page.session;
+    let on = &page.on;
+    let faults = |node| {
+        let acts = ["crash", "isolate", "pause"].map(|id| session.act_on(Some(Selection::Node(node)), id));
+        div("row").children(acts.iter().flatten().map(|act| act_button(act, on)))
+    };
+    let more = |msg| button("button quiet").id("lane-more").on_click(press(on, msg)).child(t!("More"));
+    let inspect = |item| more(Msg::Act(Action::Select(Some(item))));
+    match lane {
+        Lane::Node(node) if session.world().server(node).is_some() => fragment()
+            .child(el("h3").child(t!("Add a fault")))
+            .child(faults(node).child(inspect(Selection::Node(node)))),
+        Lane::Cluster(cluster) if let Some(view) = session.world().cluster(cluster) => {
+            let Some(leader) = view.leader else {
+                return div("row").child(inspect(Selection::Cluster(cluster)));
+            };
+            let title = t!("Add a fault to the leader, {leader}", leader = session.names().of(leader));
+            fragment()
+                .child(el("h3").child(title))
+                .child(faults(leader).child(inspect(Selection::Cluster(cluster))))
+        }
+        Lane::Node(_) | Lane::Cluster(_) => p("dim").child(t!("It does not exist at this time.")),
+        Lane::Client(_) => {
+            let writes = client::writes(session);
+            let buttons = writes.iter().map(|write| acting(button("button").child(&write.title), write, on));
+            div("row").children(buttons).child(more(Msg::More(true)))
+        }
+        Lane::Network | Lane::Settings | Lane::Steps => div("row")
+            .child(session.act_on(None, "heal").map(|heal| act_button(&heal, on)))
+            .child(more(Msg::More(true))),
+    }
+}
+
+fn of_settings(page: &Page) -> Element {
+    let first = first_settings(&page.session);
+    let now = first.extensions;
+    let variants = [
+        ("with-pre-vote", Extensions { pre_vote: !now.pre_vote, ..now }),
+        ("with-check-quorum", Extensions { check_quorum: !now.check_quorum, ..now }),
+        ("with-joint", Extensions { membership: MembershipScheme::Joint, ..now }),
+        ("with-recraft", Extensions { membership: MembershipScheme::ReCraft, ..now }),
+    ];
+    let offer = |(id, extensions): (&'static str, Extensions)| {
+        let settings = Settings { extensions, ..first };
+        let name = protocol_changes(&first, &settings).pop()?;
+        let edit = Edit::Add(TimedCommand { at_us: 0, command: Command::SetSettings { settings } });
+        Some(button("button").id(id).on_click(act(&page.on, Action::Pin(PinAction::Edit(edit)))).child(name))
+    };
+    let others = button("button quiet")
+        .id("lane-more")
+        .on_click(press(&page.on, Msg::Open(Some(Dialog::Protocol))))
+        .child(t!("Change any setting from the cursor on…"));
+    frame(t!(in "lane": "Settings"), String::new(), page)
+        .child(el("h3").child(t!("Play the same run with")))
+        .child(div("row").children(variants.into_iter().filter_map(offer)).child(others))
+}
+
+/// The settings with which the run begins, after the commands at time 0.
+fn first_settings(session: &Session) -> Settings {
+    let mut first = session.world().setup().settings;
+    for timed in session.history().branch().commands().take_while(|timed| timed.at_us == 0) {
+        if let Command::SetSettings { settings } = timed.command {
+            first = settings;
+        }
+    }
+    first
+}
+
+fn of_step(step: &Bar, page: &Page) -> Element {
+    // The views show what has led to the cursor.
+    let open = |id, tab: Tab| {
+        button("button")
+            .id(id)
+            .on_click(press(&page.on, Msg::Lanes(LanesMsg::View(tab, step.until_us))))
+            .child(tab.name())
+    };
+    let name = step.labels.first().map_or("", String::as_str);
+    frame(name, t!("from {at}", at = duration(step.from_us)), page)
+        .child(el("h3").child(t!("See its messages")))
+        .child(div("row").child(open("step-diagram", Tab::SpaceTime)).child(open("step-events", Tab::Events)))
+}

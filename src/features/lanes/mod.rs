@@ -1,0 +1,284 @@
+//! The lanes: the whole run in one picture, in which the user moves through time and edits the commands.
+//!
+//! | File | Job |
+//! | --- | --- |
+//! | `model` | decides what the picture of [`recraft_scene::lanes`] shows |
+//! | `pointer` | turns clicks and drags into actions of the session |
+//! | `view` | the canvas, and the controls on it for the keyboard and screen readers |
+//! | `bar` | the line above the lanes: a hint, or what differs between Before and Now |
+//! | `cards` | the cards of a pin, a lane and a step |
+//! | `letters` | the letters of a figure from a paper |
+//! | `words` | the picture as text |
+//!
+//! The picture changes with the panels, a few times in a second, and is drawn only if it differs. The style sheet smooths the
+//! movement of the cursor. During a drag, everything follows once in each frame.
+
+mod bar;
+pub mod cards;
+pub mod letters;
+pub mod model;
+mod pointer;
+pub mod view;
+pub mod words;
+
+use recraft_history::BranchId;
+use recraft_scene::geometry::Point;
+use recraft_scene::hand::Pointer;
+use recraft_scene::lanes::{self, Detail, Drag, Picture, Space, Window};
+use recraft_scene::palette::Theme;
+use yew::NodeRef;
+
+use crate::browser;
+use crate::msg::{LaneItem, LanesMsg, Msg};
+use crate::page::Page;
+use crate::page::device::Width;
+use crate::session::{Action, Travel};
+use pointer::Press;
+
+/// The width of a saved picture, and of one that has not been measured yet.
+const USUAL_WIDTH: f32 = 1_200.0;
+/// When the cursor leaves the window, it comes back at this share of the width.
+const CURSOR_SHARE: f32 = 0.3;
+
+#[derive(Default)]
+pub struct Lanes {
+    canvas: NodeRef,
+    surface: Option<browser::Stage>,
+    pub picture: Picture,
+    /// The theme in which the canvas has the picture. `None` if it must be drawn.
+    drawn: Option<Theme>,
+    window: Window,
+    /// The time of the cursor when the user scrolled. The window follows the cursor again as soon as it moves.
+    scrolled_at_us: Option<u64>,
+    /// The item whose card is open.
+    pub selected: Option<LaneItem>,
+    press: Option<Press>,
+    /// The branch and the time at which the mouse has dropped a pin. The axis stays until the mouse leaves, so that the pin stays under it.
+    dropped: Option<(BranchId, u64)>,
+    /// The latest move of a pointer, which the next frame handles.
+    moved: Option<Pointer>,
+    /// The time to which the next frame goes.
+    scrubbed_us: Option<u64>,
+    hover: Option<Point>,
+    /// Whether the lanes would open by themselves, but something would move under the pointer.
+    pub waits_to_open: bool,
+}
+
+impl Lanes {
+    /// Connects to the canvas after a rendering, which can create another one.
+    pub fn connect(&mut self, page: &Page) {
+        if !self.surface.as_ref().is_some_and(|surface| surface.is_on(&self.canvas)) {
+            let on = page.on.clone();
+            self.surface = browser::Stage::new(&self.canvas, move || on.emit(Msg::Resized));
+        }
+    }
+
+    pub fn measure(&mut self) {
+        if let Some(surface) = &mut self.surface {
+            surface.measure();
+        }
+        self.drawn = None;
+    }
+
+    /// Another activity is on the stage.
+    pub fn begin_again(&mut self) {
+        *self = Self { canvas: self.canvas.clone(), surface: self.surface.take(), ..Self::default() };
+    }
+
+    /// Returns whether the panels must be updated.
+    pub fn update(&mut self, msg: LanesMsg, page: &mut Page) -> bool {
+        page.frames.request();
+        match msg {
+            LanesMsg::Point(phase, pointer) => return self.point(phase, pointer, page),
+            LanesMsg::Scrub(us) => {
+                self.scrubbed_us = Some(us);
+                return false;
+            }
+            LanesMsg::Scroll(by) => {
+                self.dropped = None;
+                self.window = self.picture.scrolled(by);
+                self.scrolled_at_us = Some(page.watched().now_us);
+            }
+            LanesMsg::Show(detail) => self.show(detail, page),
+            LanesMsg::Close => self.select(None, page),
+            LanesMsg::Open(item) => {
+                self.select(Some(item), page);
+                page.places.focus(cards::CARD);
+            }
+            LanesMsg::View(tab, at_us) => {
+                go_to(at_us, page);
+                page.places.show(tab);
+                page.places.focus("panel");
+            }
+        }
+        true
+    }
+
+    /// Folds or opens the lanes. In a pause, they open at the latest pin, because people come to move it.
+    fn show(&mut self, detail: Detail, page: &mut Page) {
+        page.places.show_lanes(detail);
+        let now_us = page.session.world().now_us();
+        self.scrolled_at_us = None;
+        if detail != Detail::Steps
+            && !page.playback().is_moving()
+            && let Some(latest) =
+                page.session.lanes_now().pins.iter().rfind(|named| named.pin.at_us <= now_us)
+        {
+            self.window = Window { at_us: latest.pin.at_us, share: CURSOR_SHARE };
+            self.scrolled_at_us = Some(now_us);
+        }
+        if detail == Detail::Steps {
+            page.session.act(Action::Travel(Travel::Compare(None)));
+        } else if page.device.width() == Width::Narrow {
+            page.places.more = false;
+            page.session.act(Action::Select(None));
+        }
+    }
+
+    /// There is only one card, so this clears the selection on the stage.
+    fn select(&mut self, item: Option<LaneItem>, page: &mut Page) {
+        if item.is_some() {
+            page.session.pause();
+            page.session.act(Action::Select(None));
+            page.places.more = false;
+        } else if let Some(closed) = &self.selected {
+            page.places.focus(view::id_of(closed));
+        }
+        self.selected = item;
+    }
+
+    /// Cancels a drag, or else closes the card. Returns whether there was one of them.
+    pub fn escape(&mut self, page: &mut Page) -> bool {
+        if self.press.take().is_some() {
+            page.session.let_go();
+            return true;
+        }
+        let has_card = self.selected.is_some();
+        self.select(None, page);
+        has_card
+    }
+
+    /// Makes the picture again. Returns whether it has changed.
+    pub fn refresh(&mut self, page: &mut Page) -> bool {
+        self.open_at_first_fault(page);
+        let session = &page.session;
+        let is_gone = matches!(self.selected, Some(LaneItem::Pin(id)) if session.pin(id).is_none());
+        if is_gone || !is_editable(page) || session.selection().is_some() || page.places.more {
+            self.selected = None;
+        }
+        let mut picture = self.next_picture(page);
+        picture.selected = if let Some(LaneItem::Pin(id)) = self.selected { Some(id) } else { None };
+        picture.drag = None;
+        if let Some((id, origin)) = self.dragged_pin()
+            && session.trial().is_some()
+        {
+            picture.selected = Some(id);
+            picture.drag = Some(Drag {
+                origin,
+                targets_us: session.snap_targets().iter().map(|target| target.at_us).collect(),
+            });
+        }
+        if picture == self.picture {
+            return false;
+        }
+        self.picture = picture;
+        self.drawn = None;
+        page.frames.request();
+        true
+    }
+
+    fn next_picture(&mut self, page: &Page) -> Picture {
+        let measured = self.surface.as_ref().map_or(0.0, |surface| surface.size().0 as f32);
+        let space = model::space(page, if measured > 0.0 { measured } else { USUAL_WIDTH });
+        if let Some(log) = page.log() {
+            return model::of_log(log, space);
+        }
+        let session = &page.session;
+        let detail = model::detail(page);
+        if self.press.is_some() {
+            let mut picture = self.picture.clone();
+            let time = picture.axis.time_at(f32::MIN)..picture.axis.time_at(f32::MAX);
+            picture.refill(model::rows_of(session, &session.lanes_now(), detail, &time));
+            return picture;
+        }
+        let picture = model::of_run(session, detail, space, self.window);
+        let now_us = session.world().now_us();
+        self.dropped.take_if(|at| {
+            *at != (session.history().branch().id(), now_us) || picture.plot() != self.picture.plot()
+        });
+        if self.dropped.is_some() {
+            return Picture { axis: self.picture.axis.clone(), ..picture };
+        }
+        self.scrolled_at_us.take_if(|us| *us != now_us);
+        if self.scrolled_at_us.is_none() && !has_room_after(&picture, now_us) {
+            self.window = Window { at_us: now_us, share: CURSOR_SHARE };
+            return model::of_run(session, detail, space, self.window);
+        }
+        picture
+    }
+
+    /// On a phone, the lanes would leave little of the stage. There, the user pulls them up.
+    fn open_at_first_fault(&mut self, page: &mut Page) {
+        self.waits_to_open = false;
+        let is_undecided =
+            page.places.lanes.is_none() && page.places.collapsed && page.device.width() != Width::Narrow;
+        if !is_undecided
+            || !page.has_run()
+            || !page.session.lanes_now().pins.iter().any(|named| named.pin.command.disturbs())
+        {
+            return;
+        }
+        if !page.device.has_touch() && browser::is_hovered(":is(.stage canvas, .run-lanes)") {
+            self.waits_to_open = true;
+        } else {
+            page.places.lanes = Some(Detail::Nodes);
+        }
+    }
+
+    pub fn draw(&mut self, page: &Page) {
+        let theme = page.device.palette();
+        if let Some(surface) = &self.surface
+            && self.drawn.replace(theme) != Some(theme)
+        {
+            surface.draw_lanes(&self.picture, theme);
+        }
+    }
+
+    /// The open lanes around the window as an SVG document.
+    pub fn svg(&self, page: &Page, theme: Theme) -> String {
+        let detail = if model::detail(page) == Detail::Clusters { Detail::Clusters } else { Detail::Nodes };
+        let space = Space { width: USUAL_WIDTH, height: 0.0, lane_px: Some(28.0) };
+        let window = model::of_run(&page.session, detail, space, self.window);
+        // A file cannot scroll, so it is as wide as the steps need.
+        let width = (window.plot().start + window.axis.x(u64::MAX) - window.axis.x(0)).ceil();
+        let mut whole = model::of_run(&page.session, detail, Space { width, ..space }, self.window);
+        whole.rows.retain(|(row, _)| !model::is_unused(row));
+        lanes::svg(&whole, theme)
+    }
+}
+
+/// Whether a time is in view, with room for the steps that follow it.
+fn has_room_after(picture: &Picture, us: u64) -> bool {
+    let plot = picture.plot();
+    let last_us = picture.axis.time_at(plot.end - 0.2 * (plot.end - plot.start));
+    (picture.time_in_view().start..=last_us).contains(&us)
+}
+
+/// Whether the lanes are open, and have pins and cards.
+fn is_editable(page: &Page) -> bool {
+    model::detail(page) != Detail::Steps && page.session.has_pins()
+}
+
+/// Goes to a time that the lanes show. The run is played up to it if necessary.
+fn go_to(us: u64, page: &mut Page) {
+    match page.activities.log_mut() {
+        Some(log) => log.act(&Action::Travel(Travel::To(us))),
+        None => {
+            let us = us.min(page.session.lanes_now().end_us);
+            if us > page.session.history().branch().head().at_us {
+                page.session.reach(us);
+            }
+            page.session.act(Action::Travel(Travel::To(us)));
+        }
+    }
+}

@@ -1,0 +1,298 @@
+//! The canvas of the lanes. Invisible buttons lie on its pins and names, for the keyboard and screen readers.
+
+use std::rc::Rc;
+
+use recraft_history::Stop;
+use recraft_history::edit::{Edit, Pin};
+use recraft_protocol::types::NodeId;
+use recraft_scene::geometry::{Point, Rect};
+use recraft_scene::hand::Phase;
+use recraft_scene::lanes::{Detail, Lane, NamedPin, Picture};
+use recraft_words::punctuation::with_colon;
+use recraft_words::t;
+use yew::prelude::*;
+
+use super::bar::bar;
+use super::letters::{self, letters};
+use super::pointer::toggle_before;
+use super::words::pin_words;
+use super::{Lanes, cards, is_editable, model};
+use crate::browser::{capture, pressed};
+use crate::features::timeline::model::Timeline;
+use crate::msg::{LaneItem, LanesMsg, Msg};
+use crate::page::Page;
+use crate::page::device::Width;
+use crate::session::log::EVENT_US;
+use crate::session::{Action, PinAction, Travel};
+use crate::ui::element::{Element, button, div, el, fragment, span};
+use crate::ui::icon::Icon;
+use crate::ui::press::{act, icon_button, press, send};
+use crate::ui::words::milliseconds;
+
+pub(super) const WINDOW: &str = "lanes-window";
+const SLIDER: &str = "lanes";
+/// With Shift, an arrow key moves a pin this far.
+const FINE_US: u64 = 1_000;
+
+pub fn lanes(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Html {
+    let picture = &lanes.picture;
+    let height = model::space(page, picture.width).height;
+    let has_letters = page.has_run()
+        && picture.is_slim
+        && page.session.lanes_now().tracks.lineage().iter().nth(1).is_some();
+    let sheet = div("lanes-sheet")
+        .style(format!("height:{:.0}px", picture.height))
+        .child(slider(lanes, timeline, page))
+        .child(before_button(picture, page))
+        .child(is_editable(page).then(|| lane_buttons(picture, page)))
+        .child(has_letters.then(|| letters::buttons(&letters(&page.session), picture, &page.on)));
+    div("run-lanes")
+        .class_if("open", !picture.is_slim)
+        .class_if("past", timeline.past || picture.drag.is_some())
+        .child(bar(lanes, timeline, page))
+        .child(
+            div("lanes-body")
+                .child(
+                    div("lanes-window")
+                        .id(WINDOW)
+                        .class_if("scrolls", picture.height > height)
+                        .style(format!("height:{height:.0}px"))
+                        .child(sheet),
+                )
+                .child(side_buttons(picture, page))
+                .child(lanes.hover.and_then(|at| tip(lanes, at, page))),
+        )
+        .child(if page.device.width() == Width::Narrow { cards::card(lanes, page) } else { None })
+        .into()
+}
+
+fn slider(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Element {
+    let on = &page.on;
+    let picture = &lanes.picture;
+    let point =
+        |phase| on.reform(move |event: PointerEvent| Msg::Lanes(LanesMsg::Point(phase, pressed(&event))));
+    let down = send(on, |event: PointerEvent| {
+        capture(&event);
+        (event.button() == 0).then(|| Msg::Lanes(LanesMsg::Point(Phase::Down, pressed(&event))))
+    });
+    let wheel = send(on, |event: WheelEvent| {
+        let by = if event.shift_key() { event.delta_x() + event.delta_y() } else { event.delta_x() };
+        (by != 0.0).then_some(Msg::Lanes(LanesMsg::Scroll(by as f32)))
+    });
+    let now_us = timeline.now_us;
+    let steps = picture.steps().filter(|step| (step.from_us..=step.until_us).contains(&now_us));
+    let step = if is_editable(page) { steps.max_by_key(|step| step.from_us).cloned() } else { None };
+    let line = timeline.clone();
+    let keys = send(on, move |event: KeyboardEvent| {
+        let msg = match event.key().as_str() {
+            "Enter" => Msg::Lanes(LanesMsg::Open(LaneItem::Step(step.clone()?))),
+            key => Msg::Act(Action::Travel(by_key(key, &line)?)),
+        };
+        event.prevent_default();
+        Some(msg)
+    });
+    let view = picture.time_in_view();
+    let bottom = picture.rows.last().map_or(0.0, |(_, frame)| frame.bottom());
+    let cursor = span("thumb")
+        .attr("hidden", !(view.start..=view.end + 1).contains(&now_us))
+        .style(format!("height:{bottom:.0}px;transform:translateX({:.1}px)", picture.axis.x(now_us)));
+    let unit_us = if timeline.log.is_some() { EVENT_US } else { 1000 };
+    div("time-line")
+        .class_if("over-pin", lanes.hover.is_some_and(|at| picture.pin_at(at, 0.0).is_some()))
+        .class_if("holding", picture.drag.is_some())
+        .id(SLIDER)
+        .role("slider")
+        .attr("tabindex", "0")
+        .label(if timeline.log.is_some() { t!("Event") } else { t!("Simulated time") })
+        .attr("aria-orientation", "horizontal")
+        .attr("aria-valuemin", "0")
+        .attr("aria-valuemax", (timeline.head_us / unit_us).to_string())
+        .attr("aria-valuenow", (now_us / unit_us).to_string())
+        .attr("aria-valuetext", value_text(timeline))
+        .on_pointer_down(down)
+        .on_pointer_move(point(Phase::Move))
+        .on_pointer_up(point(Phase::Up))
+        .on_pointer_cancel(point(Phase::Gone))
+        .on_pointer_leave(point(Phase::Gone))
+        .on_wheel(wheel)
+        .on_key_down(keys)
+        .child(el("canvas").node_ref(lanes.canvas.clone()).attr("aria-hidden", "true"))
+        .child(cursor)
+}
+
+/// What the keys do while the timeline has the focus.
+fn by_key(key: &str, line: &Timeline) -> Option<Travel> {
+    let page = line.head_us / 10;
+    Some(match key {
+        "ArrowLeft" => Travel::Back(Stop::Anything),
+        "ArrowRight" => Travel::On(Stop::Anything),
+        "ArrowDown" => Travel::To(line.now_us.saturating_sub(page / 10)),
+        "ArrowUp" => Travel::To(line.now_us + page / 10),
+        "PageDown" => Travel::To(line.now_us.saturating_sub(page)),
+        "PageUp" => Travel::To(line.now_us + page),
+        "Home" => Travel::Start,
+        "End" => Travel::Head,
+        _ => return None,
+    })
+}
+
+fn value_text(line: &Timeline) -> String {
+    if let Some(log) = &line.log {
+        return log.said((line.now_us / EVENT_US) as usize);
+    }
+    let now = milliseconds(line.now_us);
+    let head = milliseconds(line.head_us);
+    if line.past {
+        t!("{now} of {head} ms, in the past", now, head)
+    } else {
+        t!("{now} ms, the latest moment", now)
+    }
+}
+
+/// The id of the control that opens the card of an item.
+pub(super) fn id_of(item: &LaneItem) -> String {
+    match item {
+        LaneItem::Pin(id) => format!("pin-{}", id.0),
+        LaneItem::Lane(Lane::Node(node)) => format!("lane-{node}"),
+        LaneItem::Lane(Lane::Cluster(cluster)) => format!("lane-{cluster}"),
+        LaneItem::Lane(Lane::Client(client)) => format!("lane-{client}"),
+        LaneItem::Lane(Lane::Network) => "lane-network".into(),
+        LaneItem::Lane(Lane::Settings) => "lane-settings".into(),
+        LaneItem::Lane(Lane::Steps) | LaneItem::Step(_) => SLIDER.into(),
+    }
+}
+
+fn overlay(frame: Rect) -> Element {
+    button("overlay").style(format!(
+        "left:{:.0}px;top:{:.0}px;width:{:.0}px;height:{:.0}px",
+        frame.x, frame.y, frame.w, frame.h
+    ))
+}
+
+/// The frame of the name to the left of a row.
+fn name_frame(row: Rect) -> Rect {
+    Rect { x: 0.0, w: row.x - 2.0, ..row }
+}
+
+fn before_button(picture: &Picture, page: &Page) -> Option<Element> {
+    let (_, frame) = picture.rows.iter().find(|(row, _)| row.is_before)?;
+    Some(
+        overlay(name_frame(*frame))
+            .id("lanes-before")
+            .label(t!("Show the lanes of both runs"))
+            .truth("aria-expanded", page.session.compared_branch().is_some())
+            .on_click(act(&page.on, toggle_before(page))),
+    )
+}
+
+fn lane_buttons(picture: &Picture, page: &Page) -> Element {
+    let opening = |item: LaneItem, frame| {
+        overlay(frame)
+            .key(id_of(&item))
+            .id(id_of(&item))
+            .on_click(press(&page.on, Msg::Lanes(LanesMsg::Open(item))))
+    };
+    // The order of the buttons must not change while a key moves a pin, or the pin would lose the focus.
+    let mut pins: Vec<(&NamedPin, Rect)> = picture
+        .present_pins()
+        .filter_map(|(mark, frame)| Some((page.session.pin(mark.id)?, frame)))
+        .collect();
+    pins.sort_by_key(|(named, _)| named.pin.id);
+    let pins = pins.into_iter().map(|(named, frame)| {
+        opening(LaneItem::Pin(named.pin.id), frame)
+            .label(pin_words(named, page.session.names()))
+            .attr("aria-describedby", "pin-keys")
+            .attr("data-roving", "true")
+            .on_key_down(pin_keys(&named.pin, page))
+    });
+    let lanes = picture.rows.iter().filter(|(row, _)| !row.is_before && row.lane != Lane::Steps);
+    let lanes = lanes.map(|(row, frame)| {
+        opening(LaneItem::Lane(row.lane), name_frame(*frame))
+            .label(t!("Add a pin to the lane “{name}”", name = row.name))
+    });
+    fragment().child(div("pins").children(pins)).child(div("lane-names").children(lanes)).child(
+        span("")
+            .id("pin-keys")
+            .attr("hidden", true)
+            .child(t!("The arrow keys move this pin. Delete switches it off or on.")),
+    )
+}
+
+fn pin_keys(pin: &Pin, page: &Page) -> Callback<KeyboardEvent> {
+    let Pin { id, at_us, is_on, .. } = *pin;
+    let nodes = || page.session.lanes_now().tracks.nodes();
+    let above: Option<NodeId> = pin.node().and_then(|own| nodes().take_while(|node| *node < own).last());
+    let below = pin.node().and_then(|own| nodes().find(|node| *node > own));
+    send(&page.on, move |event: KeyboardEvent| {
+        let adjust = |at_us, node| PinAction::Adjust { pin: id, at_us, node };
+        let action = match (event.key().as_str(), event.shift_key()) {
+            ("ArrowLeft", false) => PinAction::Nudge { pin: id, later: false },
+            ("ArrowRight", false) => PinAction::Nudge { pin: id, later: true },
+            ("ArrowLeft", true) => adjust(at_us.saturating_sub(FINE_US), None),
+            ("ArrowRight", true) => adjust(at_us + FINE_US, None),
+            ("ArrowUp", _) => adjust(at_us, above),
+            ("ArrowDown", _) => adjust(at_us, below),
+            ("Delete" | "Backspace", _) => PinAction::Edit(Edit::Switch { pin: id, on: !is_on }),
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(Msg::Act(Action::Pin(action)))
+    })
+}
+
+/// The buttons that open and fold the lanes, and that scroll a long run.
+fn side_buttons(picture: &Picture, page: &Page) -> Option<Element> {
+    let sends = |made: Element, msg| made.on_click(press(&page.on, Msg::Lanes(msg)));
+    let toggle = |made, detail| {
+        sends(made, LanesMsg::Show(detail)).id("lanes-toggle").truth("aria-expanded", !picture.is_slim)
+    };
+    if picture.is_slim {
+        if !page.has_run() || !page.session.has_pins() {
+            return None;
+        }
+        let open =
+            button("button quiet").title(t!("Show a lane for each node, where you can move your faults"));
+        return Some(
+            div("lanes-side")
+                .child(toggle(open.child(Icon::ChevronUp.draw()).child(t!("Lanes")), Detail::Nodes)),
+        );
+    }
+    let mut side = div("lanes-side")
+        .child(toggle(icon_button(Icon::ChevronDown, t!("Lanes"), t!("Fold the lanes")), Detail::Steps));
+    let [hides_earlier, hides_later] = picture.hides();
+    if hides_earlier || hides_later {
+        let scroll = |id: &'static str, icon, name: &'static str, by: f32, is_possible: bool| {
+            sends(icon_button(icon, name, name), LanesMsg::Scroll(by * picture.width))
+                .id(id)
+                .truth("aria-disabled", !is_possible)
+        };
+        side = side
+            .child(scroll("lanes-earlier", Icon::Previous, t!("Show earlier steps"), -0.5, hides_earlier))
+            .child(scroll("lanes-later", Icon::Following, t!("Show later steps"), 0.5, hides_later));
+    }
+    Some(side)
+}
+
+/// Says what is under the pointer.
+fn tip(lanes: &Lanes, at: Point, page: &Page) -> Option<Element> {
+    let picture = &lanes.picture;
+    let us = lanes.time_of_click(at);
+    let text = if let Some(log) = page.log() {
+        log.log.said((us / EVENT_US) as usize)
+    } else if let Some((pin, _)) = picture.pin_at(at, 0.0) {
+        pin_words(page.session.pin(pin.id)?, page.session.names())
+    } else if picture.row_at(at.y)?.is_before && page.session.compared_branch().is_none() {
+        t!("Show the lanes of both runs").into()
+    } else if at.x < picture.plot().start || picture.lane_at(at.y) == Some(Lane::Settings) {
+        return None;
+    } else {
+        let time = format!("{} ms", milliseconds(us));
+        match picture.bar_at(at).and_then(|bar| bar.labels.first()) {
+            Some(label) => with_colon(time, label),
+            None => time,
+        }
+    };
+    // Near an edge, the tip shifts to the other side of the pointer.
+    let style = format!("left:{:.0}px;transform:translateX(-{:.0}%)", at.x, 100.0 * at.x / picture.width);
+    Some(span("tip").style(style).child(text))
+}

@@ -1,0 +1,62 @@
+//! The lanes as text, for the outline, tooltips and screen readers.
+
+use recraft_scene::lanes::{Fill, NamedPin, Picture};
+use recraft_telling::words::steps::step_name;
+use recraft_words::punctuation::{paragraph, with_brackets, with_colon};
+use recraft_words::{NodeNames, t};
+
+use crate::session::Session;
+use crate::session::pins::words::why_idle;
+use crate::ui::words::milliseconds;
+
+/// More lines would take too long to read out.
+const LINES_MAX: usize = 60;
+
+/// A pin with its time, and why it has no effect.
+pub fn pin_words(named: &NamedPin, names: &NodeNames) -> String {
+    let mut sentences =
+        vec![t!("At {at} ms: {command}.", at = milliseconds(named.pin.at_us), command = named.title)];
+    sentences.extend(why_idle(&named.pin, names));
+    paragraph(&sentences)
+}
+
+/// The steps, pins and labelled bars in view, in order of time. Of many, it has those around the cursor.
+pub fn lines(picture: &Picture, session: &Session) -> Vec<String> {
+    if session.sees_only_own_node() {
+        return Vec::new();
+    }
+    let now = session.lanes_now();
+    let view = picture.time_in_view();
+    let pins = now.pins.iter().filter(|named| view.contains(&named.pin.at_us));
+    let mut lines: Vec<(u64, String)> =
+        pins.map(|named| (named.pin.at_us, pin_words(named, now.names))).collect();
+    for record in now.tracks.lineage().iter() {
+        let time = picture.axis.time_at(f32::MIN)..view.end.min(now.end_us);
+        for step in now.tracks.steps(record.cluster, &time).iter().filter(|step| step.until_us > view.start) {
+            let when =
+                t!("{cluster}, from {at} ms", cluster = record.cluster, at = milliseconds(step.from_us));
+            let mut line = with_colon(when, step_name(step.value, now.names));
+            if step.from_us > now.played_us {
+                line = with_brackets(line, t!("still to come"));
+            }
+            lines.push((step.from_us, line));
+        }
+    }
+    for (row, _) in &picture.rows {
+        for bar in row.bars.iter().filter(|bar| bar.until_us > view.start && bar.from_us < view.end) {
+            let Some(label) = bar.labels.first() else { continue };
+            if row.is_before && bar.fill.is_step() {
+                lines.push((
+                    bar.from_us,
+                    with_colon(t!("Before, from {at} ms", at = milliseconds(bar.from_us)), label),
+                ));
+            } else if !row.is_before && matches!(bar.fill, Fill::Member | Fill::Request) {
+                lines.push((bar.from_us, with_colon(&row.name, label)));
+            }
+        }
+    }
+    lines.sort_by_key(|(at_us, _)| *at_us);
+    let before_cursor = lines.partition_point(|(at_us, _)| *at_us <= session.world().now_us());
+    let skipped = before_cursor.saturating_sub(LINES_MAX / 2).min(lines.len().saturating_sub(LINES_MAX));
+    lines.into_iter().skip(skipped).take(LINES_MAX).map(|(_, line)| line).collect()
+}

@@ -1,4 +1,0 @@
-//! Which cluster came from which.
-
-pub mod model;
-pub mod view;
