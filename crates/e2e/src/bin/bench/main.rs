@@ -10,6 +10,7 @@
 //!   moment (`measure=history`);
 //! - `what_if`: the time until the first and the last dots of an experiment;
 //! - `frames`: the script time of a frame, for clusters of several sizes under load (`measure=1`);
+//! - `lanes`: a drag of a pin, and the frames with open lanes, in short and long runs;
 //! - `loading`: the size of the page, and the time until the first picture and until Play works, also on a slow connection;
 //! - `figures`: with `--figures`, what a live figure costs a page, beside a Mermaid diagram;
 //! - `idle`: what still happens while the run is paused;
@@ -23,6 +24,7 @@ mod figures;
 mod frames;
 mod history;
 mod idle;
+mod lanes;
 mod loading;
 mod long;
 mod memory;
@@ -108,6 +110,7 @@ fn run(options: &Options) -> Outcome {
         what_if::measure(&page, &mut table)?;
     }
     frames::measure(&page, options.seconds, options.beside.as_deref(), &mut table)?;
+    lanes::measure(&page, options.beside.as_deref(), &mut table)?;
     if options.long {
         long::measure(&page, options.minutes, &mut table)?;
     }
