@@ -55,7 +55,8 @@ fn play_to_step(page: &Page, last: usize) -> Outcome {
     page.find(".first-button")?.click()?;
     for step in 1..last {
         wait_for_step(page, step)?;
-        page.find(".story-film .target")?.click()?;
+        // Right after the film has appeared, its target may not have a box. A failed try clicks nothing.
+        page.wait_until("a target to press", || Ok(page.find(".story-film .target")?.click().is_ok()))?;
     }
     wait_for_step(page, last)
 }
