@@ -23,7 +23,10 @@ pub struct Letter {
 
 /// The captions of the scenario that start with "(a)", "(b)" and so on.
 pub fn letters(session: &Session) -> Vec<Letter> {
-    let Some(card) = session.lesson().filter(|card| !card.left) else { return Vec::new() };
+    let Some(card) = session.lesson() else { return Vec::new() };
+    if card.left {
+        return Vec::new();
+    }
     let letter = |text: &str| {
         let mut characters = text.chars();
         let found = (characters.next(), characters.next(), characters.next());
@@ -52,7 +55,7 @@ pub(super) fn buttons(letters: &[Letter], picture: &Picture, on: &Callback<Msg>)
             .label(says.clone())
             .title(says)
             .style(format!("left:{}", beside(&percent, letters, index)))
-            .attr("aria-current", letter.is_shown.then_some("step"))
+            .attr("aria-current", if letter.is_shown { Some("step") } else { None })
             .on_click(act(on, Action::Lesson(LessonStep::To(letter.beat))))
             .child(letter.letter.to_string())
     }))

@@ -73,11 +73,14 @@ fn slider(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Element {
         |phase| on.reform(move |event: PointerEvent| Msg::Lanes(LanesMsg::Point(phase, pressed(&event))));
     let down = send(on, |event: PointerEvent| {
         capture(&event);
-        (event.button() == 0).then(|| Msg::Lanes(LanesMsg::Point(Phase::Down, pressed(&event))))
+        if event.button() != 0 {
+            return None;
+        }
+        Some(Msg::Lanes(LanesMsg::Point(Phase::Down, pressed(&event))))
     });
     let wheel = send(on, |event: WheelEvent| {
         let by = if event.shift_key() { event.delta_x() + event.delta_y() } else { event.delta_x() };
-        (by != 0.0).then_some(Msg::Lanes(LanesMsg::Scroll(by as f32)))
+        if by == 0.0 { None } else { Some(Msg::Lanes(LanesMsg::Scroll(by as f32))) }
     });
     let now_us = timeline.now_us;
     let steps = picture.steps().filter(|step| (step.from_us..=step.until_us).contains(&now_us));

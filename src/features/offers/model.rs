@@ -150,7 +150,8 @@ fn split(session: &Session, facts: &Facts) -> Option<Act> {
         cluster::halve(session, only.id)?
     };
     let not_yet = t!("The cluster can split as soon as it has a leader and no other change is in progress.");
-    Some(act.unless((!is_ready(facts, only)).then_some(not_yet)))
+    let why_not = if is_ready(facts, only) { None } else { Some(not_yet) };
+    Some(act.unless(why_not))
 }
 
 /// The first two clusters whose keys are next to each other, and which are ready for a merge.

@@ -24,7 +24,7 @@ pub struct Pins {
     are_allowed: bool,
     overview: Option<Overview>,
     held: Option<HeldPin>,
-    /// See [`Session::compared_branch`].
+    /// The branch that the user has unfolded. It may have been deleted or opened since.
     pub(super) compared: Option<BranchId>,
     /// The pin that keys or buttons have just moved, and the branch that this has made.
     nudged: Option<(PinId, BranchId)>,

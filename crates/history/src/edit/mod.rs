@@ -73,7 +73,7 @@ impl History {
     /// The same for any branch.
     ///
     /// # Errors
-    /// See [`Self::editor`].
+    /// If the run belongs to a task, or if the last command of the branch is too far ahead.
     pub fn editor_of(&self, branch: &Branch) -> Result<Editor, EditError> {
         if self.cursor.watcher.is_some() {
             return Err(EditError::InTask);
