@@ -79,6 +79,11 @@ impl Checkpoints {
         self.kept.partition_point(|checkpoint| checkpoint.world.last_seq() < seq).saturating_sub(1)
     }
 
+    /// The last checkpoint that meets a condition, or else the first one. The condition must hold up to some moment, and never after it.
+    pub(super) fn last_where(&self, condition: impl Fn(&Cursor) -> bool) -> &Cursor {
+        self.at(self.kept.partition_point(|checkpoint| condition(checkpoint)).saturating_sub(1))
+    }
+
     /// The checkpoint at a place, or the last one if there are fewer.
     pub(super) fn at(&self, place: usize) -> &Cursor {
         &self.kept[place.min(self.kept.len() - 1)]

@@ -401,6 +401,18 @@ impl Command {
         }
     }
 
+    /// The clusters of a split, a merge or a membership change, with the coordinator first. Empty for other commands.
+    #[must_use]
+    pub fn reconfigured_clusters(&self) -> Vec<ClusterId> {
+        match self {
+            Self::Split { cluster, .. } | Self::ChangeMembers { cluster, .. } => vec![*cluster],
+            Self::Merge { coordinator, others, .. } => {
+                std::iter::once(coordinator).chain(others).copied().collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
     /// The client that the command names, if it names one.
     #[must_use]
     pub const fn client(&self) -> Option<ClientId> {

@@ -61,6 +61,7 @@ mod leader_search;
 pub mod like;
 mod network;
 pub mod presets;
+pub mod progress;
 mod queue;
 pub mod requests;
 pub mod rng;

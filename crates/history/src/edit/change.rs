@@ -21,6 +21,9 @@ pub enum Edit {
     },
     /// Add a command after all others of its time. It can name the clusters and messages that the run has at this time.
     Add(TimedCommand),
+    /// Add commands, which must be in order of time. Each one gets its meaning in the run that has those before it.
+    AddAll(Vec<TimedCommand>),
+    Remove(Vec<PinId>),
     /// Two edits as one. The first one counts as the edited pin.
     Both(Box<[Self; 2]>),
 }

@@ -1,5 +1,6 @@
 //! Tries edits of one branch, without changing it.
 
+use recraft_sim::command::TimedCommand;
 use recraft_sim::tracks::Tracks;
 use recraft_sim::world::World;
 
@@ -16,7 +17,7 @@ pub const PREVIEW_US: u64 = 2_000_000;
 /// A copy of a branch with its pins. Each preview begins with these pins, so the way that a drag takes does not matter.
 #[derive(Clone, Debug)]
 pub struct Editor {
-    branch: Branch,
+    pub(super) branch: Branch,
     pins: Vec<Pin>,
     next_id: PinId,
     steps_max: u64,
@@ -66,7 +67,8 @@ impl Editor {
     pub fn edited_pin(&self, edit: &Edit) -> PinId {
         match edit {
             Edit::Move { pin, .. } | Edit::Switch { pin, .. } => *pin,
-            Edit::Add(_) => self.next_id,
+            Edit::Add(_) | Edit::AddAll(_) => self.next_id,
+            Edit::Remove(pins) => pins.first().copied().unwrap_or(self.next_id),
             Edit::Both(edits) => self.edited_pin(&edits[0]),
         }
     }
@@ -138,16 +140,32 @@ impl Editor {
                 }
             }
             Edit::Switch { pin, on } => find(pins, *pin)?.is_on = *on,
-            Edit::Add(timed) => {
-                check_time(timed.at_us)?;
-                let replay = self.replay_at(self.position_after(timed.at_us))?;
-                let id = PinId(self.next_id.0 + (pins.len() - self.pins.len()) as u32);
-                pins.push(replay.new_pin(id, timed));
-            }
+            Edit::Add(timed) => self.add(std::slice::from_ref(timed), pins)?,
+            Edit::AddAll(commands) => self.add(commands, pins)?,
+            Edit::Remove(removed) => pins.retain(|pin| !removed.contains(&pin.id)),
             Edit::Both(edits) => {
                 self.apply(&edits[0], pins)?;
                 self.apply(&edits[1], pins)?;
             }
+        }
+        Ok(())
+    }
+
+    fn add(&self, commands: &[TimedCommand], pins: &mut Vec<Pin>) -> Result<(), EditError> {
+        commands.iter().try_for_each(|timed| check_time(timed.at_us))?;
+        let Some(first) = commands.first() else { return Ok(()) };
+        let start = self.position_after(first.at_us);
+        let mut replay = self.replay_at(start)?;
+        let mut later = self.pins[start.pins_before..].iter().peekable();
+        let free_id = pins.iter().map(|pin| pin.id.0 + 1).fold(self.next_id.0, u32::max);
+        for (id, timed) in (free_id..).zip(commands) {
+            while let Some(pin) = later.next_if(|pin| pin.at_us <= timed.at_us) {
+                replay.play(pin)?;
+            }
+            replay.run_until(timed.at_us)?;
+            let pin = replay.new_pin(PinId(id), timed);
+            replay.play(&pin)?;
+            pins.push(pin);
         }
         Ok(())
     }

@@ -15,7 +15,7 @@ pub(super) struct Maker {
     pub index: usize,
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Ledger {
     clusters: Table<ClusterId, Maker>,
     merges: Table<TxId, PinId>,

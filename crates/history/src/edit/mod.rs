@@ -1,4 +1,4 @@
-//! Edits of a run: move a command in time or to another node, switch it off and on, or add one.
+//! Edits of a run: move a command in time or to another node, switch it off and on, add it or remove it.
 //!
 //! ```
 //! use recraft_history::History;
@@ -31,6 +31,8 @@
 //! A pin that no longer works is *hollow*: it stays in the list, and has a [`Misfit`]. It works again if a later change allows it.
 //! A repair is carried out whenever it works. So if two outages of a node overlap, the first restart ends both.
 //!
+//! A [`Rerun`] plays the run without some of its pins, one step at a time. So a page can try many runs between its frames.
+//!
 //! # What is saved
 //!
 //! The edited run is an ordinary [`Run`](recraft_sim::run::Run), so it can be a link or a scenario. Pins that are hollow or off are
@@ -49,6 +51,7 @@ mod ledger;
 mod pin;
 mod read;
 mod replay;
+mod rerun;
 mod saved;
 mod undo;
 
@@ -56,6 +59,7 @@ pub use change::{Edit, EditError};
 pub use editor::{Editor, Outlook, PREVIEW_US, Preview};
 pub(crate) use pin::commands_of;
 pub use pin::{Misfit, Pin, PinId};
+pub use rerun::{Played, Rerun};
 pub(crate) use saved::SavedPins;
 pub(crate) use undo::EditLinks;
 
@@ -100,6 +104,8 @@ impl History {
         self.branches[self.current].edits.undone = None;
         self.push_branch(None);
         let branch = &mut self.branches[self.current];
+        // This reserves the ids of removed pins.
+        branch.pins.replace(editor.pins());
         branch.set_pins(&pins);
         branch.edits = EditLinks { before, commands: branch.commands.len(), undone: None };
         if let Some(fork) = &mut branch.fork {

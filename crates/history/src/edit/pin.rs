@@ -72,6 +72,12 @@ impl Pin {
         self.intent.clone().node_mut().copied()
     }
 
+    /// Whether the run has the command, and carries it out.
+    #[must_use]
+    pub const fn works(&self) -> bool {
+        self.is_in_run && self.misfit.is_none()
+    }
+
     /// A pin for a single message cannot move, because this message is on its way only for a moment.
     #[must_use]
     pub fn can_move(&self) -> bool {

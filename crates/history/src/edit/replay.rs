@@ -12,6 +12,7 @@ use super::intent::Intent;
 use super::ledger::Ledger;
 use super::pin::{Made, Misfit, Pin, PinId};
 
+#[derive(Clone)]
 pub(super) struct Replay {
     pub world: World,
     /// The pins up to the present moment of the world.

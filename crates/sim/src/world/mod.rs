@@ -300,6 +300,16 @@ impl World {
         }
     }
 
+    /// The node whose message, timer or disk write is due in the next step.
+    #[must_use]
+    pub fn next_node(&self) -> Option<NodeId> {
+        match self.queue.peek()? {
+            Happening::Flight(_) => self.next_arrival(),
+            Happening::Timer(node, _) | Happening::Written(node) | Happening::Beat(node) => Some(node),
+            Happening::Client(_) | Happening::Manager => None,
+        }
+    }
+
     /// Forgets the old events, but keeps their count. The last `keep` events stay, and a few more. It also
     /// forgets the messages that were sent before all messages that are still on their way.
     pub fn forget_record(&mut self, keep: usize) {

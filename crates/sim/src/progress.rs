@@ -1,0 +1,135 @@
+//! Whether a request has ended. This reads only the state, so it also works in a world without a record.
+
+use recraft_protocol::config::Stage;
+use recraft_protocol::node::Node;
+use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, NodeSet, TxId};
+
+use crate::client::Outstanding;
+use crate::command::Command;
+use crate::world::World;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Progress {
+    Open,
+    /// The client has its response, or the last entry of the reconfiguration is committed.
+    Finished,
+    /// The abort of the merge is committed.
+    Aborted,
+    /// The cluster has continued without the reconfiguration.
+    Dropped,
+}
+
+/// A request that has just been made.
+#[derive(Clone, Debug)]
+pub enum Pending {
+    Client(ClientId, Outstanding),
+    Change(Change),
+}
+
+/// A split, a merge or a membership change.
+#[derive(Clone, Debug)]
+pub struct Change {
+    /// The clusters that take part. The leader of the first one has got the request.
+    pub clusters: Vec<ClusterId>,
+    /// The term of that leader.
+    at: EpochTerm,
+    aim: Aim,
+}
+
+#[derive(Clone, Debug)]
+enum Aim {
+    /// With one of the new clusters.
+    Split(ClusterId),
+    Merge(ClusterId, TxId),
+    /// Configurations before this index are older than the request.
+    Members(NodeSet, Index),
+}
+
+impl Pending {
+    /// `world` has just carried out the command. `None` if it is not a request.
+    #[must_use]
+    pub fn of(command: &Command, world: &World) -> Option<Self> {
+        if let Some(client) = command.client() {
+            return Some(Self::Client(client, world.client(client)?.outstanding.clone()?));
+        }
+        let clusters = command.reconfigured_clusters();
+        let first = *clusters.first()?;
+        let leader = world.nodes_in(first).filter(|node| node.is_leader()).max_by_key(|node| node.at());
+        let newest = ClusterId(world.next_cluster().0 - 1);
+        let aim = match command {
+            Command::Merge { .. } => Aim::Merge(newest, TxId(world.next_transaction().0 - 1)),
+            Command::ChangeMembers { add, remove, .. } => {
+                let members = leader?.configuration().members.union(add).without(remove);
+                Aim::Members(members, leader?.configurations().last()?.0)
+            }
+            _ => Aim::Split(newest),
+        };
+        Some(Self::Change(Change { clusters, at: leader?.at(), aim }))
+    }
+
+    /// Ask after each step. Only the first answer other than `Open` counts, because later requests change the state again.
+    #[must_use]
+    pub fn progress(&self, world: &World) -> Progress {
+        match self {
+            Self::Change(change) => change.progress(world),
+            Self::Client(client, request) => {
+                match world.client(*client).and_then(|view| view.outstanding.as_ref()) {
+                    Some(open) if open.seq == request.seq => Progress::Open,
+                    _ => Progress::Finished,
+                }
+            }
+        }
+    }
+}
+
+impl Change {
+    fn progress(&self, world: &World) -> Progress {
+        let lineage = world.lineage();
+        let cluster = self.clusters[0];
+        match &self.aim {
+            Aim::Merge(_, txid) if world.is_aborted(*txid) => return Progress::Aborted,
+            Aim::Split(new) | Aim::Merge(new, _) if lineage.get(*new).is_some() => {
+                let have_ended = self.clusters.iter().all(|old| lineage.has_ended(*old));
+                return if have_ended { Progress::Finished } else { Progress::Open };
+            }
+            Aim::Members(members, first) => {
+                let since_request = *first..=world.committed_up_to(cluster);
+                let has_them = |node: &Node| {
+                    node.configuration().members == *members
+                        && stable_index(node).is_some_and(|index| {
+                            since_request.contains(&index) && has_committed_entry(node, index, world)
+                        })
+                };
+                if world.nodes_in(cluster).any(has_them) {
+                    return Progress::Finished;
+                }
+            }
+            Aim::Split(_) | Aim::Merge(..) => {}
+        }
+        let leads_without_it = |node: &Node| {
+            node.is_leader()
+                && node.at() > self.at
+                && node.has_committed_in_term()
+                && stable_index(node).is_some_and(|index| index <= node.commit())
+        };
+        if lineage.has_ended(cluster) || world.nodes_in(cluster).any(leads_without_it) {
+            Progress::Dropped
+        } else {
+            Progress::Open
+        }
+    }
+}
+
+/// The index of a node's configuration. `None` in the middle of a reconfiguration.
+fn stable_index(node: &Node) -> Option<Index> {
+    if node.configuration().stage != Stage::Stable {
+        return None;
+    }
+    Some(node.configurations().last()?.0)
+}
+
+/// Whether the node's entry at this index is the committed one. The node itself may not know that yet.
+fn has_committed_entry(node: &Node, index: Index, world: &World) -> bool {
+    let committed = node.cluster().and_then(|cluster| world.checks().committed_entry(cluster, index));
+    index <= node.commit() || committed.is_some_and(|entry| node.log().holds(entry))
+}
