@@ -24,6 +24,7 @@ mod random_action;
 mod recovery;
 mod report;
 pub mod rule_check;
+mod scatter;
 pub mod settle;
 pub mod shrink;
 mod storm;
@@ -52,6 +53,7 @@ pub use knobs::{Knobs, Span};
 pub(crate) use progress::behind;
 pub use random_action::RandomAction;
 pub use report::Report;
+pub use scatter::random_faults;
 
 /// How long the quiet phase may take, in microseconds. A run that has not settled by then counts as stuck.
 pub const QUIET_LIMIT_US: u64 = 40_000_000;

@@ -63,6 +63,20 @@ impl Plan {
         }
     }
 
+    /// A plan for a run that already exists.
+    pub(super) fn of_actions(setup: Setup, actions: Vec<(RandomAction, u64)>) -> Self {
+        Self {
+            setup,
+            load: Load::default(),
+            storm_us: 5_000_000,
+            pause_us: 900_000,
+            down_percent: 50,
+            actions,
+            keeps_going: false,
+            surroundings: None,
+        }
+    }
+
     pub(super) fn next_deed(&self, rng: &mut Rng) -> Option<RandomAction> {
         let total: u64 = self.actions.iter().map(|(_, weight)| weight).sum();
         let mut drawn = rng.below(total);

@@ -85,13 +85,13 @@ impl Explorer {
         }
     }
 
-    fn some_node(&mut self, up: bool) -> Option<NodeId> {
+    pub(super) fn some_node(&mut self, up: bool) -> Option<NodeId> {
         let nodes = self.world.servers().filter(|server| server.is_up() == up);
         one_of(&mut self.rng, nodes.map(Server::id))
     }
 
     /// Crashes a node, unless too many nodes are already down. In half of the cases, it chooses a leader.
-    fn crash(&mut self, plan: &Plan) -> Option<Command> {
+    pub(super) fn crash(&mut self, plan: &Plan) -> Option<Command> {
         if !self.may_crash(plan) {
             return None;
         }
@@ -172,7 +172,7 @@ impl Explorer {
 
     /// Cuts a leader off with fewer than half of its cluster. Clients can still reach it. In half of the
     /// cases, all nodes of other clusters can reach it too.
-    fn depose(&mut self) -> Option<Command> {
+    pub(super) fn depose(&mut self) -> Option<Command> {
         let led = self.world.clusters().into_iter().filter(|view| view.leader.is_some());
         let view = one_of(&mut self.rng, led)?;
         let leader = view.leader?;
@@ -188,13 +188,13 @@ impl Explorer {
 
     /// Crashes a node and restarts it at once. The node loses only its memory. Messages on their way to it
     /// still arrive.
-    fn bounce(&mut self) -> Option<Command> {
+    pub(super) fn bounce(&mut self) -> Option<Command> {
         let node = self.some_node(true)?;
         self.command(Command::Crash { node }).then_some(Command::Restart { node })
     }
 
     /// A node with uncommitted entries at the end of its log starts an election.
-    fn come_back(&mut self) -> Option<Command> {
+    pub(super) fn come_back(&mut self) -> Option<Command> {
         let nodes = self.world.servers().filter_map(Server::node);
         let holds = |node: &&Node| !node.is_leader() && node.log().last().index > node.commit();
         let node = one_of(&mut self.rng, nodes.filter(holds).map(Node::id))?;
@@ -246,7 +246,7 @@ impl Explorer {
         (down + 1) * 100 <= all * plan.down_percent.max(34)
     }
 
-    fn partition(&mut self) -> Command {
+    pub(super) fn partition(&mut self) -> Command {
         let mut nodes: Vec<NodeId> = self.world.everyone().iter().collect();
         self.rng.shuffle(&mut nodes);
         let groups = self.rng.between(1, 2) as usize;

@@ -14,16 +14,19 @@
 //! phase is made shorter, and a new quiet phase follows it. A violation is visible in the stormy phase, so
 //! everything after it is deleted at once.
 
+mod delta;
+mod pins;
 mod plainer;
 
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 
-use crate::search_job::Report;
-
 use super::failure::{Failure, Kind};
 use super::hunt::Goal;
 use super::{ExploredRun, Explorer, LastPhase};
+use crate::search_job::Report;
+use delta::Delta;
+pub use pins::{Shortened, Shortening};
 
 /// How much work is allowed to make a run shorter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -191,27 +194,14 @@ impl Shrinker<'_> {
         self.best.run.commands.retain(|timed| timed.at_us <= end_us);
     }
 
-    /// Delta debugging: tries to delete halves, then quarters, and so on down to single commands.
     fn leave_out_commands(&mut self) {
-        let mut size = self.best.run.commands.len().div_ceil(2);
-        while size > 0 && !self.is_used_up() {
-            let mut from = 0;
-            let mut smaller = false;
-            while from < self.best.run.commands.len() {
-                let commands = &self.best.run.commands;
-                let to = (from + size).min(commands.len());
-                let left: Vec<TimedCommand> =
-                    commands[..from].iter().chain(&commands[to..]).cloned().collect();
-                let candidate = Run { setup: self.best.run.setup.clone(), commands: left };
-                if self.try_out(&candidate) {
-                    smaller = true;
-                } else {
-                    from = to;
-                }
-            }
-            if !smaller || size > 1 {
-                size /= 2;
-            }
+        let mut delta = Delta::new(self.best.run.commands.len());
+        while !self.is_used_up()
+            && let Some(part) = delta.next_part(self.best.run.commands.len())
+        {
+            let mut candidate = self.best.run.clone();
+            candidate.commands.drain(part);
+            delta.note(self.try_out(&candidate));
         }
     }
 

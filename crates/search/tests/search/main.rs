@@ -1,0 +1,5 @@
+//! Tests of the searches.
+
+mod exhaustive;
+mod fault_map;
+mod pins;
