@@ -60,6 +60,7 @@ use crate::features::start_logs::StartLogs;
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::teachers::Teachers;
 use crate::features::what_if::WhatIf;
+use crate::features::why::explain_crown;
 use crate::features::you::You;
 use crate::input::{Intent, Source};
 use crate::keep::Student;
@@ -71,7 +72,6 @@ use crate::page::places::Rendering;
 use crate::session::{Action, LogSession, question_counts};
 use crate::ui::element::fragment;
 use crate::ui::whole_lab;
-
 use embedding::Embedding;
 use english::English;
 use frame::Clock;
@@ -265,6 +265,7 @@ impl App {
             Msg::Resized => self.measure(),
             Msg::Print(prints) => self.print(prints),
             Msg::Start { preset, seed } => self.start_run(preset, seed),
+            Msg::ExplainCrown(node) => explain_crown(node, page),
             Msg::SaveDiagram => self.diagram.save(page),
             Msg::PresenterPanel(view) => page.places.presenter_panel = view,
             Msg::Show(tab) => page.places.show(tab),

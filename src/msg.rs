@@ -6,6 +6,7 @@ mod features;
 mod lanes;
 mod places;
 
+use recraft_protocol::types::NodeId;
 use recraft_scene::hand::{Phase, Pointer};
 
 use crate::browser::{Fields, KeyPress, Peer};
@@ -43,6 +44,8 @@ pub enum Msg {
     Print(bool),
     Lanes(LanesMsg),
     SaveLanes,
+    /// Let the open card say why this node is the leader.
+    ExplainCrown(NodeId),
     Start {
         preset: Preset,
         /// `None` means a random seed.

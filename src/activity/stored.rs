@@ -7,13 +7,12 @@ use recraft_sim::code::{Codec, Reader, Unreadable, write_number};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::{codec_of_choice, codec_of_record};
 
+use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 use crate::keep::{bytes_of, text_of};
 use crate::session::{LogSession, Saved, Session};
 
-use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
-
 /// It must go up with each change of the code below, and of that of [`Saved`].
-const VERSION: u64 = 7;
+const VERSION: u64 = 8;
 
 impl Activities {
     /// The texts to store, from the best to the shortest: everything, what the user would miss, and only the stage.
@@ -63,6 +62,7 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
         3 => Saved::read_with_names_apart,
         5 => Saved::read_without_attempt,
         6 => Saved::read_without_postponed,
+        7 => Saved::read_without_notes,
         VERSION => Saved::read,
         _ => return None,
     };

@@ -1,14 +1,16 @@
 //! What happens in each frame: time passes, and the stage is drawn.
 
+use super::{App, PANELS_EVERY_MS};
 use crate::browser::{self, Stopwatch};
 use crate::msg::Tab;
 use crate::page::places::Rendering;
 use crate::session::memory::Memory;
 
-use super::{App, PANELS_EVERY_MS};
-
 /// While time passes, the run is stored this often. So even a tab that crashes loses only a moment.
 const STORE_EVERY_MS: f64 = 1_000.0;
+
+/// How much of a frame the replays for Why?, the fault map and Shorten may take.
+const AIDS_MS: f64 = 12.0;
 
 pub struct Clock {
     /// The time of the last frame, while there is one frame after the other.
@@ -40,6 +42,7 @@ impl App {
         let real_ms = self.clock.frame_at_ms.map_or(0.0, |before| time_ms - before);
         let pointed = self.lanes.follow_pointer(&mut self.page);
         let moved = pointed | self.pass_time(real_ms);
+        let has_worked = self.work_on_aids();
         self.draw(real_ms);
         let recording = self.sharing.is_busy();
         self.sharing.record_frame(&mut self.page, real_ms);
@@ -51,6 +54,7 @@ impl App {
         if moving
             || self.page.session.starts_soon()
             || measuring
+            || self.page.session.has_busy_aids()
             || self.sharing.is_busy()
             || !self.stage.is_settled()
         {
@@ -59,22 +63,38 @@ impl App {
         } else {
             self.clock.frame_at_ms = None;
         }
-        let at_rest = (moved && !moving) || (unmeasured && !measuring) || arrived || recorded;
+        let at_rest = (moved && !moving)
+            || (unmeasured && !measuring)
+            || arrived
+            || recorded
+            || (has_worked && !self.page.session.has_busy_aids());
         if !at_rest && time_ms - self.clock.panels_at_ms < PANELS_EVERY_MS {
             return false;
         }
         self.clock.panels_at_ms = time_ms;
         // While a run is being loaded or recorded, the page shows the progress.
-        let changed = self.refresh() | pointed;
+        let changed = self.refresh() | pointed | has_worked;
         self.lanes.draw(&self.page);
         if moving && time_ms - self.clock.stored_at_ms >= STORE_EVERY_MS {
             self.clock.stored_at_ms = time_ms;
             self.page.store_work();
         }
-        if !self.stage.is_settled() {
+        if !self.stage.is_settled() || self.page.session.has_busy_aids() {
             self.page.frames.request();
         }
         changed | arrived | recorded | self.sharing.is_busy() | self.page.activities.is_returning()
+    }
+
+    /// Returns whether there was any work.
+    fn work_on_aids(&mut self) -> bool {
+        if !self.page.session.has_busy_aids() {
+            return false;
+        }
+        let end_ms = browser::now_ms() + AIDS_MS;
+        if let Some(result) = self.page.session.work_on_aids(|| browser::now_ms() < end_ms) {
+            self.page.complain(result);
+        }
+        true
     }
 
     /// Plays a shared run or a kept one on, up to its moment. Returns whether the page has changed.

@@ -37,6 +37,7 @@ use crate::features::start_logs::view as start_logs;
 use crate::features::tasks::tools::{all_tools, tools};
 use crate::features::timeline::transport;
 use crate::features::what_if::view::watched;
+use crate::features::why;
 use crate::msg::{Msg, PresenterPanel, Tab};
 use crate::page::device::Width;
 use crate::session::{Action, Guide, MoveStep, ReaderState, Selection, TaskCard};
@@ -447,6 +448,12 @@ impl App {
             inspector::inspector,
             inspector::Props {
                 inspected: panels.inspected.clone(),
+                why: why::why(&self.page).map(Html::from),
+                crown_button: match self.page.session.selection() {
+                    Some(Selection::Node(node)) => why::crown_button(node, &self.page).map(Html::from),
+                    _ => None,
+                },
+                has_pins: self.page.session.has_pins(),
                 closes: !self.page.places.panels
                     || (self.inspector_floats() && self.page.device.width() != Width::Narrow),
                 has_own_run: self.page.activities.own_run().is_some(),

@@ -20,11 +20,11 @@ use crate::features::offers::model::running;
 use crate::features::search::{Entry, Index};
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::{extension_id, like_id, mistake_id};
-use crate::msg::{Dialog, LessonsMsg, Msg, Pane, RulesMsg, StageMsg, StartLogsMsg, Tab, WhatIfMsg};
+use crate::msg::{Dialog, LanesMsg, LessonsMsg, Msg, Pane, RulesMsg, StageMsg, StartLogsMsg, Tab, WhatIfMsg};
 use crate::page::library::scenarios;
 use crate::session::acts::{Act, client};
 use crate::session::preset::title;
-use crate::session::{Action, Preset, Selection, Travel};
+use crate::session::{Action, PinAction, Preset, Selection, Travel};
 
 /// The dialogs that the search offers, in this order.
 const DIALOGS: [Dialog; 10] = [
@@ -61,6 +61,7 @@ impl App {
         };
         let named = |title: &str, kind, does| Entry { title: title.into(), about: String::new(), kind, does };
         let mut entries = self.actions();
+        entries.extend(self.aids());
         let terms = t!("Show or hide all terms on the stage");
         entries.push(named(terms, t!("View"), Msg::Stage(StageMsg::Terms)));
         entries.push(named(t!("Who can win?"), t!("View"), Msg::Stage(StageMsg::Winners)));
@@ -114,6 +115,39 @@ impl App {
         entries.extend(
             Preset::ALL.map(|preset| named(title(preset), t!("New run"), Msg::Start { preset, seed: None })),
         );
+        entries
+    }
+
+    fn aids(&self) -> Vec<Entry> {
+        let session = &self.page.session;
+        if !self.page.has_run() || !session.has_pins() {
+            return Vec::new();
+        }
+        let entry = |title: &str, about: &str, does| Entry {
+            title: title.into(),
+            about: about.into(),
+            kind: t!("Action"),
+            does,
+        };
+        let mut entries = vec![
+            entry(
+                t!("Random faults"),
+                t!("Five seconds of chaos: crashes, cuts and writes as pins"),
+                Msg::Lanes(LanesMsg::RandomFaults),
+            ),
+            entry(
+                t!("Add a note"),
+                t!("Write about this moment. Share turns your notes into captions"),
+                Msg::Lanes(LanesMsg::AddNote),
+            ),
+        ];
+        if session.first_violation_us().is_some() {
+            entries.push(act(
+                t!("Shorten"),
+                t!("Remove the pins that the failed check does not need"),
+                Action::Pin(PinAction::Shorten),
+            ));
+        }
         entries
     }
 

@@ -1,6 +1,7 @@
 //! Tests the session together with what the features show of it.
 
 mod actions;
+mod aids;
 mod challenges;
 mod chance;
 mod cue;

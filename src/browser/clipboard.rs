@@ -3,7 +3,7 @@
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::js_sys::Reflect;
-use web_sys::{Clipboard, HtmlInputElement};
+use web_sys::{Clipboard, HtmlInputElement, HtmlTextAreaElement};
 
 use super::dom::element;
 
@@ -36,6 +36,10 @@ fn clipboard() -> Option<Clipboard> {
 }
 
 fn select(id: &str) -> Option<String> {
+    if let Some(area) = element::<HtmlTextAreaElement>(id) {
+        area.select();
+        return Some(area.value());
+    }
     let field: HtmlInputElement = element(id)?;
     field.select();
     Some(field.value())

@@ -37,6 +37,7 @@ pub mod tasks;
 pub mod teachers;
 pub mod timeline;
 pub mod what_if;
+pub mod why;
 pub mod you;
 
 use std::rc::Rc;

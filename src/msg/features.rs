@@ -383,6 +383,10 @@ pub enum SharingMsg {
     },
     /// Whether the link shows the run from its beginning.
     FromTheBeginning(bool),
+    /// Whether the link shows the notes as captions.
+    Captions(bool),
+    /// The worker has written the run with its notes.
+    Captioned(Box<Sent>),
     /// The text of the link with this number.
     Packed(u32, String),
     /// Whether pictures are dark.

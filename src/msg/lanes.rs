@@ -2,9 +2,10 @@
 
 use recraft_history::edit::PinId;
 use recraft_scene::hand::{Phase, Pointer};
-use recraft_scene::lanes::{Bar, Detail, Lane};
+use recraft_scene::lanes::{Bar, Detail, Lane, PinKey};
 
 use super::Tab;
+use crate::session::aids::FaultKind;
 
 #[derive(Clone, Debug)]
 pub enum LanesMsg {
@@ -19,12 +20,31 @@ pub enum LanesMsg {
     Close,
     /// Open a view at this time.
     View(Tab, u64),
+    /// Pause at this time, which can be in the pale future.
+    GoTo(u64),
+    /// Open the card of a request with this fault map, or without any.
+    Map(PinId, Option<FaultKind>),
+    RandomFaults,
+    AddNote,
+    WriteNote(u32, String),
+    MoveNote(u32, u64),
+    RemoveNote(u32),
 }
 
 /// Something in the lanes that has a card.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LaneItem {
     Pin(PinId),
+    Note(u32),
     Lane(Lane),
     Step(Bar),
+}
+
+impl From<PinKey> for LaneItem {
+    fn from(key: PinKey) -> Self {
+        match key {
+            PinKey::Command(id) => Self::Pin(id),
+            PinKey::Note(id) => Self::Note(id),
+        }
+    }
 }

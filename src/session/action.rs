@@ -65,6 +65,11 @@ pub enum PinAction {
         pin: PinId,
         later: bool,
     },
+    /// Remove a pin together with its repair.
+    Remove(PinId),
+    RandomFaults,
+    /// Remove the pins that a failed check does not need, or stop looking for them.
+    Shorten,
 }
 
 /// A request to the player of a lesson.

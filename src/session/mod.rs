@@ -6,6 +6,7 @@
 
 mod action;
 pub mod acts;
+pub mod aids;
 pub mod branches;
 mod commands;
 pub mod draft;
@@ -22,6 +23,7 @@ pub mod memory;
 mod moves;
 mod next_value;
 mod node_state;
+pub mod notes;
 pub mod past;
 pub mod pins;
 mod playback;

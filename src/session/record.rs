@@ -7,6 +7,7 @@ use recraft_scene::kin::Kin;
 use recraft_scene::spacetime::Lives;
 use recraft_telling::diagnosis::Diagnosis;
 
+use super::aids::Aids;
 use super::feed::Feed;
 use super::node_state::NodeChanges;
 use super::pins::Pins;
@@ -24,6 +25,7 @@ pub struct Record {
     /// The state of the selected node before and after its last event.
     pub node_changes: NodeChanges,
     pub pins: Pins,
+    pub aids: Aids,
     /// See [`super::Session::summed_up`].
     pub summed_up: Option<(u64, u64)>,
     /// Measures the run for the charts. `None` until the user opens them.

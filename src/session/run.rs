@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::History;
+use recraft_history::{History, Note};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, ClusterId};
@@ -14,6 +14,7 @@ use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::pace::pace;
 
 use super::action::{Action, Editor, Selection};
+use super::aids::Subject;
 use super::draft::Draft;
 use super::event::Outbox;
 use super::feed::Feed;
@@ -43,6 +44,7 @@ pub struct Session {
     pub(super) moves: Moves,
     pub(super) record: Record,
     pub(super) past: Past,
+    pub(super) notes: Vec<Note>,
     pub origin: Origin,
     pub(super) requests: Requests,
     /// Why the last action failed, if it did.
@@ -149,6 +151,7 @@ impl Session {
             moves: Moves::default(),
             record,
             past: Past::default(),
+            notes: Vec::new(),
             origin: Origin { preset, title: None, text: None, task: None, commands, awaits_client: false },
             requests: Requests::default(),
             complaint: None,
@@ -179,6 +182,7 @@ impl Session {
                 self.select(selection);
                 self.show_selected();
             }
+
             Action::LookAt(change) => self.look_at(change),
             Action::Walk { onward } => self.walk(onward),
             Action::SumUp { from_us, until_us } => self.record.summed_up = Some((from_us, until_us)),
@@ -238,6 +242,7 @@ impl Session {
             self.record.diagnosis = Diagnosis::of(self.world());
         }
         self.refresh_overview();
+        self.refresh_aids();
         self.watch();
     }
 
@@ -247,6 +252,7 @@ impl Session {
                 self.draft = None;
             }
             self.selected = Selected::new(item, self.history.world());
+            self.inquire(item.and_then(|item| Subject::of(item, self.world())));
             self.catch_up_with_cursor();
         }
     }
@@ -257,6 +263,7 @@ impl Session {
             Some((cluster, editor)) => {
                 self.select(Some(Selection::Cluster(cluster)));
                 self.selected.editor = Some(editor);
+                self.inquire(None);
                 self.draft = self.draft_for(cluster, editor);
             }
         }
@@ -317,9 +324,11 @@ impl Session {
         self.history.branch().head().at_us > 0
     }
 
-    /// Whether the user has changed the run since it was opened.
+    /// Whether the user has changed the run or written a note since it was opened.
     pub fn is_changed(&self) -> bool {
-        self.history.branches().count() > 1 || self.history.branch().commands().count() > self.origin.commands
+        !self.notes.is_empty()
+            || self.history.branches().count() > 1
+            || self.history.branch().commands().count() > self.origin.commands
     }
 
     /// The number that decides everything random in the run.

@@ -7,7 +7,7 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use recraft_history::lesson::Script;
-use recraft_history::{BranchId, History, Restoring, SavedHistory};
+use recraft_history::{BranchId, History, Note, Restoring, SavedHistory};
 use recraft_protocol::types::NodeId;
 use recraft_sim::code::{Codec, Reader, Unreadable, write_run};
 use recraft_sim::codec_of_record;
@@ -48,6 +48,7 @@ pub struct Saved {
     attempt: Attempt,
     /// The beats of the questions that the run has passed, but that still count.
     postponed: Vec<usize>,
+    notes: Vec<Note>,
 }
 
 codec_of_record!(Saved {
@@ -69,6 +70,7 @@ codec_of_record!(Saved {
     choice,
     attempt,
     postponed,
+    notes,
 });
 
 impl Saved {
@@ -93,6 +95,7 @@ impl Saved {
             choice: None,
             attempt: Attempt::default(),
             postponed: Vec::new(),
+            notes: Vec::new(),
         })
     }
 
@@ -114,6 +117,13 @@ impl Saved {
     pub fn read_without_postponed(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut saved = Self::read_without_attempt(from)?;
         saved.attempt = Codec::read(from)?;
+        Ok(saved)
+    }
+
+    /// Reads what the seventh version has: everything but the notes.
+    pub fn read_without_notes(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let mut saved = Self::read_without_postponed(from)?;
+        saved.postponed = Codec::read(from)?;
         Ok(saved)
     }
 
@@ -185,6 +195,7 @@ impl Session {
             you: self.you.chosen,
             choice: self.save_choice(),
             attempt: self.attempt_to_save(),
+            notes: self.written_notes(),
             postponed: home
                 .or(player)
                 .map(|player| Vec::from_iter(player.postponed.clone()))
@@ -246,6 +257,7 @@ impl Session {
         if let Some(task) = &mut self.task {
             task.judged = None;
         }
+        self.notes = saved.notes;
         self.you.chosen = saved.you;
         self.you.latest = saved.choice.and_then(|choice| self.choice_of(&choice));
         self.follow_moved_beat();

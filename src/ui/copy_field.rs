@@ -44,7 +44,8 @@ pub fn CopyField(props: &Props) -> Html {
     let is_copied = copied == Some(true);
     div("copied")
         .child(
-            el("input")
+            // An input would drop the line breaks.
+            el(if props.text.contains('\n') { "textarea" } else { "input" })
                 .class("input mono")
                 .id(props.id)
                 .attr("readonly", true)

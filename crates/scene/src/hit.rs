@@ -4,7 +4,7 @@ use recraft_protocol::types::{ClusterId, NodeId};
 
 use crate::geometry::{Point, Rect, pt};
 use crate::hand::nearest;
-use crate::scene::{Fare, Link, Mark, Scene};
+use crate::scene::{Face, Fare, Link, Mark, Scene};
 use crate::view::Target;
 
 /// Every item can be pressed within at least this radius, so that fingers can hit it (44 pixels in diameter).
@@ -57,8 +57,22 @@ fn find(scene: &Scene, p: Point, catch: f32) -> Option<Target> {
         .or_else(|| scene.target_on_board(p))
         .or_else(|| log_cell_at(scene, p).map(|(node, _)| Target::Node(node)))
         .or_else(|| nearest(&mut clients))
+        .or_else(|| {
+            scene.clients().find(|client| client.area().holds(p)).map(|client| Target::Client(client.id))
+        })
         .or_else(|| island(scene, p))
         .or_else(|| cluster(scene, p))
+}
+
+/// The leader whose crown is at this point of a ring.
+#[must_use]
+pub fn crown_at(scene: &Scene, p: Point) -> Option<NodeId> {
+    let mut leaders = scene.nodes().filter(|node| matches!(node.face, Face::Leader { .. }));
+    let leader = leaders.find(|node| {
+        let r = node.radius;
+        Rect::new(node.at.x - 0.55 * r, node.at.y - 1.55 * r, 1.1 * r, 0.75 * r).holds(p)
+    })?;
+    Some(leader.id)
 }
 
 /// The node and the index of the log cell at this point of a ring.

@@ -15,6 +15,7 @@
 use recraft_protocol::types::Term;
 
 use crate::color::{Rgb, oklch};
+use crate::lanes::Shade;
 
 /// Light or dark, with normal or high contrast.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -95,6 +96,8 @@ pub enum Ink {
     PatienceLine,
     /// A text that says that votes are missing.
     PatienceWord,
+    /// A region of a fault map.
+    Region(Shade),
     /// A value that is the name of a colour.
     Value(Colour),
 }
@@ -171,6 +174,7 @@ pub fn rgb(ink: Ink, theme: Theme) -> Rgb {
     let colours = match ink {
         Ink::Cluster { hue, step, tone } => return cluster(hue, step, tone, theme),
         Ink::Value(value) => return value.oklch(theme),
+        Ink::Region(shade) => return region(shade, theme),
         Ink::Stage => [(0.985, 0.003, 260.0), (0.175, 0.014, 265.0), (1.0, 0.0, 0.0), (0.0, 0.0, 0.0)],
         Ink::Text => [(0.24, 0.02, 265.0), (0.95, 0.006, 265.0), (0.1, 0.01, 265.0), (1.0, 0.0, 0.0)],
         Ink::Muted => {
@@ -190,6 +194,21 @@ pub fn rgb(ink: Ink, theme: Theme) -> Rgb {
     };
     let (lightness, chroma, hue) = colours[theme as usize];
     oklch(lightness, chroma, hue)
+}
+
+/// The two worst shades are solid. The others are tints, on which ordinary text can be read.
+fn region(shade: Shade, theme: Theme) -> Rgb {
+    let tint = |chroma, hue| oklch([0.86, 0.4, 0.86, 0.36][theme as usize], chroma, hue);
+    match shade {
+        Shade::Blank => rgb(Ink::Stage, theme),
+        Shade::Grey => rgb(Ink::Idle, theme),
+        Shade::Green => tint(0.07, 150.0),
+        Shade::Blue => tint(0.09, 215.0),
+        Shade::Yellow => tint(0.14, 90.0),
+        Shade::Lilac => tint(0.09, 315.0),
+        Shade::Purple => cluster(310, 2, Tone::Solid, theme),
+        Shade::Red => rgb(Ink::Alarm, theme),
+    }
 }
 
 /// The colour of a cluster. For each theme, the table has three numbers: the lightness of the first shade,

@@ -7,6 +7,7 @@ mod settings;
 
 use std::fmt::Write as _;
 
+use recraft_history::Note;
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
@@ -29,21 +30,36 @@ pub use settings::delay;
 /// `try`.
 #[must_use]
 pub fn write(run: &Run, until_us: u64) -> String {
+    write_with_notes(run, until_us, &[])
+}
+
+/// The same with a caption for each note. The notes must be in order of time. A caption comes after the commands of its time.
+#[must_use]
+pub fn write_with_notes(run: &Run, until_us: u64, notes: &[Note]) -> String {
     let mut text = format!("recraft scenario {VERSION}\n\n");
     setup(&mut text, &run.setup, Detail::Full);
     let mut world = World::new(run.setup.clone()).without_checks();
     let mut present = Present { settings: run.setup.settings, network: run.setup.network };
-    let mut last_us = None;
+    let caption = |note: &Note| (note.at_us, format!("say {}", quoted(&note.text)));
+    let mut notes = notes.iter().peekable();
+    let mut lines = Vec::new();
     for timed in &run.commands {
-        if last_us != Some(timed.at_us) {
-            let _ = writeln!(text, "\nat {}", time(timed.at_us));
-            last_us = Some(timed.at_us);
+        while let Some(note) = notes.next_if(|note| note.at_us < timed.at_us) {
+            lines.push(caption(note));
         }
         world.run_until(timed.at_us);
         let trying = if succeeds(&mut world, &timed.command) { "" } else { "try " };
-        let _ = writeln!(text, "{trying}{}", command(&timed.command, &mut present));
+        lines.push((timed.at_us, format!("{trying}{}", command(&timed.command, &mut present))));
     }
-    if until_us > run.last_command_us() || last_us.is_none() {
+    lines.extend(notes.map(caption));
+    let mut last_us = None;
+    for (at_us, line) in &lines {
+        if last_us.replace(*at_us) != Some(*at_us) {
+            let _ = writeln!(text, "\nat {}", time(*at_us));
+        }
+        let _ = writeln!(text, "{line}");
+    }
+    if lines.iter().all(|(at_us, _)| *at_us < until_us) {
         let _ = writeln!(text, "\nat {}", time(until_us));
     }
     text

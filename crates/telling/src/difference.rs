@@ -116,7 +116,11 @@ fn request(old: Option<&Request>, new: Option<&Request>, end_us: u64) -> Option<
     let is_of_client = matches!(request.goal, Goal::Response(..));
     let outcome = if is_of_client { Weight::ClientOutcome } else { Weight::ReconfigurationOutcome };
     let Some(new) = new else { return Some((outcome, t!("{what} no longer starts.", what))) };
-    let Some(old) = old else { return Some((outcome, t!("{what} is new in this run.", what))) };
+    let Some(old) = old else {
+        // A new write is usually the edit itself, and not its effect.
+        let weight = if is_of_client { Weight::Time(0) } else { outcome };
+        return Some((weight, t!("{what} is new in this run.", what)));
+    };
     let end = duration(end_us);
     Some(match (old.took_us(end_us), new.took_us(end_us)) {
         (None, None) => (Weight::Same, t!("{what} has not finished by {end} in either run.", what, end)),

@@ -7,6 +7,7 @@
 //! - [`claims`] are the statements that the lab can make about a cluster. An [`account`] chooses those that describe its
 //!   present step, and [`now`] chooses the account for the headline. [`waiting`] shortens an account to one line.
 //! - [`diagnosis`] plays copies of the world, to find out whether a cluster is stuck and what frees it.
+//! - [`why`] follows a replay, and explains a request, a crown, an entry or a stuck cluster.
 //! - [`reach`] computes who can commit and elect, for the conditions of scenarios.
 //! - [`chances`] computes who could win an election, and which entries could disappear.
 //! - [`committed`] says which entries are committed, whichever node knows it, and which of them are lost.
@@ -51,4 +52,5 @@ pub mod reach;
 pub mod safety;
 pub mod target;
 pub mod waiting;
+pub mod why;
 pub mod words;

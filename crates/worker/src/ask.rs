@@ -1,12 +1,11 @@
 //! The requests and answers of the worker.
 
-use recraft_history::Moment;
 use recraft_history::lesson::Script;
+use recraft_history::{Moment, Note};
 use recraft_marks::exam::Exam;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
-use recraft_script::Completion;
-use recraft_script::harm;
+use recraft_script::{Completion, harm};
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
@@ -35,6 +34,8 @@ pub enum Request {
         run: Run,
         /// The end of the run, in microseconds of simulated time.
         until_us: u64,
+        /// Each one becomes a caption.
+        notes: Vec<Note>,
     },
     /// Carry out a line of the scenario language on a run. The answer is [`Answer::Commands`], or
     /// [`Answer::Reached`] if the line waits. If the line has errors, it is [`Answer::Checked`]. If it cannot
@@ -135,7 +136,7 @@ codec_of_choice!(Request {
     20 => WhatIf(what_if),
     1 => Check { text },
     2 => Play { text, edition },
-    3 => Write { run, until_us },
+    3 => Write { run, until_us, notes },
     4 => Complete { before },
     10 => Line { run, at, text },
     11 => ReadLog { files, phrases },

@@ -8,8 +8,9 @@ use recraft_script::model::Scenario;
 use recraft_script::moves::{Review, review};
 use recraft_script::player::{Player, Told};
 use recraft_script::task::{needs_no_action, solve};
+use recraft_script::write::write_with_notes;
 use recraft_script::{
-    ScenarioError, Warning, complete, edition_note, harm, parse, parse_as_of, play_in_its_edition, write,
+    ScenarioError, Warning, complete, edition_note, harm, parse, parse_as_of, play_in_its_edition,
 };
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::code;
@@ -29,7 +30,9 @@ pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
     answer(&code::write(&match code::read_own(request) {
         Ok(Request::Check { text }) => check(&text),
         Ok(Request::Play { text, edition }) => tell(&text, edition),
-        Ok(Request::Write { run, until_us }) => Answer::Written(write(&run, until_us)),
+        Ok(Request::Write { run, until_us, notes }) => {
+            Answer::Written(write_with_notes(&run, until_us, &notes))
+        }
         Ok(Request::Line { run, at, text }) => line(&run, at, &text),
         Ok(Request::Complete { before }) => Answer::Completed(complete(&before)),
         Ok(Request::Harm { run, node, right }) => Answer::Harm(harm::judge(&run, node, right)),
@@ -260,7 +263,7 @@ mod tests {
     fn a_run_written_as_a_scenario_gives_the_same_run() {
         let played = tale_of(TEXT);
         let Script { run, end, .. } = &played.script;
-        let request = Request::Write { run: run.clone(), until_us: end.at_us };
+        let request = Request::Write { run: run.clone(), until_us: end.at_us, notes: Vec::new() };
         let [Answer::Written(text)] = &ask(&request, 0.0)[..] else { panic!("not one text") };
         let again = tale_of(text);
         assert_eq!((again.script, again.failings), (played.script, Vec::new()));

@@ -15,38 +15,38 @@ use crate::browser::now_ms;
 use crate::msg::{LanesMsg, Msg, Tab};
 use crate::session::{Action, Preset, Selection, Travel};
 
-const SLOW_WRITE: &str = include_str!("slow-write.scenario");
+pub const SLOW_WRITE: &str = include_str!("slow-write.scenario");
 /// The pins of that scenario.
-const CRASH_OF_N1: PinId = PinId(3);
+pub const CRASH_OF_N1: PinId = PinId(3);
 const RESTART_OF_N1: PinId = PinId(5);
 
 impl Lab {
     /// A preset after its first second.
-    fn led(preset: &str) -> Self {
+    pub fn led(preset: &str) -> Self {
         let mut lab = Self::open(&format!("?preset={preset}&seed=3&chance=keyed"));
         lab.play_for_ms(1_000);
         lab
     }
 
-    fn play_for_ms(&mut self, ms: u64) {
+    pub fn play_for_ms(&mut self, ms: u64) {
         let until_us = self.session().world().now_us() + 1_000 * ms;
         self.app.page.session.play_to(until_us);
         self.wait();
     }
 
-    fn command(&mut self, command: Command) {
+    pub fn command(&mut self, command: Command) {
         self.send(Msg::Act(Action::Do(command)));
     }
 
-    fn leader(&self) -> NodeId {
+    pub fn leader(&self) -> NodeId {
         self.session().world().clusters()[0].leader.expect("a leader")
     }
 
-    const fn picture(&self) -> &Picture {
+    pub const fn picture(&self) -> &Picture {
         &self.app.lanes.picture
     }
 
-    fn point(&mut self, phase: Phase, at: Point) {
+    pub fn point(&mut self, phase: Phase, at: Point) {
         self.send(Msg::Lanes(LanesMsg::Point(
             phase,
             Pointer { id: 1, at, coarse: false, shift: false, at_ms: 0.0 },
@@ -54,22 +54,22 @@ impl Lab {
         self.send(Msg::Frame(now_ms()));
     }
 
-    fn tap(&mut self, at: Point) {
+    pub fn tap(&mut self, at: Point) {
         self.point(Phase::Down, at);
         self.point(Phase::Up, at);
     }
 
-    fn on_lane(&self, node: NodeId, us: u64) -> Point {
+    pub fn on_lane(&self, node: NodeId, us: u64) -> Point {
         let (_, frame) =
             self.picture().rows.iter().rfind(|(row, _)| row.lane == Lane::Node(node)).expect("a lane");
         pt(self.picture().axis.x(us) + 3.0, frame.centre().y)
     }
 
-    fn start_of(&self, step: &str) -> u64 {
+    pub fn start_of(&self, step: &str) -> u64 {
         self.picture().steps().find(|bar| bar.labels[0] == step).expect(step).from_us
     }
 
-    fn time_of(&self, pin: PinId) -> u64 {
+    pub fn time_of(&self, pin: PinId) -> u64 {
         self.session().pin(pin).expect("a pin").pin.at_us
     }
 }

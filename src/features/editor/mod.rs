@@ -14,10 +14,9 @@ use crate::keep::{self, TypedText};
 use crate::msg::{Dialog, EditorMsg, Msg, StartAt};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
-use crate::work::{Job, News};
-
 use crate::ui::place::{before, place_of};
-use model::{BYTES_MAX, Diagnosis, Writing, blank, for_readers, with_captions};
+use crate::work::{Job, News};
+use model::{BYTES_MAX, Diagnosis, Writing, blank, for_readers, with_head};
 use view::WRITING;
 
 /// How long after the last key press the text is checked.
@@ -194,7 +193,7 @@ impl Editor {
             }
             Ok(Answer::Completed(offered)) => self.writing.offered = offered,
             Ok(Answer::Written(text)) => {
-                self.put_text(with_captions(&text), page);
+                self.put_text(with_head(&text), page);
                 page.places.open(Some(Dialog::Writing));
             }
             // Also if the run did not go as the lesson expects.
@@ -216,11 +215,12 @@ impl Editor {
         }
     }
 
-    /// Writes the run of the current branch as a lesson with empty captions.
+    /// Writes the run of the current branch as a lesson with a caption for each note.
     fn record(&mut self, page: &Page) {
         let mut run = page.session.history().run();
-        let until_us = page.session.world().now_us();
+        let notes = page.session.written_notes();
+        let until_us = notes.iter().map(|note| note.at_us).fold(page.session.world().now_us(), u64::max);
         run.commands.retain(|timed| timed.at_us <= until_us);
-        self.ask(&Request::Write { run, until_us }, page);
+        self.ask(&Request::Write { run, until_us, notes }, page);
     }
 }

@@ -3,8 +3,6 @@
 //! Playing a scenario can take long. So a worker finds errors, suggests how to continue a line, and plays
 //! the scenario. This module stores the text and the results, and turns a scenario into a lesson.
 
-use std::fmt::Write as _;
-
 use recraft_script::parse;
 use recraft_words::t;
 use recraft_worker::{Completion, Flaw};
@@ -127,23 +125,9 @@ impl Writing {
     }
 }
 
-/// Adds a place for a caption before each command of a written run, and at its end.
-pub fn with_captions(written: &str) -> String {
-    let mut text = String::new();
-    let mut headed = false;
-    for line in written.lines() {
-        let _ = writeln!(text, "{line}");
-        if !headed && line.starts_with("recraft scenario") {
-            headed = true;
-            text.push_str(&head());
-        } else if line.starts_with("at ") {
-            text.push_str("say \"…\"\n");
-        }
-    }
-    if !text.ends_with("say \"…\"\n") {
-        text.push_str("say \"…\"\n");
-    }
-    text
+/// Adds the first lines of a lesson to a written run.
+pub fn with_head(written: &str) -> String {
+    written.replacen('\n', &format!("\n{}", head()), 1)
 }
 
 #[cfg(test)]
@@ -215,14 +199,17 @@ mod tests {
             session.advance(50.0);
         }
         let (run, until_us) = (session.run(), session.world().now_us());
-        let Answer::Written(written) = ask(&Request::Write { run: run.clone(), until_us }) else {
+        let notes = [run.commands[0].at_us, until_us]
+            .map(|at_us| recraft_history::Note { id: 0, at_us, text: "Look".into() })
+            .into();
+        let Answer::Written(written) = ask(&Request::Write { run: run.clone(), until_us, notes }) else {
             panic!("not written")
         };
-        let script = tale_of(&with_captions(&written)).script;
+        let script = tale_of(&with_head(&written)).script;
         assert_eq!((&script.run, script.end.at_us), (&run, until_us));
         let moments: Vec<u64> = script.beats.iter().map(|beat| beat.at.at_us).collect();
         assert_eq!(moments, [run.commands[0].at_us, until_us]);
-        assert_eq!(script.beats[0].at.given, 0, "what is said comes before what is done");
+        assert_eq!(script.beats[0].at.given, 1, "a note shows what its author saw");
     }
 
     #[test]

@@ -6,6 +6,7 @@ pub mod view;
 
 use std::rc::Rc;
 
+use recraft_scene::lanes::Detail;
 use recraft_search::explore::hunt::Goal;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
@@ -16,7 +17,6 @@ use crate::msg::{ExplorerMsg, Msg, Tab};
 use crate::page::Page;
 use crate::session::Selection;
 use crate::work::{Job, News, WorkFailure};
-
 use model::Search;
 
 #[derive(Default)]
@@ -60,7 +60,7 @@ impl Explorer {
         });
     }
 
-    /// Opens the found run, just before its result happens.
+    /// Opens the found run, just before its result happens. The lanes show its faults as pins.
     fn open_found_run(&self, page: &mut Page) {
         let Some(card) = &self.search.find else { return };
         page.open(Opening::Example {
@@ -69,6 +69,8 @@ impl Explorer {
             at_us: card.before_us(),
             selection: card.node.map(Selection::Node),
         });
+        page.places.show_lanes(Detail::Nodes);
+        page.places.focus("lanes");
     }
 }
 

@@ -3,21 +3,23 @@
 use std::rc::Rc;
 
 use recraft_history::Branch;
-use recraft_scene::lanes::Lane;
+use recraft_scene::lanes::{Lane, PinKey};
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
 
 use super::Lanes;
+use super::map::outcome_at;
 use super::pointer::toggle_before;
 use crate::features::timeline::branches::{self, Branches};
 use crate::features::timeline::model::Timeline;
 use crate::features::timeline::travel::undoing;
-use crate::msg::{Msg, WhatIfMsg};
+use crate::msg::{LanesMsg, Msg, WhatIfMsg};
 use crate::page::Page;
-use crate::session::Session;
 use crate::session::pins::words::why_idle;
-use crate::ui::element::{Element, button, component, div, p, span};
-use crate::ui::press::{act, press};
+use crate::session::{Action, PinAction, Session};
+use crate::ui::element::{Element, button, component, div, fragment, p, span};
+use crate::ui::icon::Icon;
+use crate::ui::press::{act, press, word_button};
 use crate::ui::words::milliseconds;
 
 /// How many differences two unfolded runs get.
@@ -46,7 +48,10 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
         None if lanes.picture.rows.iter().any(|(row, _)| matches!(row.lane, Lane::Cluster(_))) => {
             t!("Drag a pin to another moment. Click a lane to add a fault.").into()
         }
-        None => t!("Drag a pin to another moment or node. Click a lane to add a fault.").into(),
+        None if session.fault_map().is_some() => {
+            t!("The outcome if the fault happens there, for this seed, if nobody repairs.").into()
+        }
+        None => t!("Drag a pin to move it. Click a lane to add a fault, or a step to ask why.").into(),
     };
     let others = session.differences().iter().take(DIFFERENCES_MAX).skip(1).cloned().collect::<Vec<_>>();
     let others = is_unfolded.then(|| span("hint").child(" ").child(paragraph(&others)));
@@ -68,12 +73,47 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
             bar = bar.child(many.on_click(press(on, Msg::WhatIf(WhatIfMsg::OfWholeRun))));
         }
     }
-    Some(bar)
+    Some(bar.child(session.has_pins().then(|| aids(page))))
+}
+
+/// Shorten takes the place of Random faults as soon as a check fails.
+fn aids(page: &Page) -> Element {
+    let session = &page.session;
+    let aid = |id, icon, word, title, msg| {
+        word_button("button quiet aid", icon, word, title).id(id).on_click(press(&page.on, msg))
+    };
+    let note = aid(
+        "add-note",
+        Icon::Pen,
+        t!("Add a note"),
+        t!("Write about this moment. Share turns your notes into captions"),
+        Msg::Lanes(LanesMsg::AddNote),
+    );
+    let faults = if session.first_violation_us().is_some() {
+        let word = if session.is_shortening() { t!("Stop shortening") } else { t!("Shorten") };
+        aid(
+            "shorten",
+            Icon::Scissors,
+            word,
+            t!("Remove the pins that the failed check does not need"),
+            Msg::Act(Action::Pin(PinAction::Shorten)),
+        )
+    } else {
+        aid(
+            "random-faults",
+            Icon::Dice,
+            t!("Random faults"),
+            t!("Five seconds of chaos: crashes, cuts and writes as pins"),
+            Msg::Lanes(LanesMsg::RandomFaults),
+        )
+    };
+    fragment().child(note).child(faults.once())
 }
 
 fn landing(lanes: &Lanes, session: &Session) -> Option<String> {
     session.trial()?;
-    let named = session.pin(lanes.dragged_pin()?.0)?;
+    let (PinKey::Command(id), _) = lanes.dragged_pin()? else { return None };
+    let named = session.pin(id)?;
     let at = milliseconds(named.pin.at_us);
     let mut sentences =
         vec![match session.snap_targets().iter().find(|target| target.at_us == named.pin.at_us) {
@@ -83,5 +123,6 @@ fn landing(lanes: &Lanes, session: &Session) -> Option<String> {
             None => t!("At {at} ms: {command}.", at, command = named.title),
         }];
     sentences.extend(why_idle(&named.pin, session.names()));
+    sentences.extend(outcome_at(&named.pin, session));
     Some(paragraph(&sentences))
 }

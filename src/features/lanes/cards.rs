@@ -9,11 +9,13 @@ use recraft_telling::words::lists::{duration, sentence};
 use recraft_words::t;
 use yew::prelude::*;
 
-use super::Lanes;
+use super::{Lanes, map, notes};
 use crate::browser::value_of;
+use crate::features::why::{crown_button, why};
 use crate::msg::{Dialog, LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
 use crate::session::acts::client;
+use crate::session::aids::has_map;
 use crate::session::branches::protocol_changes;
 use crate::session::pins::words::{edit_error, why_idle};
 use crate::session::{Action, PinAction, Selection, Session};
@@ -27,17 +29,18 @@ pub const CARD: &str = "lane-card";
 pub fn card(lanes: &Lanes, page: &Page) -> Option<Element> {
     Some(match lanes.selected.as_ref()? {
         LaneItem::Pin(id) => of_pin(page.session.pin(*id)?, page),
+        LaneItem::Note(id) => notes::card(page.session.note(*id)?, &lanes.picture, page),
         LaneItem::Step(step) => of_step(step, page),
         LaneItem::Lane(Lane::Settings) => of_settings(page),
         LaneItem::Lane(lane) => {
             let (row, _) = lanes.picture.rows.iter().find(|(row, _)| row.lane == *lane)?;
             let at = t!("at {at} ms", at = milliseconds(page.session.world().now_us()));
-            frame(&row.name, at, page).child(additions(*lane, page))
+            frame(&row.name, at, page).child(why(page)).child(additions(*lane, page))
         }
     })
 }
 
-fn frame(title: &str, detail: String, page: &Page) -> Element {
+pub(super) fn frame(title: &str, detail: String, page: &Page) -> Element {
     let close = icon_button(Icon::Close, t!("Close"), t!("Close (Esc)"))
         .id("lane-card-close")
         .on_click(press(&page.on, Msg::Lanes(LanesMsg::Close)));
@@ -61,18 +64,30 @@ fn of_pin(NamedPin { pin, label, title }: &NamedPin, page: &Page) -> Element {
         .id("pin-switch")
         .on_click(act(on, Action::Pin(PinAction::Edit(Edit::Switch { pin: pin.id, on: !pin.is_on }))))
         .child(if pin.is_on { t!("Switch off") } else { t!("Switch on") });
+    let removal = Action::Pin(PinAction::Remove(pin.id));
+    let remove = if pin.works() {
+        None
+    } else {
+        Some(button("button").id("pin-remove").on_click(act(on, removal)).child(t!("Remove")))
+    };
     let has_repair = page.session.lanes_now().pins.iter().any(|other| other.pin.fault() == Some(pin.id));
+    // A request begins with its question. A fault begins with its buttons, because its map changes with each press.
+    let map = map::card_part(pin, page);
+    let (above, below) = if has_map(pin) { (None, map) } else { (map.or_else(|| why(page)), None) };
     frame(label, t!("at {at} ms", at = milliseconds(pin.at_us)), page)
+        .child(above)
         .child(
             div("row")
                 .child(nudge("pin-earlier", t!(in "pin": "Earlier"), false))
                 .child(nudge("pin-later", t!(in "pin": "Later"), true))
-                .child(switch),
+                .child(switch)
+                .child(remove),
         )
         .child(pin.can_move().then(|| {
             div("row").child(time_field(pin, page)).child(pin.node().map(|node| node_menu(pin, node, page)))
         }))
         .child(why_idle(pin, names).map(|why| p("note warn").id("pin-idle").child(why)))
+        .child(below)
         .child((label != title).then(|| p("dim small").child(sentence(title, names))))
         .child(has_repair.then(|| p("dim small").child(t!("Its repair moves with it."))))
 }
@@ -127,7 +142,7 @@ fn additions(lane: Lane, page: &Page) -> Element {
     match lane {
         Lane::Node(node) if session.world().server(node).is_some() => fragment()
             .child(el("h3").child(t!("Add a fault")))
-            .child(faults(node).child(inspect(Selection::Node(node)))),
+            .child(faults(node).child(inspect(Selection::Node(node))).child(crown_button(node, page))),
         Lane::Cluster(cluster) if let Some(view) = session.world().cluster(cluster) => {
             let Some(leader) = view.leader else {
                 return div("row").child(inspect(Selection::Cluster(cluster)));
@@ -143,7 +158,7 @@ fn additions(lane: Lane, page: &Page) -> Element {
             let buttons = writes.iter().map(|write| acting(button("button").child(&write.title), write, on));
             div("row").children(buttons).child(more(Msg::More(true)))
         }
-        Lane::Network | Lane::Settings | Lane::Steps => div("row")
+        Lane::Network | Lane::Settings | Lane::Steps | Lane::Notes => div("row")
             .child(session.act_on(None, "heal").map(|heal| act_button(&heal, on)))
             .child(more(Msg::More(true))),
     }
@@ -194,6 +209,7 @@ fn of_step(step: &Bar, page: &Page) -> Element {
     };
     let name = step.labels.first().map_or("", String::as_str);
     frame(name, t!("from {at}", at = duration(step.from_us)), page)
+        .child(why(page))
         .child(el("h3").child(t!("See its messages")))
         .child(div("row").child(open("step-diagram", Tab::SpaceTime)).child(open("step-events", Tab::Events)))
 }

@@ -7,6 +7,8 @@
 //! | `view` | the canvas, and the controls on it for the keyboard and screen readers |
 //! | `bar` | the line above the lanes: a hint, or what differs between Before and Now |
 //! | `cards` | the cards of a pin, a lane and a step |
+//! | `map` | the fault map, in the lanes and in a card |
+//! | `notes` | the card of a note |
 //! | `letters` | the letters of a figure from a paper |
 //! | `words` | the picture as text |
 //!
@@ -16,29 +18,36 @@
 mod bar;
 pub mod cards;
 pub mod letters;
+mod map;
 pub mod model;
+mod notes;
 mod pointer;
 pub mod view;
 pub mod words;
 
 use recraft_history::BranchId;
+use recraft_history::edit::PinId;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::Pointer;
-use recraft_scene::lanes::{self, Detail, Drag, Picture, Space, Window};
+use recraft_scene::lanes::{self, Detail, Drag, Picture, PinKey, Space, Window};
 use recraft_scene::palette::Theme;
 use yew::NodeRef;
 
 use crate::browser;
+use crate::features::why::WHY;
 use crate::msg::{LaneItem, LanesMsg, Msg};
 use crate::page::Page;
 use crate::page::device::Width;
-use crate::session::{Action, Travel};
+use crate::session::aids::{FaultKind, Subject};
+use crate::session::{Action, PinAction, Travel};
 use pointer::Press;
 
 /// The width of a saved picture, and of one that has not been measured yet.
 const USUAL_WIDTH: f32 = 1_200.0;
 /// When the cursor leaves the window, it comes back at this share of the width.
 const CURSOR_SHARE: f32 = 0.3;
+/// The map of a request begins at this share.
+const MAP_SHARE: f32 = 0.03;
 
 #[derive(Default)]
 pub struct Lanes {
@@ -52,6 +61,8 @@ pub struct Lanes {
     scrolled_at_us: Option<u64>,
     /// The item whose card is open.
     pub selected: Option<LaneItem>,
+    /// The map that the user has opened on the card of a request.
+    map_kind: Option<FaultKind>,
     press: Option<Press>,
     /// The branch and the time at which the mouse has dropped a pin. The axis stays until the mouse leaves, so that the pin stays under it.
     dropped: Option<(BranchId, u64)>,
@@ -105,6 +116,35 @@ impl Lanes {
                 self.select(Some(item), page);
                 page.places.focus(cards::CARD);
             }
+            LanesMsg::GoTo(us) => {
+                page.session.pause();
+                go_to(us, page);
+            }
+            LanesMsg::Map(request, kind) => self.show_map(request, kind, page),
+            LanesMsg::RandomFaults => {
+                page.act(Action::Pin(PinAction::RandomFaults));
+                page.places.more = false;
+                self.unfold(page);
+                page.let_time_run();
+            }
+            LanesMsg::AddNote => match page.session.add_note() {
+                Ok(id) => {
+                    self.unfold(page);
+                    self.select(Some(LaneItem::Note(id)), page);
+                    page.places.focus(notes::TEXT);
+                }
+                Err(why_not) => page.complain(why_not),
+            },
+            LanesMsg::WriteNote(id, text) => page.session.write_note(id, text),
+            LanesMsg::MoveNote(id, us) => {
+                page.session.move_note(id, us);
+                go_to(us, page);
+            }
+            LanesMsg::RemoveNote(id) => {
+                page.session.write_note(id, String::new());
+                self.selected = None;
+                page.places.focus("add-note");
+            }
             LanesMsg::View(tab, at_us) => {
                 go_to(at_us, page);
                 page.places.show(tab);
@@ -135,12 +175,36 @@ impl Lanes {
         }
     }
 
+    fn unfold(&mut self, page: &mut Page) {
+        if model::detail(page) == Detail::Steps {
+            self.show(Detail::Nodes, page);
+            self.scrolled_at_us = None;
+        }
+    }
+
+    fn show_map(&mut self, request: PinId, kind: Option<FaultKind>, page: &mut Page) {
+        if self.map_kind.is_some() != kind.is_some() {
+            page.places.focus(if kind.is_some() { map::MAP } else { WHY });
+        }
+        self.show(Detail::Nodes, page);
+        self.select(Some(LaneItem::Pin(request)), page);
+        self.map_kind = kind;
+        self.dropped = None;
+        if let Some(named) = page.session.pin(request) {
+            self.window = Window { at_us: named.pin.at_us, share: MAP_SHARE };
+            self.scrolled_at_us = Some(page.session.world().now_us());
+        }
+    }
+
     /// There is only one card, so this clears the selection on the stage.
     fn select(&mut self, item: Option<LaneItem>, page: &mut Page) {
-        if item.is_some() {
+        self.map_kind = None;
+        if let Some(item) = &item {
             page.session.pause();
             page.session.act(Action::Select(None));
             page.places.more = false;
+            let subject = subject_of(item, page.session.world().now_us());
+            page.session.inquire(subject);
         } else if let Some(closed) = &self.selected {
             page.places.focus(view::id_of(closed));
         }
@@ -149,8 +213,8 @@ impl Lanes {
 
     /// Cancels a drag, or else closes the card. Returns whether there was one of them.
     pub fn escape(&mut self, page: &mut Page) -> bool {
-        if self.press.take().is_some() {
-            page.session.let_go();
+        if self.press.is_some() {
+            self.cancel_press(page);
             return true;
         }
         let has_card = self.selected.is_some();
@@ -161,13 +225,16 @@ impl Lanes {
     /// Makes the picture again. Returns whether it has changed.
     pub fn refresh(&mut self, page: &mut Page) -> bool {
         self.open_at_first_fault(page);
+        self.follow_selection(page);
         let session = &page.session;
-        let is_gone = matches!(self.selected, Some(LaneItem::Pin(id)) if session.pin(id).is_none());
-        if is_gone || !is_editable(page) || session.selection().is_some() || page.places.more {
-            self.selected = None;
-        }
         let mut picture = self.next_picture(page);
-        picture.selected = if let Some(LaneItem::Pin(id)) = self.selected { Some(id) } else { None };
+        let time = picture.axis.time_at(f32::MIN)..picture.axis.time_at(f32::MAX);
+        map::add_regions(picture.rows.iter_mut().map(|(row, _)| row), session, &time);
+        picture.selected = match self.selected {
+            Some(LaneItem::Pin(id)) => Some(PinKey::Command(id)),
+            Some(LaneItem::Note(id)) => Some(PinKey::Note(id)),
+            _ => None,
+        };
         picture.drag = None;
         if let Some((id, origin)) = self.dragged_pin()
             && session.trial().is_some()
@@ -187,6 +254,22 @@ impl Lanes {
         true
     }
 
+    /// Closes a card that has lost its item or its room, and tells the session which aids are in view.
+    fn follow_selection(&mut self, page: &mut Page) {
+        let session = &page.session;
+        let is_gone = matches!(self.selected, Some(LaneItem::Pin(id)) if session.pin(id).is_none());
+        if is_gone || !is_editable(page) || session.selection().is_some() || page.places.more {
+            self.selected = None;
+            self.map_kind = None;
+        }
+        let session = &mut page.session;
+        if self.selected.is_none() && session.selection().is_none() {
+            session.inquire(None);
+        }
+        session.drop_empty_notes(if let Some(LaneItem::Note(id)) = self.selected { Some(id) } else { None });
+        session.choose_map(self.map_choice(session));
+    }
+
     fn next_picture(&mut self, page: &Page) -> Picture {
         let measured = self.surface.as_ref().map_or(0.0, |surface| surface.size().0 as f32);
         let space = model::space(page, if measured > 0.0 { measured } else { USUAL_WIDTH });
@@ -198,7 +281,7 @@ impl Lanes {
         if self.press.is_some() {
             let mut picture = self.picture.clone();
             let time = picture.axis.time_at(f32::MIN)..picture.axis.time_at(f32::MAX);
-            picture.refill(model::rows_of(session, &session.lanes_now(), detail, &time));
+            picture.refill(model::rows_of_now(session, detail, &time));
             return picture;
         }
         let picture = model::of_run(session, detail, space, self.window);
@@ -254,6 +337,17 @@ impl Lanes {
         let mut whole = model::of_run(&page.session, detail, Space { width, ..space }, self.window);
         whole.rows.retain(|(row, _)| !model::is_unused(row));
         lanes::svg(&whole, theme)
+    }
+}
+
+/// What the card of an item explains.
+fn subject_of(item: &LaneItem, now_us: u64) -> Option<Subject> {
+    match item {
+        LaneItem::Pin(id) => Some(Subject::Pin(*id)),
+        LaneItem::Step(step) => {
+            Some(Subject::Step(step.cluster?, now_us.clamp(step.from_us, step.until_us - 1)))
+        }
+        LaneItem::Lane(_) | LaneItem::Note(_) => None,
     }
 }
 

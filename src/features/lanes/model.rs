@@ -7,9 +7,11 @@ use recraft_scene::kin::hue_of_first;
 use recraft_scene::lanes::{Axis, Bar, Detail, Fill, Lane, Picture, Row, Sign, Source, Space, Window};
 use recraft_words::t;
 
+use super::map;
 use crate::browser;
 use crate::page::Page;
 use crate::page::device::Width;
+use crate::session::aids::MapChoice;
 use crate::session::log::EVENT_US;
 use crate::session::{LogSession, Session};
 
@@ -65,7 +67,11 @@ pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -
         time = time.start.max(around.start)..time.end.min(around.end);
     }
 
-    let mut rows = rows_of(session, &now, detail, &time);
+    let mut rows = rows_of_now(session, detail, &time);
+    // The axis makes room for the map of a request. Under a selected fault it must not move, because a drag may follow.
+    if matches!(session.map_choice(), Some(MapChoice::Request(..))) {
+        map::add_regions(rows.iter_mut(), session, &time);
+    }
     if let Some(before) = before {
         let is_unfolded = session.compared_branch().is_some();
         let mut earlier = rows_of(session, &before, if is_unfolded { detail } else { Detail::Steps }, &time);
@@ -84,7 +90,19 @@ pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -
     Picture::new(rows, &time, space, window)
 }
 
-pub fn rows_of(session: &Session, source: &Source, detail: Detail, time: &Range<u64>) -> Vec<Row> {
+/// The rows of the present run, with those for the notes and the map.
+pub fn rows_of_now(session: &Session, detail: Detail, time: &Range<u64>) -> Vec<Row> {
+    let mut rows = rows_of(session, &session.lanes_now(), detail, time);
+    if detail != Detail::Steps && session.has_pins() {
+        if !session.notes().is_empty() {
+            rows.insert(usize::from(!rows.is_empty()), Row::of_notes(session.notes(), time));
+        }
+        map::add_missing_lanes(&mut rows, session);
+    }
+    rows
+}
+
+fn rows_of(session: &Session, source: &Source, detail: Detail, time: &Range<u64>) -> Vec<Row> {
     if session.sees_only_own_node() {
         return vec![Row::new(Lane::Steps, String::new())];
     }
@@ -133,7 +151,9 @@ fn end_of_axis(session: &Session, now: &Source) -> u64 {
         let last_step_us = now.tracks.time_around(now.end_us + 1, 1).start;
         end_us = last_step_us + ((now.end_us - last_step_us) / ROOM_US + 1).next_power_of_two() * ROOM_US;
     }
-    end_us.max(now.pins.last().map_or(0, |last| last.pin.at_us + ROOM_US))
+    let last_pin_us =
+        now.pins.last().map(|last| last.pin.at_us).max(session.notes().last().map(|last| last.at_us));
+    end_us.max(last_pin_us.map_or(0, |us| us + ROOM_US))
 }
 
 /// A log has one slim row with its leaders. Its axis counts events, because its times can be missing.

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | drag a pin | move it in time, or to the lane of another node |
 //! | drag anything else | move through time |
-//! | click a pin, a lane or a step | open its card |
+//! | click a pin, a lane, a step, a request or a crown | open its card |
 //! | click Before | unfold its lanes, or fold them |
 //! | swipe up or down | open, scroll or fold the lanes |
 
@@ -12,12 +12,13 @@ use recraft_history::Branch;
 use recraft_history::edit::PinId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hand::{Phase, Pointer};
-use recraft_scene::lanes::{Detail, Lane};
+use recraft_scene::lanes::{Detail, Lane, NamedPin, PinKey};
 
 use super::{Lanes, go_to, is_editable, view};
 use crate::browser;
 use crate::msg::LaneItem;
 use crate::page::Page;
+use crate::session::aids::Subject;
 use crate::session::{Action, PinAction, Travel};
 
 /// A step attracts a pin or a click from this distance, in pixels.
@@ -37,7 +38,7 @@ pub(super) struct Press {
 /// A pin as it was before the drag.
 #[derive(Clone, Copy)]
 struct PressedPin {
-    id: PinId,
+    id: PinKey,
     at_us: u64,
     frame: Rect,
 }
@@ -70,9 +71,8 @@ impl Lanes {
                 self.release(page);
             }
             Phase::Gone => {
-                self.press = None;
+                self.cancel_press(page);
                 self.dropped = None;
-                page.session.let_go();
             }
         }
         self.hover = None;
@@ -91,7 +91,7 @@ impl Lanes {
         true
     }
 
-    pub(super) fn dragged_pin(&self) -> Option<(PinId, Rect)> {
+    pub(super) fn dragged_pin(&self) -> Option<(PinKey, Rect)> {
         self.press?.pin.map(|pin| (pin.id, pin.frame))
     }
 
@@ -104,15 +104,29 @@ impl Lanes {
             }
             press.is_dragging = true;
             if let Some(pin) = press.pin {
-                page.session.pick_up(pin.id, &self.picture.time_in_view());
-                page.pass_on_complaint();
+                page.session.pause();
+                if let PinKey::Command(id) = pin.id {
+                    page.session.pick_up(id, &self.picture.time_in_view());
+                    page.pass_on_complaint();
+                }
             } else if pointer.coarse && way.y.abs() > way.x.abs() {
                 press.is_swipe = true;
             }
             self.press = Some(press);
         }
         match press.pin {
-            Some(pin) => self.hold(pin, way, page),
+            Some(pin) => match pin.id {
+                PinKey::Command(id) => self.hold(id, pin, way, page),
+                PinKey::Note(id) => {
+                    let steps_us = self.picture.steps().map(|step| step.from_us);
+                    go_to(
+                        self.picture.snapped(self.picture.axis.x(pin.at_us) + way.x, steps_us, SNAP_PX),
+                        page,
+                    );
+                    let now_us = page.session.world().now_us();
+                    page.session.move_note(id, now_us.min(self.picture.time_in_view().end.saturating_sub(1)));
+                }
+            },
             None if press.is_swipe => self.swipe(way.y, page),
             None => go_to(self.picture.snapped(pointer.at.x, std::iter::empty(), 0.0), page),
         }
@@ -128,14 +142,14 @@ impl Lanes {
         }
     }
 
-    fn hold(&self, pin: PressedPin, way: Point, page: &mut Page) {
+    fn hold(&self, id: PinId, pin: PressedPin, way: Point, page: &mut Page) {
         let session = &mut page.session;
         // Its old time is a target, too, so that a move to another lane can keep it.
         let targets_us = session.snap_targets().iter().map(|target| target.at_us).chain([pin.at_us]);
         let at_us = self.picture.snapped(self.picture.axis.x(pin.at_us) + way.x, targets_us, SNAP_PX);
         let at_us = at_us.min(self.picture.time_in_view().end.saturating_sub(1));
 
-        let mut node = session.pin(pin.id).and_then(|named| named.pin.node());
+        let mut node = session.pin(id).and_then(|named| named.pin.node());
         let y = pin.frame.centre().y;
         if node.is_some()
             && let [Some(Lane::Node(_)), Some(Lane::Node(other))] =
@@ -144,6 +158,16 @@ impl Lanes {
             node = Some(other);
         }
         session.hold_at(at_us, node);
+    }
+
+    /// Puts a dragged pin back.
+    pub(super) fn cancel_press(&mut self, page: &mut Page) {
+        page.session.let_go();
+        if let Some(PressedPin { id: PinKey::Note(id), at_us, .. }) =
+            self.press.take().and_then(|press| press.pin)
+        {
+            page.session.move_note(id, at_us);
+        }
     }
 
     fn release(&mut self, page: &mut Page) {
@@ -155,7 +179,10 @@ impl Lanes {
         match press.pin {
             _ if press.is_dragging => {}
             Some(pin) => {
-                let item = LaneItem::Pin(pin.id);
+                if matches!(pin.id, PinKey::Note(_)) {
+                    go_to(pin.at_us, page);
+                }
+                let item = LaneItem::from(pin.id);
                 page.places.focus(view::id_of(&item));
                 self.select(Some(item), page);
             }
@@ -174,10 +201,28 @@ impl Lanes {
         if is_editable(page) {
             let item = match (self.picture.bar_at(at), lane) {
                 (Some(bar), _) if bar.fill.is_step() => Some(LaneItem::Step(bar.clone())),
-                (_, None | Some(Lane::Steps)) => None,
+                (Some(bar), Some(Lane::Client(client))) => {
+                    let is_its_pin = |named: &&NamedPin| {
+                        named.pin.works()
+                            && named.pin.at_us <= bar.from_us
+                            && named.pin.command.client() == Some(client)
+                    };
+                    page.session
+                        .lanes_now()
+                        .pins
+                        .iter()
+                        .rfind(is_its_pin)
+                        .map(|named| LaneItem::Pin(named.pin.id))
+                }
+                (_, None | Some(Lane::Steps | Lane::Notes)) => None,
                 (_, Some(lane)) => Some(LaneItem::Lane(lane)),
             };
             self.select(item, page);
+            if let Some(Lane::Node(node)) = lane
+                && self.picture.has_crown_at(at)
+            {
+                page.session.inquire(self.picture.bar_at(at).map(|bar| Subject::Crown(node, bar.from_us)));
+            }
         }
     }
 

@@ -7,7 +7,7 @@ use recraft_history::edit::{Edit, Pin};
 use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hand::Phase;
-use recraft_scene::lanes::{Detail, Lane, NamedPin, Picture};
+use recraft_scene::lanes::{Detail, Lane, Picture, PinKey};
 use recraft_words::punctuation::with_colon;
 use recraft_words::t;
 use yew::prelude::*;
@@ -16,7 +16,7 @@ use super::bar::bar;
 use super::letters::{self, letters};
 use super::pointer::toggle_before;
 use super::words::pin_words;
-use super::{Lanes, cards, is_editable, model};
+use super::{Lanes, cards, is_editable, model, notes};
 use crate::browser::{capture, pressed};
 use crate::features::timeline::model::Timeline;
 use crate::msg::{LaneItem, LanesMsg, Msg};
@@ -161,7 +161,8 @@ pub(super) fn id_of(item: &LaneItem) -> String {
         LaneItem::Lane(Lane::Client(client)) => format!("lane-{client}"),
         LaneItem::Lane(Lane::Network) => "lane-network".into(),
         LaneItem::Lane(Lane::Settings) => "lane-settings".into(),
-        LaneItem::Lane(Lane::Steps) | LaneItem::Step(_) => SLIDER.into(),
+        LaneItem::Note(id) => format!("note-{id}"),
+        LaneItem::Lane(Lane::Steps | Lane::Notes) | LaneItem::Step(_) => SLIDER.into(),
     }
 }
 
@@ -196,19 +197,28 @@ fn lane_buttons(picture: &Picture, page: &Page) -> Element {
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::Open(item))))
     };
     // The order of the buttons must not change while a key moves a pin, or the pin would lose the focus.
-    let mut pins: Vec<(&NamedPin, Rect)> = picture
-        .present_pins()
-        .filter_map(|(mark, frame)| Some((page.session.pin(mark.id)?, frame)))
-        .collect();
-    pins.sort_by_key(|(named, _)| named.pin.id);
-    let pins = pins.into_iter().map(|(named, frame)| {
-        opening(LaneItem::Pin(named.pin.id), frame)
-            .label(pin_words(named, page.session.names()))
-            .attr("aria-describedby", "pin-keys")
-            .attr("data-roving", "true")
-            .on_key_down(pin_keys(&named.pin, page))
+    let mut pins: Vec<(PinKey, Rect)> =
+        picture.present_pins().map(|(mark, frame)| (mark.id, frame)).collect();
+    pins.sort_by_key(|(key, _)| *key);
+    let pins = pins.into_iter().filter_map(|(key, frame)| {
+        let made = opening(key.into(), frame).attr("data-roving", "true");
+        Some(match key {
+            PinKey::Command(id) => {
+                let named = page.session.pin(id)?;
+                made.label(pin_words(named, page.session.names()))
+                    .attr("aria-describedby", "pin-keys")
+                    .on_key_down(pin_keys(&named.pin, page))
+            }
+            PinKey::Note(id) => {
+                let note = page.session.note(id)?;
+                made.label(notes::note_words(note)).on_key_down(notes::keys(note, picture, page))
+            }
+        })
     });
-    let lanes = picture.rows.iter().filter(|(row, _)| !row.is_before && row.lane != Lane::Steps);
+    let lanes = picture
+        .rows
+        .iter()
+        .filter(|(row, _)| !row.is_before && !matches!(row.lane, Lane::Steps | Lane::Notes));
     let lanes = lanes.map(|(row, frame)| {
         opening(LaneItem::Lane(row.lane), name_frame(*frame))
             .label(t!("Add a pin to the lane “{name}”", name = row.name))
@@ -283,7 +293,10 @@ fn tip(lanes: &Lanes, at: Point, page: &Page) -> Option<Element> {
     let text = if let Some(log) = page.log() {
         log.log.said((us / EVENT_US) as usize)
     } else if let Some((pin, _)) = picture.pin_at(at, 0.0) {
-        pin_words(page.session.pin(pin.id)?, page.session.names())
+        match pin.id {
+            PinKey::Command(id) => pin_words(page.session.pin(id)?, page.session.names()),
+            PinKey::Note(id) => notes::note_words(page.session.note(id)?),
+        }
     } else if picture.row_at(at.y)?.is_before && page.session.compared_branch().is_none() {
         t!("Show the lanes of both runs").into()
     } else if at.x < picture.plot().start || picture.lane_at(at.y) == Some(Lane::Settings) {

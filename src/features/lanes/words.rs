@@ -5,6 +5,7 @@ use recraft_telling::words::steps::step_name;
 use recraft_words::punctuation::{paragraph, with_brackets, with_colon};
 use recraft_words::{NodeNames, t};
 
+use super::notes::note_words;
 use crate::session::Session;
 use crate::session::pins::words::why_idle;
 use crate::ui::words::milliseconds;
@@ -30,6 +31,8 @@ pub fn lines(picture: &Picture, session: &Session) -> Vec<String> {
     let pins = now.pins.iter().filter(|named| view.contains(&named.pin.at_us));
     let mut lines: Vec<(u64, String)> =
         pins.map(|named| (named.pin.at_us, pin_words(named, now.names))).collect();
+    let notes = session.notes().iter().filter(|note| view.contains(&note.at_us));
+    lines.extend(notes.map(|note| (note.at_us, note_words(note))));
     for record in now.tracks.lineage().iter() {
         let time = picture.axis.time_at(f32::MIN)..view.end.min(now.end_us);
         for step in now.tracks.steps(record.cluster, &time).iter().filter(|step| step.until_us > view.start) {

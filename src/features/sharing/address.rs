@@ -8,12 +8,11 @@ use recraft_history::lesson::{Layout, Lesson, Says};
 use recraft_protocol::edition::Edition;
 use recraft_words::t;
 
+use super::model::text_to_share;
 use crate::activity::{Activity, QuestionLink, Seed};
 use crate::page::Page;
 use crate::page::library::scenario;
 use crate::session::{LessonCard, Session, YouCard};
-
-use super::model::text_to_share;
 
 /// What is on the stage.
 #[derive(Clone, Copy)]
@@ -51,7 +50,7 @@ pub struct Address {
 }
 
 impl Address {
-    fn of_run() -> Self {
+    pub(super) fn of_run() -> Self {
         Self { needs_fragment: true, ..Self::default() }
     }
 

@@ -7,6 +7,8 @@ use recraft_words::punctuation::{ends_sentence, signs};
 use recraft_words::t;
 use recraft_worker::{Answer, Flaw, Piece, Request};
 
+use super::notes::scenario_request;
+use super::{FILE_MAX, LinkOutcome, Sharing};
 use crate::activity::Asker;
 use crate::browser::{self, Given, Timeout};
 use crate::msg::{LectureMsg, LogMsg, MarksMsg, Msg, SharingMsg, StartAt};
@@ -14,8 +16,6 @@ use crate::page::Page;
 use crate::session::Action;
 use crate::ui::words::file_part;
 use crate::work::News;
-
-use super::{FILE_MAX, LinkOutcome, Sharing};
 
 /// After this long, the page says that it is playing a scenario.
 const PATIENCE_MS: u32 = 1_000;
@@ -31,17 +31,16 @@ impl Sharing {
 
     /// Saves the scenario of the run as its author has written it, or asks the worker to write the run as one.
     pub(super) fn write_file(&mut self, page: &mut Page) {
-        if let Some(text) = page.session.text() {
+        if let Some(text) = page.session.text()
+            && page.session.notes().is_empty()
+        {
             // A file without the line is played in the latest edition.
             let edition = page.session.edition();
             let text = if edition == Edition::LATEST { text.into() } else { with_edition(text, edition) };
             return self.say_saved(save(page, &text));
         }
-        let history = page.session.history();
-        let run = history.run();
-        let now_us = history.moment().at_us;
         self.form_mut().say(t!("Saving the file…"));
-        self.file(page, &Request::Write { until_us: run.last_command_us().max(now_us), run });
+        self.file(page, &scenario_request(&page.session));
     }
 
     /// Asks the worker to read a scenario, or passes a lecture on. Other files are opened as logs of a cluster.

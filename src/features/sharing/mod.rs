@@ -4,6 +4,7 @@ pub mod address;
 mod files;
 pub mod html;
 pub mod model;
+mod notes;
 pub mod qr;
 pub mod recording;
 pub mod span;
@@ -26,12 +27,14 @@ use crate::browser::{self, Listener, Timeout, Way, on_drop, on_fragment, pack};
 use crate::features::log_reader::{FILE_MAX as LOG_MAX, LINK as LOG_LINK, LINKED_MAX};
 use crate::features::marks;
 use crate::features::start_logs::link::BEGINS as TYPED_LOGS_LINK;
+use crate::msg::Dialog;
 use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, PresentationMsg, SharingMsg, StartAt, StartLogsMsg};
 use crate::page::Page;
 use crate::page::library::scenario_with;
 use crate::session::Action;
 use crate::session::link::parse;
 use crate::work::Job;
+use address::Address;
 
 use address::{OnStage, Purpose};
 use model::{IncomingRun, NewLink, branches_note};
@@ -96,6 +99,8 @@ pub struct Sharing {
     plays_on: bool,
     /// The worker's job of writing or reading a file.
     pub filing: Option<Job>,
+    /// The worker's job of turning the notes into captions.
+    captioning: Option<Job>,
     /// Runs out when that job has taken so long that the page must say so.
     patience: Option<Timeout>,
     /// The name of the file that is being opened.
@@ -152,6 +157,15 @@ impl Sharing {
                 self.opening = t!("A scenario").into();
                 self.plays_on = plays;
                 self.open_scenario(page, text, Edition::LATEST, StartAt::Beginning);
+            }
+            SharingMsg::Captions(has_captions) => {
+                self.form_mut().has_captions = has_captions;
+                self.make_link(page);
+            }
+            SharingMsg::Captioned(sent) => {
+                if let Some(news) = sent.to(&mut self.captioning) {
+                    self.finish_link_with_notes(news, page);
+                }
             }
             SharingMsg::Dark(dark) => self.form_mut().dark = dark,
             SharingMsg::Scale(scale) => self.form_mut().scale = scale.clamp(1, 4),
@@ -214,9 +228,10 @@ impl Sharing {
         } else {
             (Purpose::Link, Purpose::Short)
         };
-        let figure =
-            html::Figure { title: &page.session.title(), address: &stage.address(for_html), fragment };
-        let address = stage.address(for_link);
+        let address_for =
+            |purpose| if self.form.has_captions { Address::of_run() } else { stage.address(purpose) };
+        let figure = html::Figure { title: &page.session.title(), address: &address_for(for_html), fragment };
+        let address = address_for(for_link);
         let form = self.form_mut();
         form.html = figure.html(browser::home(), &browser::address()).into();
         form.fragment =
@@ -259,7 +274,18 @@ impl Sharing {
         let span = Span::of(&page.session);
         let branches = branches_note(&page.session);
         let students_get = students::what_they_get(OnStage::of(page));
-        self.form = Rc::new(Form { span, branches, students_get, dark: self.form.dark, ..Form::default() });
+        let notes = page.session.written_notes().len();
+        // A QR code and a worksheet are about this moment.
+        let has_captions = notes > 0 && page.places.dialog == Some(Dialog::Share);
+        self.form = Rc::new(Form {
+            span,
+            notes,
+            has_captions,
+            branches,
+            students_get,
+            dark: self.form.dark,
+            ..Form::default()
+        });
         self.make_link(page);
     }
 
@@ -269,11 +295,20 @@ impl Sharing {
         let from_the_beginning = self.form.from_the_beginning;
         self.form_mut().say("");
         students::make_link(page, number);
+        self.captioning = None;
+        if self.form.has_captions {
+            return self.begin_link_with_notes(page);
+        }
         let Ok(sent) = NewLink::of(&page.session, from_the_beginning, page.places.open_view()) else {
             self.form_mut().link = Link::TooLong;
             self.form_mut().fragment = Link::TooLong;
             return;
         };
+        self.offer_link(sent, page);
+    }
+
+    fn offer_link(&mut self, sent: NewLink, page: &Page) {
+        let number = self.links;
         let on = page.on.clone();
         if sent.content.len() < WORTH_PACKING {
             return self.show_link(&sent.text(None), page);

@@ -4,16 +4,15 @@ use recraft_telling::words::lists::duration;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::address::Address;
+use super::span::{SPANS_US, Span};
+use super::{FILE_MAX, notes, students};
 use crate::browser::{self, Home, take_files, value_of};
 use crate::msg::{Msg, SharingMsg};
 use crate::ui::copy_field::{self, CopyField};
-use crate::ui::element::{button, component, div, el, fragment, p, section};
+use crate::ui::element::{Element, button, component, div, el, fragment, p, section};
 use crate::ui::press::press;
 use crate::ui::words::milliseconds;
-
-use super::address::Address;
-use super::span::{SPANS_US, Span};
-use super::{FILE_MAX, students};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Form {
@@ -21,6 +20,11 @@ pub struct Form {
     pub span: Span,
     /// Whether the link shows the run from its beginning.
     pub from_the_beginning: bool,
+    /// How many notes the run has, and whether the link shows them as captions.
+    pub notes: usize,
+    pub has_captions: bool,
+    /// The run with these captions as a figure in Markdown.
+    pub code_block: AttrValue,
     pub link: Link,
     /// The part of a link after its `#`, which carries the run.
     pub fragment: Link,
@@ -59,6 +63,9 @@ impl Default for Form {
         Self {
             span: Span::default(),
             from_the_beginning: false,
+            notes: 0,
+            has_captions: false,
+            code_block: AttrValue::Static(""),
             link: Link::Coming,
             fragment: Link::Coming,
             omission: None,
@@ -101,14 +108,10 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
         .child(el("h3").child(t!("Link")))
         .child(p("dim")
             .child(t!("The link contains the run itself: the seed, the setup and all commands. Nothing is stored on a server.")))
-        .child(sharing.branches.map(|note| p("dim").id("shared-branches").child(note)))
-        .child(sharing.omission.map(|note| p("dim").id("shared-without").child(note)))
-        .child(div("row")
-            .role("radiogroup")
-            .label(t!("Where the shared run starts"))
-            .child(origin(sharing, on, false, t!("From this moment ({now} ms)", now = milliseconds(sharing.span.from_us))))
-            .child(origin(sharing, on, true, t!("From the beginning").into())))
-        .child(link(sharing)))
+        .child(notes::switch(sharing, on))
+            .child(scope(sharing, on))
+            .child(link(sharing))
+            .child(notes::code_block(sharing)))
     .child(el("section")
         .child(el("h3").child(t!("Picture of this moment")))
         .child(p("dim").child(t!("Light colours are best for printing. SVG stays sharp at any size.")))
@@ -120,6 +123,24 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
             .child(t!("A scenario is the whole run as text. You can read it, edit it, and run it on the command line. To open a scenario, choose it here or drop it anywhere on the page.")))
         .child(files(on)))
     .child(p("said wide").id("share-said").role("status").child(&sharing.said)).into()
+}
+
+/// What the link contains, and where it starts.
+fn scope(sharing: &Form, on: &Callback<Msg>) -> Element {
+    if sharing.has_captions {
+        return p("dim").child(t!("The link has the current branch, and starts at the first note."));
+    }
+    let this_moment = t!("From this moment ({now} ms)", now = milliseconds(sharing.span.from_us));
+    fragment()
+        .child(sharing.branches.map(|note| p("dim").id("shared-branches").child(note)))
+        .child(sharing.omission.map(|note| p("dim").id("shared-without").child(note)))
+        .child(
+            div("row")
+                .role("radiogroup")
+                .label(t!("Where the shared run starts"))
+                .child(origin(sharing, on, false, this_moment))
+                .child(origin(sharing, on, true, t!("From the beginning").into())),
+        )
 }
 
 fn action(id: &'static str, words: &'static str, msg: SharingMsg, on: &Callback<Msg>) -> Html {

@@ -5,19 +5,18 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::cutting::Landing;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::{Gesture, Phase, Pointer, Pull};
-use recraft_scene::hit::{is_manager_at, key_at, link_at, log_cell_at};
+use recraft_scene::hit::{crown_at, is_manager_at, key_at, link_at, log_cell_at};
 use recraft_scene::scene::CellKind;
 use recraft_scene::view::Target;
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
 use recraft_sim::world::World;
 
+use super::Stage;
 use crate::msg::{Msg, StartLogsMsg};
 use crate::page::Page;
 use crate::session::draft::{Draft, Redraft};
 use crate::session::{Action, MoveStep};
-
-use super::Stage;
 
 /// After the last press of a move, another one within this time is its second half. It must not open the card of a node.
 const DOUBLE_PRESS_MS: f64 = 400.0;
@@ -86,6 +85,14 @@ impl Stage {
             Gesture::Look(camera) => return Change::of_view(was_whole != camera.is_whole()),
             Gesture::Seen => return Change::of_view(phase != Phase::Move),
             Gesture::Select(_) if is_manager_at(&self.scene, pointer.at) => switch_manager(page),
+            Gesture::Select(_)
+                if page.session.has_pins()
+                    && page.session.draft().is_none()
+                    && let Some(leader) = crown_at(&self.scene, pointer.at) =>
+            {
+                page.act(Action::Select(Some(Target::Node(leader))));
+                page.on.emit(Msg::ExplainCrown(leader));
+            }
             Gesture::Select(target) => match key_at(&self.scene, pointer.at) {
                 Some(key) if page.session.draft().is_none() => self.motion.choose_key(key),
                 _ => select(self.detail_at(pointer.at, target, page).or(target), page),

@@ -69,6 +69,12 @@ impl Session {
         self.playback.pause();
         let done = match *action {
             _ if !self.has_pins() => Err(EditError::InTask),
+            _ if self.awaits_pins() => Err(EditError::TooLong),
+            PinAction::Remove(pin) => self.history.editor().and_then(|editor| {
+                self.edit_run(&Edit::Remove(twins::with_repairs(pin, editor.pins())), None)
+            }),
+            PinAction::RandomFaults => self.add_random_faults(),
+            PinAction::Shorten => self.toggle_shortening(),
             PinAction::Edit(ref edit) => self.edit_run(edit, None),
             PinAction::Adjust { pin, at_us, node } => {
                 self.edit_run(&Edit::Move { pin, at_us, node }, Some(pin))

@@ -122,6 +122,11 @@ impl Session {
                 end_us: tracks.end_us(),
             };
         }
+        self.lanes_of_run()
+    }
+
+    /// The same without the effect of a held pin.
+    pub fn lanes_of_run(&self) -> Source<'_> {
         self.source(self.history.branch(), self.record.pins.overview.as_ref().map(|overview| &overview.now))
     }
 

@@ -24,9 +24,18 @@ pub(super) fn with_twin(edit: &Edit, pins: &[Pin]) -> Edit {
     second
 }
 
-fn twin_of(id: PinId, pins: &[Pin]) -> Option<PinId> {
+pub fn twin_of(id: PinId, pins: &[Pin]) -> Option<PinId> {
     let own = pins.iter().find(|pin| pin.id == id)?.timed();
     // In a pause, a link can be cut several times at the same moment.
     let earlier = pins.iter().filter(|pin| pin.id < id && pin.timed() == own).count();
     pins.iter().filter(|pin| pin.id != id && are_twins(&own, &pin.timed())).nth(earlier).map(|pin| pin.id)
+}
+
+/// A pin, its twin, and the repairs of both.
+pub fn with_repairs(id: PinId, pins: &[Pin]) -> Vec<PinId> {
+    let faults = [id, twin_of(id, pins).unwrap_or(id)];
+    pins.iter()
+        .filter(|pin| faults.iter().any(|&fault| pin.id == fault || pin.fault() == Some(fault)))
+        .map(|pin| pin.id)
+        .collect()
 }

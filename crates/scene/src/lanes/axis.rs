@@ -2,13 +2,14 @@
 
 use std::ops::Range;
 
-use super::{Fill, LETTERS, Row};
+use super::{Fill, LETTERS, PinMark, Row};
 use crate::text::width;
 
 /// A fault hides the steps that would have followed it. These knots after it keep room to drag it there.
 const AFTER_FAULT_US: [u64; 2] = [30_000, 80_000];
 /// A short run is stretched by at most this factor. The rest of the width is for the time after its last step.
 const STRETCH_MAX: f32 = 2.5;
+const NAMED_REGIONS_MAX: usize = 6;
 
 /// Which part of a long run is in view: this time is at this share of the width, as far as the ends of the run allow.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -123,6 +124,15 @@ fn demands_of(row: &Row, end_us: u64) -> Vec<Demand> {
             demands.push(Demand { time, width: 1.15 * width(label, LETTERS) + 14.0 });
         } else if bar.fill == Fill::Request {
             demands.push(Demand { time, width: 110.0 });
+        }
+    }
+    for region in &row.regions {
+        let time = region.from_us..region.until_us;
+        let pins: f32 = row.pins.iter().filter(|pin| time.contains(&pin.at_us)).map(PinMark::width).sum();
+        let label = region.labels.last().map_or(0.0, |label| width(label, LETTERS));
+        // With shared chance, a row can have many tiny regions.
+        if row.regions.len() <= NAMED_REGIONS_MAX {
+            demands.push(Demand { time, width: 1.15 * (pins + label) + 14.0 });
         }
     }
     let mut groups = row.pins.chunk_by(|one, other| one.at_us == other.at_us).peekable();

@@ -21,7 +21,7 @@ pub use axis::{Axis, Window};
 pub use of_run::{Detail, NODES_MAX, NamedPin, Source};
 pub use paint::{paint, svg};
 pub use picture::{Drag, Picture, Space};
-pub use row::{Bar, Fill, Lane, PinMark, PinState, Row, Sign};
+pub use row::{Bar, Fill, Lane, PinKey, PinMark, PinState, Row, Shade, Sign};
 
 /// The size of the letters, in pixels.
 const LETTERS: f32 = 12.0;

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_history::Note;
 use recraft_history::edit::Pin;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
@@ -15,13 +16,14 @@ use recraft_telling::words::steps::{short_step_name, step_name};
 use recraft_words::punctuation::with_colon;
 use recraft_words::{NodeNames, t};
 
-use super::{Bar, Fill, LETTERS, Lane, PinMark, PinState, Row, Sign};
+use super::{Bar, Fill, LETTERS, Lane, PinKey, PinMark, PinState, Row, Sign};
 use crate::kin::Kin;
 use crate::text::clip;
 
 /// With more nodes, the lanes fold into clusters.
 pub const NODES_MAX: usize = 9;
 const LABEL_PX_MAX: f32 = 220.0;
+const NOTE_PX_MAX: f32 = 140.0;
 
 /// How far the lanes are unfolded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -156,7 +158,15 @@ impl Part<'_> {
             };
             let mut labels = vec![step_name(step, names)];
             labels.extend(short_step_name(step, names));
-            Bar { from_us, until_us, level, fill, hue: self.hue(Some(cluster)), labels }
+            Bar {
+                from_us,
+                until_us,
+                level,
+                fill,
+                hue: self.hue(Some(cluster)),
+                cluster: Some(cluster),
+                labels,
+            }
         };
         self.source.tracks.steps(cluster, &self.time).into_iter().map(bar).collect()
     }
@@ -175,6 +185,7 @@ impl Part<'_> {
             level: 1,
             fill: Fill::Member,
             hue: self.hue(Some(record.cluster)),
+            cluster: None,
             labels: (1..=facts.len()).rev().map(|count| facts[..count].join(" · ")).collect(),
         });
         Row { levels: 2, bars, ..Row::new(Lane::Cluster(record.cluster), record.cluster.to_string()) }
@@ -268,5 +279,30 @@ fn mark_of(NamedPin { pin, label, title }: &NamedPin, lane: Lane) -> PinMark {
         PinState::On
     };
     let is_fault = pin.command.kind() == CommandKind::Fault && pin.can_move();
-    PinMark { id: pin.id, at_us: pin.at_us, label: clip(label, LETTERS, LABEL_PX_MAX), state, is_fault }
+    PinMark {
+        id: PinKey::Command(pin.id),
+        at_us: pin.at_us,
+        label: clip(label, LETTERS, LABEL_PX_MAX),
+        state,
+        is_fault,
+    }
+}
+
+impl Row {
+    /// The lane with the notes of a time.
+    #[must_use]
+    pub fn of_notes(notes: &[Note], time: &Range<u64>) -> Self {
+        let mark = |note: &Note| {
+            let text = if note.text.trim().is_empty() { "…" } else { &note.text };
+            PinMark {
+                id: PinKey::Note(note.id),
+                at_us: note.at_us,
+                label: clip(text, LETTERS, NOTE_PX_MAX),
+                state: PinState::On,
+                is_fault: false,
+            }
+        };
+        let pins = notes.iter().filter(|note| time.contains(&note.at_us)).map(mark).collect();
+        Self { pins, ..Self::new(Lane::Notes, t!(in "lane": "Notes").into()) }
+    }
 }

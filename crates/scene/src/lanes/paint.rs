@@ -2,8 +2,8 @@
 
 use recraft_telling::words::lists::duration;
 
-use super::picture::{TIMES_PX, level};
-use super::{Bar, Drag, Fill, LETTERS, Lane, Picture, PinMark, PinState, Row, Sign};
+use super::picture::{CROWN_PX, TIMES_PX, level};
+use super::{Bar, Drag, Fill, LETTERS, Lane, Picture, PinKey, PinMark, PinState, Row, Shade, Sign};
 use crate::geometry::{Point, Rect, pt};
 use crate::paint::{Brush, Face, Stroke};
 use crate::palette::{Ink, Theme, Tone};
@@ -57,7 +57,7 @@ fn paint_row(picture: &Picture, row: &Row, frame: Rect, brush: &mut dyn Brush) {
             last = Some((x, kind));
         }
     }
-    let future_x = picture.axis.x(row.played_us).max(frame.x);
+    let future_x = if row.regions.is_empty() { picture.axis.x(row.played_us).max(frame.x) } else { frame.x };
     if future_x < frame.right() {
         brush.blocks(
             &mut [Rect { x: future_x, w: frame.right() - future_x, ..frame }].into_iter(),
@@ -69,6 +69,10 @@ fn paint_row(picture: &Picture, row: &Row, frame: Rect, brush: &mut dyn Brush) {
     let pins: Vec<Rect> = picture.pins(row, frame).into_iter().map(|(_, frame)| frame).collect();
     for (shown, frame) in picture.bars(row, frame) {
         label(shown, widest_gap(frame, &pins), shown.from_us > row.played_us, brush);
+    }
+    for (region, frame) in picture.regions(row, frame) {
+        bar(region, frame, brush);
+        label(region, widest_gap(frame, &pins), false, brush);
     }
 }
 
@@ -101,8 +105,13 @@ fn bar(bar: &Bar, frame: Rect, brush: &mut dyn Brush) {
         Fill::Leader => {
             brush.blocks(&mut [strip].into_iter(), ink(Tone::Solid), 1.0);
             if strip.w > 18.0 {
-                crown(pt(strip.x + 10.0, strip.centre().y), 0.36 * strip.h, brush);
+                crown(pt(strip.x + CROWN_PX / 2.0, strip.centre().y), 0.36 * strip.h, brush);
             }
+        }
+        Fill::Region(shade) => {
+            brush.blocks(&mut [frame].into_iter(), Ink::Stage, 1.0);
+            let block = Rect { w: (frame.w - 1.0).max(1.0), h: frame.h - 1.0, ..frame };
+            brush.blocks(&mut [block].into_iter(), Ink::Region(shade), 1.0);
         }
         Fill::Hint => brush.blocks(&mut [strip].into_iter(), Ink::Stage, 1.0),
         Fill::Paused => across(frame, Stroke::new(ink(Tone::Line), 2.0).dashed(7.0, 6.0), brush),
@@ -149,6 +158,7 @@ fn label(bar: &Bar, room: Rect, is_future: bool, brush: &mut dyn Brush) {
     let Some(text) = bar.labels.iter().find(fits) else { return };
     let ink = match bar.fill {
         Fill::StuckStep | Fill::Request => Ink::PatienceWord,
+        Fill::Region(Shade::Purple | Shade::Red) => Ink::OnSolid,
         fill if is_future || fill == Fill::Hint => Ink::Muted,
         _ => Ink::Text,
     };
@@ -173,6 +183,11 @@ fn pin(pin: &PinMark, frame: Rect, is_selected: bool, brush: &mut dyn Brush) {
     let ink = if is_selected { Ink::You } else { Ink::Text };
     let middle = frame.centre().plus(pt(2.0, 0.0));
     outline_of_pin(frame, brush);
+    if matches!(pin.id, PinKey::Note(_)) && !is_selected {
+        brush.fill(Ink::Idle, 1.0);
+        brush.stroke(Stroke::new(Ink::Muted, 1.0));
+        return brush.text(&pin.label, middle, Face::middle(Ink::Text, LETTERS));
+    }
     if pin.state == PinState::On {
         brush.stroke(Stroke::new(Ink::Stage, 2.0));
         brush.fill(ink, 1.0);

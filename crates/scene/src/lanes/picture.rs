@@ -2,15 +2,14 @@
 
 use std::ops::Range;
 
-use recraft_history::edit::PinId;
-
-use super::{Axis, Bar, Lane, PinMark, Row, Window};
+use super::{Axis, Bar, Fill, Lane, PinKey, PinMark, Row, Window};
 use crate::geometry::{Point, Rect};
 
 /// The width of the column with the names.
 const NAMES_PX: f32 = 68.0;
 /// The height of the line with the times.
 pub(super) const TIMES_PX: f32 = 15.0;
+pub(super) const CROWN_PX: f32 = 20.0;
 const LEVEL_PX_MAX: f32 = 30.0;
 /// The gap between the rows of two runs.
 const RUN_GAP_PX: f32 = 5.0;
@@ -46,7 +45,7 @@ pub struct Picture {
     pub axis: Axis,
     /// Each row with its frame, which leaves out the name.
     pub rows: Vec<(Row, Rect)>,
-    pub selected: Option<PinId>,
+    pub selected: Option<PinKey>,
     pub drag: Option<Drag>,
 }
 
@@ -123,7 +122,21 @@ impl Picture {
 
     /// The bars of a row that are in view, cut to the window.
     pub fn bars<'a>(&'a self, row: &'a Row, frame: Rect) -> impl Iterator<Item = (&'a Bar, Rect)> {
-        row.bars.iter().filter_map(move |bar| {
+        self.placed(&row.bars, row, frame)
+    }
+
+    /// The same for the regions of a fault map.
+    pub fn regions<'a>(&'a self, row: &'a Row, frame: Rect) -> impl Iterator<Item = (&'a Bar, Rect)> {
+        self.placed(&row.regions, row, frame)
+    }
+
+    fn placed<'a>(
+        &'a self,
+        bars: &'a [Bar],
+        row: &'a Row,
+        frame: Rect,
+    ) -> impl Iterator<Item = (&'a Bar, Rect)> {
+        bars.iter().filter_map(move |bar| {
             let left = self.axis.x(bar.from_us).max(frame.x);
             let right = self.axis.x(bar.until_us).min(frame.right());
             if left >= right {
@@ -135,7 +148,11 @@ impl Picture {
 
     /// The pins of a row that are in view. A pin that would cover the one before it stands beside it.
     pub fn pins<'a>(&self, row: &'a Row, frame: Rect) -> Vec<(&'a PinMark, Rect)> {
-        let line = level(row, frame, row.levels - 1);
+        let mut line = level(row, frame, row.levels - 1);
+        if !row.regions.is_empty() {
+            // The map stays visible below a pin.
+            line.h = (line.h - 5.0).max(13.0);
+        }
         let height = (line.h - 1.0).min(22.0);
         let mut free_x = f32::MIN;
         let mut pins = Vec::new();
@@ -176,8 +193,17 @@ impl Picture {
     }
 
     pub fn bar_at(&self, at: Point) -> Option<&Bar> {
-        let mut bars = self.rows.iter().flat_map(|(row, frame)| self.bars(row, *frame));
+        let mut bars =
+            self.rows.iter().flat_map(|(row, frame)| self.regions(row, *frame).chain(self.bars(row, *frame)));
         bars.find(|(_, frame)| frame.holds(at)).map(|(bar, _)| bar)
+    }
+
+    /// Whether the crown at the beginning of a leader's bar is at this point.
+    #[must_use]
+    pub fn has_crown_at(&self, at: Point) -> bool {
+        self.bar_at(at).is_some_and(|bar| {
+            bar.fill == Fill::Leader && at.x < self.axis.x(bar.from_us).max(self.plot().start) + CROWN_PX
+        })
     }
 
     /// The steps of the present run, also those near the window.

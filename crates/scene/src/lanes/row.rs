@@ -18,6 +18,8 @@ pub enum Lane {
     Network,
     /// For everything else that applies to the whole run.
     Settings,
+    /// For what the user has written.
+    Notes,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -29,6 +31,8 @@ pub struct Row {
     /// Into how many lines its height is divided. Pins and signs are on the last one.
     pub levels: usize,
     pub bars: Vec<Bar>,
+    /// The parts of a fault map. They lie on top of the bars, which are then pale.
+    pub regions: Vec<Bar>,
     pub signs: Vec<(u64, Sign)>,
     /// In order of time.
     pub pins: Vec<PinMark>,
@@ -46,6 +50,7 @@ impl Row {
             is_before: false,
             levels: 1,
             bars: Vec::new(),
+            regions: Vec::new(),
             signs: Vec::new(),
             pins: Vec::new(),
             played_us: u64::MAX,
@@ -62,6 +67,8 @@ pub struct Bar {
     pub fill: Fill,
     /// The colour of its cluster.
     pub hue: Option<u16>,
+    /// The cluster of a step.
+    pub cluster: Option<ClusterId>,
     /// The longest comes first. The first one that fits is shown.
     pub labels: Vec<String>,
 }
@@ -83,6 +90,21 @@ pub enum Fill {
     Request,
     /// Only words, which say what an empty lane is for.
     Hint,
+    Region(Shade),
+}
+
+/// The colours of a fault map, from harmless to bad.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Shade {
+    Grey,
+    Green,
+    Blue,
+    Yellow,
+    Lilac,
+    Purple,
+    Red,
+    /// The outcome is not known.
+    Blank,
 }
 
 impl Fill {
@@ -99,9 +121,16 @@ pub enum Sign {
     Violation,
 }
 
+/// What a pin stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PinKey {
+    Command(PinId),
+    Note(u32),
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct PinMark {
-    pub id: PinId,
+    pub id: PinKey,
     pub at_us: u64,
     pub label: String,
     pub state: PinState,

@@ -40,6 +40,7 @@ pub mod steps;
 mod topics;
 pub mod turn;
 pub mod violations;
+mod why;
 pub mod worlds;
 
 use recraft_protocol::observation::{CommitEvidence, Observation};

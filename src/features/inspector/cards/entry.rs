@@ -19,7 +19,7 @@ pub struct EntryCard {
 }
 
 impl EntryCard {
-    /// The card of an entry. `None` if no node has the entry any more.
+    /// The card of an entry. `None` if no node has the entry, unless the card explains why.
     pub fn new(cluster: ClusterId, id: LogId, session: &Session) -> Option<Self> {
         let mut card =
             Self { id, cluster, text: String::new(), boundary: false, held: Vec::new(), others: Vec::new() };
@@ -34,6 +34,11 @@ impl EntryCard {
                 card.others.push((server.id(), page.entry.id));
             }
         }
-        (!card.held.is_empty()).then_some(card)
+        if card.held.is_empty() {
+            // The lines of its answer lead to moments at which no node has the entry.
+            let entry = session.why()?.answer.as_ref()?.verdict.entry()?;
+            card.text = content(entry, session.names());
+        }
+        Some(card)
     }
 }

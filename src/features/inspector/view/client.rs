@@ -1,15 +1,14 @@
 //! The inspector of a client.
 
-use recraft_words::{NodeNames, t};
+use recraft_words::t;
 use yew::prelude::*;
 
+use super::parts::{heading, recent, waiting};
 use crate::features::inspector::cards::ClientCard;
-use crate::msg::Msg;
 use crate::ui::element::{div, p};
 
-use super::parts::{heading, recent, waiting};
-
-pub fn client_card(card: &ClientCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
+pub fn client_card(card: &ClientCard, props: &super::Props) -> Html {
+    let super::Props { on, names, .. } = props;
     let client = &card.client;
     let name = t!("client {client}", client = client.client);
     let standing = if client.under_load {
@@ -23,6 +22,7 @@ pub fn client_card(card: &ClientCard, on: &Callback<Msg>, names: &NodeNames) -> 
         .key("client")
         .attr("data-inspecting", name.clone())
         .child(heading(&name, "", None, on))
+        .child(props.why.clone())
         .child(p("dim").child(standing))
         .child(waiting(None, &card.waits, names))
         .child(p("dim").child(count))

@@ -7,12 +7,16 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_sim::command::Command;
 use recraft_telling::words::keys::keys_alone;
-use recraft_telling::words::lists;
-use recraft_telling::words::reconfiguration;
+use recraft_telling::words::{lists, reconfiguration};
 use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
+use super::key_form::key_form;
+use super::members::{self, MembersEditor};
+use super::merge::merge_editor;
+use super::parts::{actions, data, heading, titled, waiting};
+use super::split::split_editor;
 use crate::features::inspector::cards::ClusterCard;
 use crate::msg::Msg;
 use crate::session::draft::{Draft, Planned};
@@ -22,25 +26,15 @@ use crate::ui::element::{SLOT, button, div, el, fragment, keyed, p, span};
 use crate::ui::fact::fact;
 use crate::ui::press::{act, cluster_link, node_link};
 
-use super::key_form::key_form;
-use super::members::{self, MembersEditor};
-use super::merge::merge_editor;
-use super::parts::{actions, data, heading, titled, waiting};
-use super::split::split_editor;
-
-pub fn cluster_card(
-    card: &Rc<ClusterCard>,
-    editor: Option<Editor>,
-    planned: Option<&Planned>,
-    theme: Theme,
-    on: &Callback<Msg>,
-    names: &NodeNames,
-) -> Html {
+pub fn cluster_card(card: &Rc<ClusterCard>, props: &super::Props) -> Html {
+    let super::Props { editor, theme, ref on, ref names, .. } = *props;
+    let planned = props.planned.as_ref();
     let swatch = Some(css(card.hue, 2, Tone::Solid, theme));
     div("card cluster")
         .key("cluster")
         .attr("data-inspecting", card.id.to_string())
         .child(heading(&card.id.to_string(), &standing(card), swatch, on))
+        .child(props.why.clone())
         .child(if card.ended {
             fragment().child(p("dim").child(meaning(card))).child(descendants(card, on))
         } else {

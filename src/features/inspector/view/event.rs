@@ -4,6 +4,7 @@ use recraft_sim::flight::FlightId;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
+use super::parts::{heading, titled};
 use crate::features::inspector::cards::{EntryCard, EventCard};
 use crate::features::rules::rule_behind;
 use crate::msg::{Msg, RulesMsg};
@@ -13,8 +14,6 @@ use crate::ui::fact::fact;
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, cluster_link, link, node_link, press};
 use crate::ui::words::milliseconds;
-
-use super::parts::{heading, titled};
 
 pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let event = &card.line.event;
@@ -92,7 +91,8 @@ fn walk(along: Option<&str>, on: &Callback<Msg>) -> Html {
         .into()
 }
 
-pub fn entry_card(card: &EntryCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
+pub fn entry_card(card: &EntryCard, props: &super::Props) -> Html {
+    let super::Props { on, names, .. } = props;
     let links = |nodes: Vec<_>| {
         if nodes.is_empty() {
             span("dim").child(t!("no nodes"))
@@ -113,6 +113,7 @@ pub fn entry_card(card: &EntryCard, on: &Callback<Msg>, names: &NodeNames) -> Ht
             None,
             on,
         ))
+        .child(props.why.clone())
         .child(walk(None, on))
         .child(p("say mono").child(&card.text))
         .child(card.boundary.then(|| {

@@ -15,18 +15,15 @@ mod split;
 mod start;
 
 use recraft_scene::palette::Theme;
-use recraft_words::NodeNames;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
+use super::cards::Inspected;
 use crate::msg::Msg;
 use crate::session::Editor;
 use crate::session::draft::Planned;
 use crate::ui::element::div;
 use crate::ui::words::target;
-
-use super::cards::Inspected;
-
 use client::client_card;
 use cluster::cluster_card;
 use event::{entry_card, event_card};
@@ -37,10 +34,16 @@ use start::start_card;
 #[derive(PartialEq)]
 pub struct Props {
     pub inspected: Inspected,
+    /// The question at the top of the card, with its answer.
+    pub why: Option<Html>,
+    /// The button that asks why the selected node is the leader.
+    pub crown_button: Option<Html>,
     /// Whether closing it hides the panel.
     pub closes: bool,
     /// Whether another run of the user has been kept.
     pub has_own_run: bool,
+    /// Whether the user can add random faults and notes.
+    pub has_pins: bool,
     pub editor: Option<Editor>,
     /// The split or merge that the user is planning.
     pub planned: Option<Planned>,
@@ -58,16 +61,14 @@ pub fn inspector(props: &Props) -> Html {
 fn card(props: &Props) -> Html {
     let names = &props.names;
     let on = &props.on;
-    let theme = props.theme;
+
     match &props.inspected {
         Inspected::Nothing(card) => start_card(card, props),
-        Inspected::Node(card) => node_card(card, theme, on, names),
-        Inspected::Cluster(card) => {
-            cluster_card(card, props.editor, props.planned.as_ref(), theme, on, names)
-        }
-        Inspected::Client(card) => client_card(card, on, names),
+        Inspected::Node(card) => node_card(card, props),
+        Inspected::Cluster(card) => cluster_card(card, props),
+        Inspected::Client(card) => client_card(card, props),
         Inspected::Event(card) => event_card(card, on, names),
-        Inspected::Entry(card) => entry_card(card, on, names),
+        Inspected::Entry(card) => entry_card(card, props),
         Inspected::Link(link, acts) => div("card")
             .key("link")
             .child(parts::heading(&target(link, names), t!(in "between nodes": "link"), None, on))

@@ -4,6 +4,9 @@ use recraft_scene::palette::{Theme, Tone, step_of_term};
 use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
+use super::key_form::key_form;
+use super::links::{self, Links};
+use super::parts::{actions, data, heading, recent, titled, waiting};
 use crate::features::inspector::cards::{NodeCard, Peer};
 use crate::msg::Msg;
 use crate::session::{Part, time_fact};
@@ -12,18 +15,17 @@ use crate::ui::element::{button, component, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
 use crate::ui::press::{cluster_link, node_link, press};
 
-use super::key_form::key_form;
-use super::links::{self, Links};
-use super::parts::{actions, data, heading, recent, titled, waiting};
-
-pub fn node_card(card: &NodeCard, theme: Theme, on: &Callback<Msg>, names: &NodeNames) -> Html {
+pub fn node_card(card: &NodeCard, props: &super::Props) -> Html {
+    let super::Props { theme, ref on, ref names, .. } = *props;
     let node = card.id;
     let swatch = card.hue.map(|hue| css(hue, step_of_term(card.at.term), Tone::Solid, theme));
     div("card node")
         .key("node")
         .attr("data-inspecting", card.id.to_string())
         .child(heading(&names.of(card.id), &card.role, swatch, on))
+        .child(props.why.clone())
         .child(actions(card.acts.iter(), on))
+        .child(props.crown_button.clone())
         .child(
             (card.up && card.cluster.is_some()).then(|| {
                 titled(t!("Ask this node to write or read")).child(key_form(node.0, &card.asking, on))

@@ -3,18 +3,17 @@
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::features::inspector::cards::StartCard;
-use crate::msg::{Dialog, Msg};
-use crate::session::Action;
-use crate::session::acts::LOAD_CLIENTS;
-use crate::ui::checkbox::checkbox;
-use crate::ui::element::{button, component, div, el};
-use crate::ui::icon::Icon;
-use crate::ui::press::{icon_button, press, send};
-
 use super::key_form::key_form;
 use super::network::{Partition, PartitionProps, network};
 use super::parts::{actions, titled};
+use crate::features::inspector::cards::StartCard;
+use crate::msg::{Dialog, LanesMsg, Msg};
+use crate::session::Action;
+use crate::session::acts::LOAD_CLIENTS;
+use crate::ui::checkbox::checkbox;
+use crate::ui::element::{Element, button, component, div, el, fragment};
+use crate::ui::icon::Icon;
+use crate::ui::press::{icon_button, press, send};
 
 pub fn start_card(card: &StartCard, props: &super::Props) -> Html {
     let super::Props { closes, has_own_run, on, names, .. } = props;
@@ -39,6 +38,7 @@ pub fn start_card(card: &StartCard, props: &super::Props) -> Html {
                 })))
                 .child(
                     div("actions")
+                        .child(props.has_pins.then(|| pin_buttons(on)))
                         .child(open(
                             "library",
                             t!("Elections, figures from the papers, splits, merges, deliberate mistakes"),
@@ -85,6 +85,13 @@ pub fn start_card(card: &StartCard, props: &super::Props) -> Html {
                 })),
         )
         .into()
+}
+
+fn pin_buttons(on: &Callback<Msg>) -> Element {
+    let sends = |id, msg| button("button").id(id).on_click(press(on, Msg::Lanes(msg)));
+    fragment()
+        .child(sends("more-random", LanesMsg::RandomFaults).child(t!("Random faults")))
+        .child(sends("more-note", LanesMsg::AddNote).child(t!("Add a note")))
 }
 
 fn load(card: &StartCard, on: &Callback<Msg>) -> Html {

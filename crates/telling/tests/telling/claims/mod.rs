@@ -4,6 +4,7 @@
 //! the future. Short detours from each run add what the explorer does not do, such as held messages or a lost disk.
 
 mod detours;
+mod findings;
 mod forecasts;
 mod sentences;
 mod topics;
@@ -50,6 +51,10 @@ impl Audit {
             audit.origin = name.into();
             audit.check_all(&world, &mut Rng::new(0));
         }
+        audit.origin = "a staged run".into();
+        for run in findings::staged() {
+            audit.inquire_into(&run, &mut Rng::new(0));
+        }
         runs.for_each(|nth| audit.play(nth));
         audit
     }
@@ -57,6 +62,8 @@ impl Audit {
     fn play(&mut self, nth: u64) {
         let knobs = if nth % 20 == 19 { Knobs::of_baseline() } else { Knobs::default() };
         let run = Campaign { seed: 1, runs: nth + 1, knobs }.explore(nth).run;
+        self.origin = format!("run {nth}");
+        self.inquire_into(&run, &mut Rng::new(!nth));
         let rng = &mut Rng::new(nth);
         let mut world = World::new(run.setup.clone());
         for timed in run.commands {
@@ -217,10 +224,10 @@ fn first_word(text: &str) -> &str {
 /// All variants, from the source. So a new kind of claim is required here without being listed.
 fn all_kinds() -> Vec<String> {
     let mut kinds = Vec::new();
-    for name in ["Topic", "Claim", "Note"] {
-        let lines = include_str!("../../../src/claims.rs")
-            .lines()
-            .skip_while(|line| *line != format!("pub enum {name} {{"));
+    let source =
+        concat!(include_str!("../../../src/claims.rs"), include_str!("../../../src/why/findings.rs"));
+    for name in ["Topic", "Claim", "Note", "Finding", "Wait", "Trigger", "Verdict"] {
+        let lines = source.lines().skip_while(|line| *line != format!("pub enum {name} {{"));
         let variants = lines
             .take_while(|line| *line != "}")
             .map(str::trim)

@@ -1,0 +1,226 @@
+//! Follows a log entry until it is committed or overwritten.
+
+use std::sync::Arc;
+
+use recraft_protocol::log::Entry;
+use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::node::Node;
+use recraft_protocol::observation::Observation;
+use recraft_protocol::types::{ClusterId, EpochTerm, LogId, NodeId, NodeSet};
+use recraft_sim::event::What;
+use recraft_sim::server::Server;
+use recraft_sim::world::World;
+
+use super::{Finding, Line, Observer, Verdict};
+use crate::claims::Claim;
+use crate::node_log::NodeLog;
+
+pub(super) struct Life {
+    cluster: ClusterId,
+    id: LogId,
+    may_be_lost: bool,
+    /// `None` until a node has it.
+    entry: Option<Arc<Entry>>,
+    holders: NodeSet,
+    /// The latest term with a leader, and that leader while it has the entry.
+    term: Option<EpochTerm>,
+    leader: Option<NodeId>,
+    lacks_quorum: bool,
+    committed_us: Option<u64>,
+    is_overwritten: bool,
+    lines: Vec<Line>,
+}
+
+impl Life {
+    pub(super) fn new(cluster: ClusterId, id: LogId, may_be_lost: bool, world: &World) -> Self {
+        let mut life = Self {
+            cluster,
+            id,
+            may_be_lost,
+            entry: None,
+            holders: NodeSet::new(),
+            term: None,
+            leader: None,
+            lacks_quorum: false,
+            committed_us: None,
+            is_overwritten: false,
+            lines: Vec::new(),
+        };
+        life.look(world);
+        life
+    }
+
+    fn add(&mut self, finding: Finding, world: &World) {
+        self.lines.push(Line { at_us: world.now_us(), finding });
+    }
+
+    fn entry_at<'a>(&self, node: &'a Node) -> Option<&'a Arc<Entry>> {
+        let page = NodeLog::of(node.durable()).at(self.id.index)?;
+        if page.entry.id == self.id && page.cluster == self.cluster { Some(page.entry) } else { None }
+    }
+
+    fn look(&mut self, world: &World) {
+        let before = std::mem::take(&mut self.holders);
+        let mut committer = None;
+        for node in world.servers().map(Server::node_or_disk) {
+            if let Some(entry) = self.entry_at(node) {
+                self.entry = Some(entry.clone());
+                self.holders.insert(node.id());
+                if node.commit() >= self.id.index {
+                    committer = Some(node.id());
+                }
+            }
+        }
+        if self.entry.is_none() || self.committed_us.is_some() {
+            return;
+        }
+        if !self.holders.is_subset(&before) {
+            self.lines.pop_if(|last| matches!(last.finding, Finding::Holders { .. }));
+            self.add(Finding::Holders { nodes: self.holders.clone() }, world);
+        }
+        match committer {
+            Some(node) => self.note_commit(node, world),
+            // The external manager takes the longest log of a stopped cluster as committed.
+            None if world.checks().committed_entry(self.cluster, self.id.index) == Some(self.id) => {
+                self.committed_us = Some(world.now_us());
+                self.is_overwritten = false;
+            }
+            None => self.look_at_leader(world),
+        }
+    }
+
+    fn note_commit(&mut self, node: NodeId, world: &World) {
+        if self.committed_us.is_none() {
+            self.committed_us = Some(world.now_us());
+            self.is_overwritten = false;
+            self.leader = None;
+            self.add(Finding::Commits { node }, world);
+        }
+    }
+
+    fn look_at_leader(&mut self, world: &World) {
+        let leaders = world.nodes_in(self.cluster).filter(|node| node.is_leader() && node.at() >= self.id.at);
+        let Some(node) = leaders.max_by_key(|node| node.at()) else {
+            self.leader = None;
+            return;
+        };
+        let leader = node.id();
+        let at = node.at();
+        if Some(at) > self.term {
+            self.term = Some(at);
+            self.lacks_quorum = false;
+            self.leader = None;
+            if let Some(entry) = self.entry_at(node) {
+                self.leader = Some(leader);
+                let has_term_rule = world.changed_rules().is_none()
+                    && !world.settings().makes(Mistake::CommitOldTermByCounting);
+                if at > self.id.at && has_term_rule {
+                    self.add(Finding::Claim(Claim::OldTerm { leader, entry: entry.clone(), at }), world);
+                }
+            } else {
+                self.add(Finding::LeadsWithout { leader, at }, world);
+            }
+        }
+        if self.leader != Some(leader) {
+            self.leader = None;
+        } else if !self.lacks_quorum && !world.changes_commit_quorum() && !world.can_commit(leader) {
+            self.lacks_quorum = true;
+            self.add(Finding::NoQuorum { leader }, world);
+        }
+    }
+
+    fn note_overwrite(&mut self, node: NodeId, events: &[&What], world: &World) {
+        let leader = events.iter().find_map(|what| match what {
+            What::Observed { observation: Observation::Appended { from, .. }, .. } => Some(*from),
+            _ => None,
+        });
+        let mut nodes = NodeSet::from_iter([node]);
+        if let Some(Line { finding: Finding::Overwritten { nodes: earlier, leader: same }, .. }) =
+            self.lines.last()
+            && *same == leader
+        {
+            nodes = nodes.union(earlier);
+            self.lines.pop();
+        }
+        self.is_overwritten = true;
+        self.add(Finding::Overwritten { nodes, leader }, world);
+    }
+
+    fn note_observation(&mut self, node: NodeId, observation: &Observation, events: &[&What], world: &World) {
+        let index = self.id.index;
+        match observation {
+            Observation::Proposed { entry }
+                if entry.id == self.id && self.entry.is_none()
+                // Another cluster can have an entry with the same index and term.
+                && world.checks().entry(self.cluster, self.id).is_some() =>
+            {
+                self.entry = Some(entry.clone());
+                self.holders.insert(node);
+                self.add(Finding::Appends { leader: node, at: self.id.at }, world);
+            }
+            Observation::Truncated { first, .. }
+                if *first <= index
+                    && self.holders.contains(node)
+                    && world
+                        .server(node)
+                        .is_some_and(|server| self.entry_at(server.node_or_disk()).is_none()) =>
+            {
+                self.holders.remove(node);
+                self.note_overwrite(node, events, world);
+            }
+            // The node may compact the entry in the same step, so its log would not show the commit.
+            Observation::Committed { index: commit, .. }
+                if *commit >= index
+                    && self.holders.contains(node)
+                    && world.checks().committed_entry(self.cluster, index) == Some(self.id) =>
+            {
+                self.note_commit(node, world);
+            }
+            Observation::BecameLeader { at, .. }
+                if self.committed_us.is_some()
+                    && !self.holders.contains(node)
+                    && world
+                        .nodes_in(self.cluster)
+                        .any(|own| own.id() == node && own.log().base().index < index) =>
+            {
+                self.add(Finding::LeadsWithout { leader: node, at: *at }, world);
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Observer for Life {
+    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
+        for what in events {
+            match **what {
+                What::Observed { node, ref observation } => {
+                    self.note_observation(node, observation, events, world);
+                }
+                What::Crashed { node } if self.leader == Some(node) => {
+                    self.add(Finding::LeaderCrashes { leader: node }, world);
+                }
+                _ => {}
+            }
+        }
+        if !events.is_empty() {
+            self.look(world);
+        }
+        let is_final = self.committed_us.is_some() && !self.may_be_lost;
+        let is_gone = self.is_overwritten && self.holders.is_empty();
+        if is_final || is_gone { Some(self.verdict_at_end(world)) } else { None }
+    }
+
+    fn verdict_at_end(&self, _: &World) -> Verdict {
+        let Some(entry) = self.entry.clone() else { return Verdict::Missing };
+        match self.committed_us {
+            _ if self.is_overwritten => Verdict::Overwritten { entry },
+            Some(at_us) => Verdict::Committed { entry, at_us },
+            None => Verdict::Uncommitted { entry },
+        }
+    }
+
+    fn lines(&self) -> Vec<Line> {
+        self.lines.clone()
+    }
+}

@@ -1,0 +1,130 @@
+//! Answers "why?" about a request, a crown, an entry or a stuck cluster.
+//!
+//! An [`Inquiry`] follows a replay of the run, and notes what it sees as [`Finding`]s. Like all [claims](crate::claims), they
+//! are data, and `tests/telling/claims` checks each kind in random runs. The same inquiry in a run without one command gives
+//! another [`Verdict`], which shows what this command has changed.
+
+mod change;
+mod crown;
+mod entry;
+mod findings;
+mod request;
+mod stuck;
+
+use recraft_protocol::types::{ClusterId, LogId, NodeId};
+use recraft_sim::event::What;
+use recraft_sim::progress::Pending;
+use recraft_sim::world::World;
+
+pub use findings::{Finding, Trigger, Verdict, Wait};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Question {
+    /// Where does the time of the latest command go? It must be a request.
+    Request,
+    /// Why does this node become leader at this time? Ask before its election.
+    Crown { node: NodeId, at_us: u64 },
+    /// Who leads the cluster with this key now, or next? In another run, the cluster can have another number.
+    Leader { key: String },
+    /// What becomes of an entry? Ask before it exists. The answer ends with its commit, unless it `may_be_lost`.
+    Entry { cluster: ClusterId, id: LogId, may_be_lost: bool },
+    /// What does this cluster lack now, and what frees it?
+    Stuck { cluster: ClusterId },
+    /// For how long is the cluster with this key stuck?
+    StuckTime { key: String },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    pub verdict: Verdict,
+    /// In order of time. For a request, each line lasts until the next one, and the last one until `end_us`.
+    pub lines: Vec<Line>,
+    /// How far the inquiry has followed the run.
+    pub end_us: u64,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    pub at_us: u64,
+    pub finding: Finding,
+}
+
+/// The part of an inquiry that depends on its question.
+trait Observer {
+    /// Sees the events of one step, and the world after it. Returns the verdict as soon as there is one.
+    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict>;
+
+    /// The verdict if the run ends before that.
+    fn verdict_at_end(&self, _world: &World) -> Verdict {
+        Verdict::Unfinished
+    }
+
+    fn lines(&self) -> Vec<Line> {
+        Vec::new()
+    }
+}
+
+pub struct Inquiry {
+    observer: Box<dyn Observer>,
+    /// The number of the last event that it has seen.
+    seq: u64,
+}
+
+impl Inquiry {
+    /// `None` if the question makes no sense in this world.
+    #[must_use]
+    pub fn new(question: &Question, world: &World) -> Option<Self> {
+        let observer: Box<dyn Observer> = match *question {
+            Question::Request => return Self::of_request(world),
+            Question::Crown { node, at_us } => Box::new(crown::Election::new(node, at_us)),
+            Question::Leader { ref key } => Box::new(crown::NextLeader(key.clone())),
+            Question::Entry { cluster, id, may_be_lost } => {
+                Box::new(entry::Life::new(cluster, id, may_be_lost, world))
+            }
+            Question::Stuck { cluster } => Box::new(stuck::Outage::explained(cluster, world)?),
+            Question::StuckTime { ref key } => Box::new(stuck::Outage::of_key(key)),
+        };
+        Some(Self { observer, seq: world.last_seq() })
+    }
+
+    fn of_request(world: &World) -> Option<Self> {
+        let (seq, command) = world.events().rev().find_map(|event| match &event.what {
+            What::Commanded { command } => Some((event.seq, command)),
+            _ => None,
+        })?;
+        let observer: Box<dyn Observer> = match Pending::of(command, world)? {
+            Pending::Client(client, request) => Box::new(request::Attempts::new(client, request.seq)),
+            Pending::Change(change) => Box::new(change::Phases::new(change, world.now_us())),
+        };
+        Some(Self { observer, seq })
+    }
+
+    /// Call this at once, and then after each step and command, until it returns the answer.
+    pub fn follow(&mut self, world: &World) -> Option<Answer> {
+        let events: Vec<&What> = world.events_since(self.seq).map(|event| &event.what).collect();
+        self.seq = world.last_seq();
+        let verdict = self.observer.observe(&events, world)?;
+        Some(Answer { verdict, lines: self.observer.lines(), end_us: world.now_us() })
+    }
+
+    /// The answer for a run that ends here.
+    #[must_use]
+    pub fn answer_at_end(&self, world: &World) -> Answer {
+        Answer {
+            verdict: self.observer.verdict_at_end(world),
+            lines: self.observer.lines(),
+            end_us: world.now_us(),
+        }
+    }
+}
+
+impl Answer {
+    /// How long each line of a request lasts, in milliseconds. They are rounded so that they add up to the whole time.
+    #[must_use]
+    pub fn waits_ms(&self) -> Vec<u64> {
+        let Some(first) = self.lines.first() else { return Vec::new() };
+        let times_us = self.lines.iter().map(|line| line.at_us).chain([self.end_us]);
+        let borders_ms: Vec<u64> = times_us.map(|us| (us - first.at_us) / 1_000).collect();
+        borders_ms.windows(2).map(|pair| pair[1] - pair[0]).collect()
+    }
+}

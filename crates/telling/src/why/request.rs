@@ -1,0 +1,131 @@
+//! Divides the time of a client's request into its attempts.
+
+use recraft_protocol::io::ClientResult;
+use recraft_protocol::log::Payload;
+use recraft_protocol::observation::Observation;
+use recraft_protocol::types::{ClientId, NodeId};
+use recraft_sim::event::What;
+use recraft_sim::flight::{Endpoint, Flight, FlightId, Loss};
+use recraft_sim::world::World;
+
+use super::{Finding, Line, Observer, Verdict, Wait};
+
+pub(super) struct Attempts {
+    client: ClientId,
+    seq: u64,
+    list: Vec<Attempt>,
+}
+
+struct Attempt {
+    at_us: u64,
+    node: NodeId,
+    /// Older messages belong to an earlier attempt.
+    messages_before: FlightId,
+    /// Whether the node has sent a response.
+    has_responded: bool,
+    wait: Wait,
+}
+
+impl Attempts {
+    pub(super) const fn new(client: ClientId, seq: u64) -> Self {
+        Self { client, seq, list: Vec::new() }
+    }
+
+    fn note(&mut self, what: &What) {
+        let Some(attempt) = self.list.last_mut() else { return };
+        let request = (Endpoint::Client(self.client), Endpoint::Node(attempt.node));
+        match *what {
+            What::MessageLost { flight, from, to, why } if flight > attempt.messages_before => {
+                if (from, to) == request && attempt.wait == Wait::Silence {
+                    attempt.wait = if why == Loss::ReceiverDown { Wait::Down } else { Wait::Lost };
+                } else if (to, from) == request {
+                    attempt.wait = Wait::Lost;
+                }
+            }
+            What::Crashed { node } if node == attempt.node && !attempt.has_responded => {
+                attempt.wait = Wait::Down;
+            }
+            What::Observed { node, observation: Observation::Proposed { ref entry } }
+                if node == attempt.node
+                    && matches!(&entry.payload, Payload::Command(command) if (command.client, command.seq) == (self.client, self.seq))
+                    && !attempt.has_responded =>
+            {
+                attempt.wait = Wait::Uncommitted;
+            }
+            What::Observed { node, observation: Observation::ClientAnswered(ref reply) }
+                if node == attempt.node && (reply.client, reply.seq) == (self.client, self.seq) =>
+            {
+                attempt.has_responded = true;
+                attempt.wait = match reply.result {
+                    // If the response arrives in time, the attempt ends as served.
+                    ClientResult::Applied { .. } => Wait::Silence,
+                    // A leader that steps down refuses the request only after the client has waited for its commit.
+                    _ if attempt.wait == Wait::Uncommitted => Wait::Uncommitted,
+                    ClientResult::NotLeader { leader: None } => Wait::NoLeaderKnown,
+                    ClientResult::NotLeader { .. } | ClientResult::WrongShard { .. } => Wait::Redirected,
+                    ClientResult::Merging => Wait::Merging,
+                };
+            }
+            _ => {}
+        }
+    }
+
+    fn begin(&mut self, node: NodeId, world: &World) {
+        let is_new = |flight: &&Flight| {
+            flight.from == Endpoint::Client(self.client) && flight.sent_us == world.now_us()
+        };
+        let first = world.flights().find(is_new).map_or(world.messages_sent(), |flight| flight.id.0);
+        self.list.push(Attempt {
+            at_us: world.now_us(),
+            node,
+            messages_before: FlightId(first - 1),
+            has_responded: false,
+            wait: Wait::Silence,
+        });
+    }
+
+    fn finish(&mut self, world: &World) {
+        let Some(reply) = world.requests().of(self.client).and_then(|request| request.answer.as_ref()) else {
+            return;
+        };
+        // The response to an earlier attempt can overtake the latest one.
+        if self.list.last().is_some_and(|last| last.node != reply.from) {
+            self.begin(reply.from, world);
+        } else {
+            let earlier = self.list.iter_mut().rev().skip(1);
+            earlier
+                .take_while(|attempt| attempt.wait == Wait::Redirected)
+                .for_each(|attempt| attempt.wait = Wait::Served);
+        }
+        if let Some(last) = self.list.last_mut() {
+            last.wait = Wait::Served;
+        }
+    }
+}
+
+impl Observer for Attempts {
+    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
+        for what in events {
+            match **what {
+                What::ClientAsked { client, node, .. } if client == self.client => self.begin(node, world),
+                What::ClientAnswered { client, took_us, .. } if client == self.client => {
+                    self.finish(world);
+                    return Some(Verdict::Took { us: took_us });
+                }
+                _ => self.note(what),
+            }
+        }
+        None
+    }
+
+    fn lines(&self) -> Vec<Line> {
+        let line = |alike: &[Attempt]| {
+            let nodes = alike.iter().map(|attempt| attempt.node).collect();
+            Line {
+                at_us: alike[0].at_us,
+                finding: Finding::Attempts { client: self.client, nodes, wait: alike[0].wait },
+            }
+        };
+        self.list.chunk_by(|one, next| one.wait == next.wait).map(line).collect()
+    }
+}

@@ -1,0 +1,66 @@
+//! Says what a stuck cluster lacks, and measures for how long it stays stuck.
+
+use recraft_protocol::types::ClusterId;
+use recraft_sim::event::What;
+use recraft_sim::steps::Phase;
+use recraft_sim::world::World;
+
+use super::{Finding, Line, Observer, Verdict};
+use crate::account::Account;
+use crate::diagnosis::Diagnosis;
+
+#[derive(Default)]
+pub(super) struct Outage {
+    key: String,
+    /// The number of changes of the world at the last look.
+    changes: Option<u64>,
+    stuck_since_us: Option<u64>,
+    /// For how long it was stuck before that.
+    earlier_us: u64,
+    lines: Vec<Line>,
+}
+
+impl Outage {
+    pub(super) fn of_key(key: &str) -> Self {
+        Self { key: key.into(), ..Self::default() }
+    }
+
+    pub(super) fn explained(cluster: ClusterId, world: &World) -> Option<Self> {
+        let key = &world.lineage().get(cluster)?.ranges.ranges().first()?.start;
+        let account = Account::diagnosed(world, cluster, &Diagnosis::of(world));
+        let findings =
+            [Finding::Topic(account.topic)].into_iter().chain(account.claims.into_iter().map(Finding::Claim));
+        Some(Self {
+            lines: findings.map(|finding| Line { at_us: world.now_us(), finding }).collect(),
+            ..Self::of_key(key)
+        })
+    }
+
+    fn total_us(&self, world: &World) -> u64 {
+        self.earlier_us + self.stuck_since_us.map_or(0, |since_us| world.now_us() - since_us)
+    }
+}
+
+impl Observer for Outage {
+    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
+        if self.changes.replace(world.changes()) != Some(world.changes()) || !events.is_empty() {
+            self.earlier_us = self.total_us(world);
+            let mut owners = world.lineage().live().filter(|record| record.ranges.contains(&self.key));
+            let is_stuck = owners.any(|record| Phase::of(world, record.cluster) == Phase::Stuck);
+            self.stuck_since_us = if is_stuck { Some(world.now_us()) } else { None };
+        }
+        None
+    }
+
+    fn verdict_at_end(&self, world: &World) -> Verdict {
+        if self.stuck_since_us.is_some() {
+            Verdict::StillStuck
+        } else {
+            Verdict::StuckFor { us: self.total_us(world) }
+        }
+    }
+
+    fn lines(&self) -> Vec<Line> {
+        self.lines.clone()
+    }
+}

@@ -1,0 +1,175 @@
+//! The words for the answers to "why?".
+
+use recraft_protocol::quorum::Quorum;
+use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId, NodeSet};
+use recraft_sim::flight::Loss;
+use recraft_sim::steps::{Phase, Reconfiguration};
+use recraft_sim::tracks::StepName;
+use recraft_words::punctuation::{two_sentences, with_colon, with_full_stop};
+use recraft_words::{NodeNames, t, tn};
+
+use super::advice::{down, every_one};
+use super::lists::{duration, quorum, sentence, time};
+use super::refusals::vote_refusal;
+use super::steps::step_name;
+use crate::claims::Claim;
+use crate::why::{Answer, Finding, Trigger, Verdict, Wait};
+
+impl Finding {
+    #[must_use]
+    pub fn words(&self, names: &NodeNames) -> String {
+        let list = |nodes| every_one(nodes, names);
+        match self {
+            Self::Attempts { client, nodes, wait } => attempts(*client, nodes, *wait, names),
+            Self::Phase { cluster, phase, quorum } => phase_words(*cluster, *phase, quorum.as_ref(), names),
+            Self::LeaderCrashes { leader } => t!("The leader {leader} crashes.", leader = names.of(leader)),
+            Self::FailedTerms { count } => {
+                tn!(*count, "{count} term passes without a winner.", "{count} terms pass without a winner.")
+            }
+            Self::Candidate { node, at, trigger } => candidate(&names.of(node), *at, *trigger),
+            Self::Votes { voters, candidate } => tn!(
+                voters.len(),
+                "{voters} votes for {candidate}.",
+                "{voters} vote for {candidate}.",
+                voters = list(voters),
+                candidate = names.of(candidate)
+            ),
+            Self::Refusal { voter, candidate, reason } => t!(
+                "{voter} refuses: {reason}.",
+                voter = names.of(voter),
+                reason = vote_refusal(reason, *voter, *candidate, names)
+            ),
+            Self::Unreached { voters, loss: Loss::ReceiverDown } => down(voters, names),
+            Self::Unreached { voters, loss: Loss::Cut } => {
+                t!("A cut stops the request to {voters}.", voters = list(voters))
+            }
+            Self::Unreached { voters, .. } => t!("A request to {voters} is lost.", voters = list(voters)),
+            Self::Wins { leader, votes } => {
+                t!("{leader} wins with the votes of {votes}.", leader = names.of(leader), votes = list(votes))
+            }
+            Self::StartsAsLeader { leader } => {
+                t!("The run starts with {leader} as its leader.", leader = names.of(leader))
+            }
+            Self::Appends { leader, at } => {
+                t!("{leader} appends the entry in {term}.", leader = names.of(leader), term = time(*at))
+            }
+            Self::Holders { nodes } => {
+                tn!(nodes.len(), "{nodes} has the entry.", "{nodes} have the entry.", nodes = list(nodes))
+            }
+            Self::NoQuorum { leader } => {
+                t!("{leader} has no quorum to commit it.", leader = names.of(leader))
+            }
+            Self::LeadsWithout { leader, at } => t!(
+                "{leader} leads {term}, and does not have the entry.",
+                leader = names.of(leader),
+                term = time(*at)
+            ),
+            Self::Commits { node } => t!("{node} commits the entry.", node = names.of(node)),
+            Self::Overwritten { nodes, leader: Some(leader) } => t!(
+                "{leader} overwrites the entry on {nodes}.",
+                leader = names.of(leader),
+                nodes = list(nodes)
+            ),
+            Self::Overwritten { nodes, leader: None } => {
+                t!("The entry is overwritten on {nodes}.", nodes = list(nodes))
+            }
+            Self::Topic(topic) => sentence(&topic.words(names), names),
+            Self::Claim(advice @ Claim::Advice(_)) => {
+                two_sentences(advice.words(names), t!("This has worked in a replay."))
+            }
+            Self::Claim(claim) => claim.words(names),
+        }
+    }
+}
+
+fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -> String {
+    let distinct: NodeSet = asked.iter().copied().collect();
+    let count = distinct.len();
+    let nodes = every_one(&distinct, names);
+    match (wait, asked) {
+        (Wait::Down, _) => tn!(
+            count,
+            "{client} waits for {nodes}, which is down.",
+            "{client} waits for {nodes}, which are down.",
+            client,
+            nodes
+        ),
+        (Wait::Lost, _) => t!("A message between {client} and {nodes} is lost.", client, nodes),
+        (Wait::Uncommitted, _) => tn!(
+            count,
+            "{nodes} appends the request, but does not commit it.",
+            "{nodes} append the request, but do not commit it.",
+            nodes
+        ),
+        (Wait::Silence, _) => t!("{client} waits for a response from {nodes}.", client, nodes),
+        (Wait::NoLeaderKnown, _) => tn!(count, "{nodes} knows no leader.", "{nodes} know no leader.", nodes),
+        (Wait::Redirected, _) => {
+            tn!(count, "{nodes} redirects {client}.", "{nodes} redirect {client}.", nodes, client)
+        }
+        (Wait::Merging, _) => t!("{client} must wait for the end of a merge.", client),
+        (Wait::Served, [_, .., leader]) => {
+            t!("{client} finds {leader}, which carries out the request.", client, leader = names.of(leader))
+        }
+        (Wait::Served, _) => t!("{leader} carries out the request, and responds.", leader = nodes),
+    }
+}
+
+fn phase_words(cluster: ClusterId, phase: Phase, need: Option<&Quorum>, names: &NodeNames) -> String {
+    let step = step_name(StepName::Phase(phase), names);
+    match (phase, need) {
+        (Phase::Reconfiguring { leader, step: Reconfiguration::Promised, .. }, _) => {
+            t!(
+                "{cluster} has promised. Its leader {leader} waits for another cluster.",
+                cluster,
+                leader = names.of(leader)
+            )
+        }
+        (Phase::Reconfiguring { leader, .. }, Some(need)) => t!(
+            "{step}: the leader {leader} needs {quorum}.",
+            step,
+            leader = names.of(leader),
+            quorum = quorum(need, names)
+        ),
+        (Phase::Stuck, _) => t!("{cluster} is stuck without a quorum.", cluster),
+        (Phase::Leaderless, _) => t!("{cluster} has no leader.", cluster),
+        (Phase::Election { at }, _) => {
+            t!("{cluster} holds an election for {term}.", cluster, term = time(at))
+        }
+        _ => with_full_stop(&with_colon(cluster, step)),
+    }
+}
+
+fn candidate(node: &str, at: EpochTerm, trigger: Trigger) -> String {
+    let term = time(at);
+    match trigger {
+        Trigger::FirstTimer => {
+            t!("The timer of {node} runs out first. It asks for votes in {term}.", node, term)
+        }
+        Trigger::Timer => t!("The timer of {node} runs out. It asks for votes in {term}.", node, term),
+        Trigger::PreVotes => t!("{node} has enough pre-votes. It asks for votes in {term}.", node, term),
+        Trigger::Other => t!("{node} asks for votes in {term}.", node, term),
+    }
+}
+
+impl Answer {
+    /// The verdict in a few words, such as "59 ms".
+    #[must_use]
+    pub fn verdict_words(&self, names: &NodeNames) -> String {
+        let end = duration(self.end_us);
+        match self.verdict {
+            Verdict::Took { us } => format!("{} ms", us / 1_000),
+            Verdict::Aborted => t!(in "outcome": "aborted").into(),
+            Verdict::Dropped => t!(in "outcome": "dropped").into(),
+            Verdict::Unfinished => t!("not finished by {end}", end),
+            Verdict::Missing => t!(in "outcome": "does not exist").into(),
+            Verdict::Leads { leader } => t!("{leader} leads at {end}", leader = names.of(leader), end),
+            Verdict::NoLeader => t!("no leader by {end}", end),
+            Verdict::Committed { at_us, .. } => t!("committed at {at}", at = duration(at_us)),
+            Verdict::Overwritten { .. } => t!(in "outcome": "overwritten").into(),
+            Verdict::Uncommitted { .. } => t!("not committed by {end}", end),
+            Verdict::StuckFor { us: 0 } => t!(in "outcome": "not stuck").into(),
+            Verdict::StuckFor { us } => t!("stuck for {time}", time = duration(us)),
+            Verdict::StillStuck => t!("still stuck at {end}", end),
+        }
+    }
+}

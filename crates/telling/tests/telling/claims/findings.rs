@@ -1,0 +1,356 @@
+//! Checks the answers to "why?". Each line is held against the state at its time, and against the events of the whole run.
+
+use recraft_protocol::io::{ClientResult, Timer};
+use recraft_protocol::log::Payload;
+use recraft_protocol::machine::Operation;
+use recraft_protocol::node::Role;
+use recraft_protocol::observation::{Leadership, Observation};
+use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
+use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::event::What;
+use recraft_sim::flight::{Endpoint, Loss};
+use recraft_sim::rng::Rng;
+use recraft_sim::run::Run;
+use recraft_sim::setup::Setup;
+use recraft_sim::steps::Phase;
+use recraft_sim::world::World;
+use recraft_telling::claims::Claim;
+use recraft_telling::why::{Answer, Finding, Inquiry, Line, Question, Trigger, Verdict, Wait};
+
+use super::witness::Witness;
+use super::{Audit, NUMBERS, kind};
+
+/// How many questions of each kind a run gets, and for how long each one is followed.
+const QUESTIONS: usize = 3;
+const FOLLOWED_US: u64 = 1_500_000;
+const CLIENT: ClientId = ClientId(50);
+
+/// What the explorer does not do: a run that starts with a leader.
+pub(super) fn staged() -> Vec<Run> {
+    let mut run = Run::new(Setup::one_cluster(3, 1));
+    for node in [1, 2, 3].map(NodeId) {
+        let stage = run.setup.stage.or_default(node);
+        stage.term = 1;
+        stage.vote = Some(NodeId(1));
+        stage.leads = node == NodeId(1);
+    }
+    vec![run]
+}
+
+/// A world, and the commands that are still to come.
+#[derive(Clone)]
+struct Playback<'a> {
+    world: World,
+    commands: &'a [TimedCommand],
+}
+
+impl Playback<'_> {
+    fn step(&mut self, until_us: u64) -> bool {
+        let event_us = self.world.next_event_us().unwrap_or(u64::MAX);
+        if let [next, later @ ..] = self.commands
+            && next.at_us < event_us
+            && next.at_us <= until_us
+        {
+            self.world.run_until(next.at_us);
+            _ = self.world.command(next.command.clone());
+            self.commands = later;
+            return true;
+        }
+        if event_us > until_us {
+            self.world.run_until(until_us);
+            return false;
+        }
+        self.world.step()
+    }
+}
+
+#[derive(Clone)]
+struct Case<'a> {
+    start: Playback<'a>,
+    cluster: ClusterId,
+    question: Question,
+}
+
+/// The possible questions of a run, by their kind.
+fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 6] {
+    let [mut crowns, mut entries, mut doomed, mut changes, mut writes, mut outages] =
+        [const { Vec::new() }; 6];
+    let mut playback = Playback { world: World::new(run.setup.clone()), commands: &run.commands };
+    let first = playback.clone();
+    let case = |start: &Playback<'a>, cluster, question| Case { start: start.clone(), cluster, question };
+    if !run.setup.stage.is_empty() {
+        crowns.push(case(&first, ClusterId(1), Question::Crown { node: NodeId(1), at_us: 0 }));
+        entries.push(case(
+            &first,
+            ClusterId(1),
+            Question::Entry {
+                cluster: ClusterId(1),
+                id: LogId { at: EpochTerm::new(0, 7), index: 7 },
+                may_be_lost: false,
+            },
+        ));
+    }
+    let mut recent = first.clone();
+    let mut seq = 0;
+    while playback.step(run.last_command_us().min(6_000_000)) {
+        let world = &playback.world;
+        let has_command = world.events_since(seq).any(|event| matches!(event.what, What::Commanded { .. }));
+        for event in world.events_since(seq) {
+            let What::Observed { node, ref observation } = event.what else { continue };
+            let Some(cluster) = world.server(node).unwrap().node_or_disk().cluster() else { continue };
+            match observation {
+                // A node that resumes can win and step down at once. It never has a crown.
+                Observation::BecameLeader { .. }
+                    if world.server(node).unwrap().node_or_disk().is_leader() =>
+                {
+                    crowns.push(case(&first, cluster, Question::Crown { node, at_us: event.at_us }));
+                }
+                Observation::Proposed { entry } if !entry.ends_epoch() && rng.percent(20) => {
+                    let list = if world.can_commit(node) { &mut entries } else { &mut doomed };
+                    list.push(case(
+                        &recent,
+                        cluster,
+                        Question::Entry { cluster, id: entry.id, may_be_lost: false },
+                    ));
+                }
+                Observation::RequestAccepted { .. } if has_command => {
+                    changes.push(case(&playback, cluster, Question::Request));
+                }
+                _ => {}
+            }
+        }
+        seq = world.last_seq();
+        if has_command {
+            recent = playback.clone();
+            let record = world.lineage().live().last().unwrap();
+            let key = record.ranges.ranges()[0].start.as_str();
+            let mut write = case(&playback, record.cluster, Question::Request);
+            write
+                .start
+                .world
+                .command(Command::Request {
+                    client: CLIENT,
+                    operation: Operation::Delete { key: key.into() },
+                })
+                .unwrap();
+            writes.push(write);
+            if Phase::of(world, record.cluster) == Phase::Stuck {
+                outages.push(case(&playback, record.cluster, Question::Stuck { cluster: record.cluster }));
+                outages.push(case(&playback, record.cluster, Question::Leader { key: key.into() }));
+            }
+        }
+    }
+    [crowns, entries, doomed, changes, writes, outages]
+}
+
+impl Audit {
+    pub(super) fn inquire_into(&mut self, run: &Run, rng: &mut Rng) {
+        for mut alike in cases(run, rng) {
+            rng.shuffle(&mut alike);
+            alike.iter().take(QUESTIONS).for_each(|case| self.inquire(case));
+        }
+    }
+
+    fn inquire(&mut self, case: &Case) {
+        let mut playback = case.start.clone();
+        let Some(mut inquiry) = Inquiry::new(&case.question, &playback.world) else { return };
+        let until_us = if let Question::Crown { at_us, .. } = case.question {
+            at_us
+        } else {
+            playback.world.now_us() + FOLLOWED_US
+        };
+        let answer = loop {
+            if let Some(answer) = inquiry.follow(&playback.world) {
+                break answer;
+            }
+            if !playback.step(until_us) {
+                break inquiry.answer_at_end(&playback.world);
+            }
+        };
+        let evidence = Evidence { case, answer: &answer, end: &playback.world };
+        self.note_finding(kind("Verdict", &answer.verdict), evidence.confirms_verdict(), &evidence);
+        let mut again = case.start.clone();
+        for (index, line) in answer.lines.iter().enumerate() {
+            while line.at_us > 0 && again.step(line.at_us - 1) {}
+            // Several steps can have the time of a line. It must be true at one of them.
+            let mut moment = again.clone();
+            let mut is_true = evidence.confirms(index, &moment.world);
+            while !is_true && moment.step(line.at_us) {
+                is_true = evidence.confirms(index, &moment.world);
+            }
+            self.note_finding(kind("Finding", &line.finding), is_true, &evidence);
+            match &line.finding {
+                Finding::Attempts { wait, .. } => self.note_finding(kind("Wait", wait), is_true, &evidence),
+                Finding::Candidate { trigger, .. } => {
+                    self.note_finding(kind("Trigger", trigger), is_true, &evidence);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn note_finding(&mut self, kind: String, is_true: bool, Evidence { case, answer, .. }: &Evidence) {
+        if !is_true {
+            let lines: Vec<String> = answer
+                .lines
+                .iter()
+                .map(|line| format!("{}: {}", line.at_us, line.finding.words(NUMBERS)))
+                .collect();
+            self.failures.push(format!(
+                "{kind} fails in {}: {:?}, {}, {lines:?}",
+                self.origin,
+                case.question,
+                answer.verdict_words(NUMBERS)
+            ));
+        }
+        *self.kinds.entry(kind).or_default() += 1;
+    }
+}
+
+struct Evidence<'a> {
+    case: &'a Case<'a>,
+    answer: &'a Answer,
+    /// The world at the end of the answer.
+    end: &'a World,
+}
+
+impl Evidence<'_> {
+    fn events(&self, from_us: u64, until_us: u64) -> impl Iterator<Item = &What> {
+        self.end
+            .events()
+            .filter(move |event| (from_us..=until_us).contains(&event.at_us))
+            .map(|event| &event.what)
+    }
+
+    fn confirms_verdict(&self) -> bool {
+        let Answer { verdict, end_us, lines } = self.answer;
+        let start = &self.case.start.world;
+        let witness = Witness { world: self.end, cluster: self.case.cluster, seed: 0 };
+        let is_write = start.client(CLIENT).is_some();
+        let ends_request = |what: &What| match what {
+            What::ClientAnswered { client, .. } => *client == CLIENT,
+            What::Observed {
+                observation: Observation::EpochEntered { .. } | Observation::ConfigurationCommitted { .. },
+                ..
+            } => !is_write,
+            _ => false,
+        };
+        let request_is_committed = || {
+            start.events().rev().find_map(|event| match event.what {
+                What::Observed { observation: Observation::RequestAccepted { id, .. }, .. } => {
+                    Some(witness.is_committed(id))
+                }
+                _ => None,
+            })
+        };
+        lines.is_sorted_by_key(|line| line.at_us) && match verdict {
+            Verdict::Took { us } => start.now_us() + us == *end_us && self.answer.waits_ms().iter().sum::<u64>() == us / 1_000 && self.events(*end_us, *end_us).any(ends_request),
+            Verdict::Aborted => self.end.statistics().merges_aborted > start.statistics().merges_aborted,
+            Verdict::Dropped => request_is_committed() == Some(false),
+            Verdict::Unfinished if is_write => self.end.client(CLIENT).unwrap().answered == 0,
+            Verdict::Unfinished => lines.last().is_some_and(|last| matches!(last.finding, Finding::Phase { cluster, .. } if !self.end.lineage().has_ended(cluster))),
+            Verdict::Missing => matches!(self.case.question, Question::Entry { cluster, id, .. } if self.end.checks().entry(cluster, id).is_none()),
+            Verdict::Leads { leader } => witness.node(*leader).is_leader(),
+            Verdict::NoLeader | Verdict::StillStuck => witness.leader().is_none_or(|leader| !self.end.can_commit(leader.id())),
+            Verdict::Committed { entry, .. } => witness.is_committed(entry.id),
+            Verdict::Overwritten { entry } | Verdict::Uncommitted { entry } => !witness.is_committed(entry.id),
+            Verdict::StuckFor { us } => *us < FOLLOWED_US && Phase::of(self.end, witness.cluster) != Phase::Stuck,
+        }
+    }
+
+    fn confirms(&self, index: usize, world: &World) -> bool {
+        let Line { at_us, ref finding } = self.answer.lines[index];
+        let witness = Witness { world, cluster: self.case.cluster, seed: 0 };
+        let reports_now = |id: NodeId, is_meant: &dyn Fn(&Observation) -> bool| {
+            self.events(at_us, at_us).any(|what| matches!(what, What::Observed { node, observation } if *node == id && is_meant(observation)))
+        };
+        let id = self.answer.verdict.entry().map_or(LogId::NONE, |entry| entry.id);
+        let leads_in =
+            |leader: NodeId, at: EpochTerm| witness.leads(leader) && witness.node(leader).at() == at;
+        let won = || {
+            if let Question::Crown { node, .. } = self.case.question {
+                self.end.server(node).unwrap().node_or_disk().at()
+            } else {
+                id.at
+            }
+        };
+        match finding {
+            Finding::Attempts { nodes, wait, .. } => {
+                let until_us = self.answer.lines.get(index + 1).map_or(self.answer.end_us, |next| next.at_us);
+                nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
+            }
+            Finding::Phase { cluster, phase, quorum } => {
+                let is_its_quorum = |leader| quorum.as_ref().is_none_or(|quorum| *quorum == witness.node(leader).commit_quorum());
+                Phase::of(world, *cluster) == *phase && phase.working_leader().is_none_or(|leader| witness.has_quorum(leader) && is_its_quorum(leader))
+            }
+            Finding::LeaderCrashes { leader } => witness.leads(*leader) && self.events(at_us, at_us).any(|what| *what == What::Crashed { node: *leader }),
+            Finding::FailedTerms { count } => {
+                let last_led = world.steps().tenure(witness.cluster).map_or(0, |tenure| tenure.at.term);
+                (1..(won().term - last_led) as usize).contains(count)
+            }
+            Finding::Candidate { node, at, trigger } => {
+                let has_timed_out = world.server(*node).unwrap().timer(Timer::Election).is_some_and(|timer| timer.due_us == at_us);
+                reports_now(*node, &|it| matches!(it, Observation::StoodForElection { at: own, .. } if own == at))
+                    && match trigger {
+                        Trigger::FirstTimer => has_timed_out && witness.nodes().all(|other| other.at() < *at),
+                        Trigger::Timer => has_timed_out,
+                        Trigger::PreVotes => matches!(witness.node(*node).role(), Role::PreCandidate { .. }),
+                        Trigger::Other => true,
+                    }
+            }
+            Finding::Votes { voters, candidate } => witness.all(voters, |voter| witness.has_reported(voter.id(), |it| *it == Observation::VoteGranted { to: *candidate, at: won() })),
+            Finding::Refusal { voter, candidate, reason } => reports_now(*voter, &|it| *it == Observation::VoteRefused { to: *candidate, reason: *reason }),
+            Finding::Unreached { voters, loss } => voters.iter().all(|voter| {
+                self.events(self.answer.lines[0].at_us, at_us).any(|what| matches!(what, What::MessageLost { to, why, .. } if *to == Endpoint::Node(voter) && why == loss))
+            }),
+            Finding::Wins { leader, votes } => reports_now(*leader, &|it| matches!(it, Observation::BecameLeader { how: Leadership::Elected { votes: own }, .. } if own == votes)),
+            Finding::StartsAsLeader { leader } => witness.leads(*leader) && world.statistics().elections == 0,
+            Finding::Appends { leader, at } => *at == id.at && reports_now(*leader, &|it| matches!(it, Observation::Proposed { entry } if entry.id == id)),
+            Finding::Holders { nodes } => witness.all(nodes, |node| node.log().holds(id)) && witness.holders(id).is_subset(nodes),
+            Finding::NoQuorum { leader } => witness.leads(*leader) && (!witness.has_quorum(*leader) || world.active_nodes().any(|node| node.exchange().is_some() || node.at().epoch > id.at.epoch)),
+            Finding::LeadsWithout { leader, at } => leads_in(*leader, *at) && !witness.node(*leader).log().holds(id),
+            Finding::Commits { node } => witness.is_committed(id) && reports_now(*node, &|it| matches!(it, Observation::Committed { index, .. } if *index >= id.index)),
+            Finding::Overwritten { nodes, leader } => {
+                witness.all(nodes, |node| !node.log().holds(id) || node.cluster() != Some(witness.cluster)) && leader.is_none_or(|leader| witness.node(leader).at() > id.at)
+            }
+            Finding::Topic(topic) => witness.confirms_topic(topic),
+            Finding::Claim(claim) => match &self.answer.lines[0].finding {
+                Finding::Topic(topic) => witness.confirms(claim, topic),
+                _ => match claim {
+                    Claim::OldTerm { leader, at, .. } => leads_in(*leader, *at) && *at > id.at && witness.node(*leader).log().holds(id) && !witness.is_committed(id),
+                    Claim::CarriedAcross { leader } => witness.leads(*leader) && witness.node(*leader).at().term == 0,
+                    _ => false,
+                },
+            },
+        }
+    }
+
+    fn confirms_wait(&self, asked: NodeId, wait: Wait, from_us: u64, until_us: u64) -> bool {
+        let ends = [Endpoint::Client(CLIENT), Endpoint::Node(asked)];
+        self.events(from_us, until_us).any(|what| match (wait, what) {
+            (Wait::Down, What::Crashed { node })
+            | (Wait::Silence, What::ClientAsked { client: CLIENT, node, .. }) => *node == asked,
+            (Wait::Down, What::MessageLost { from, to, why: Loss::ReceiverDown, .. })
+            | (Wait::Lost, What::MessageLost { from, to, .. }) => ends.contains(from) && ends.contains(to),
+            (Wait::Uncommitted, What::Observed { node, observation: Observation::Proposed { entry } }) => {
+                *node == asked
+                    && matches!(&entry.payload, Payload::Command(command) if command.client == CLIENT)
+            }
+            (Wait::Served, What::ClientAnswered { client: CLIENT, .. }) => true,
+            (_, What::Observed { node, observation: Observation::ClientAnswered(reply) })
+                if *node == asked && reply.client == CLIENT =>
+            {
+                matches!(
+                    (wait, &reply.result),
+                    (Wait::NoLeaderKnown, ClientResult::NotLeader { leader: None })
+                        | (
+                            Wait::Redirected,
+                            ClientResult::NotLeader { leader: Some(_) } | ClientResult::WrongShard { .. }
+                        )
+                        | (Wait::Merging, ClientResult::Merging)
+                )
+            }
+            _ => false,
+        })
+    }
+}

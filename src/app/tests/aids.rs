@@ -1,0 +1,255 @@
+//! Why?, the fault map, notes, random faults and Shorten on the whole page.
+
+use recraft_history::lesson::Says;
+use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::types::{ClientId, NodeId};
+use recraft_scene::geometry::pt;
+use recraft_scene::hand::Phase;
+use recraft_scene::lanes::Lane;
+use recraft_search::fault_map::Outcome;
+use recraft_sim::command::Command;
+
+use super::lab::Lab;
+use super::lanes::{CRASH_OF_N1, SLOW_WRITE};
+use crate::msg::{Dialog, LaneItem, LanesMsg, Msg};
+use crate::session::{Action, PinAction, Selection};
+
+impl Lab {
+    fn slow_write() -> Self {
+        let mut lab = Self::with_scenario(SLOW_WRITE);
+        lab.send(Msg::Lanes(LanesMsg::GoTo(1_000_000)));
+        lab
+    }
+
+    fn click_on(&mut self, lane: Lane, us: u64) {
+        self.send(Msg::Lanes(LanesMsg::GoTo(us)));
+        let (_, frame) = self.picture().rows.iter().rfind(|(row, _)| row.lane == lane).expect("a lane");
+        self.tap(pt(self.picture().axis.x(us) + 3.0, frame.y + 5.0));
+        self.wait();
+    }
+
+    fn answer(&self) -> Vec<String> {
+        let lines =
+            (0..).map(|index| self.text(&format!("why-line-{index}"))).take_while(|line| !line.is_empty());
+        lines.map(|line| line.trim().to_owned()).collect()
+    }
+
+    fn has_regions(&self) -> bool {
+        self.picture().rows.iter().any(|(row, _)| !row.regions.is_empty())
+    }
+
+    fn write_note(&mut self, at_us: u64, text: &str) {
+        self.click_on(Lane::Steps, at_us);
+        self.run("#add-note");
+        let Some(LaneItem::Note(id)) = self.app.lanes.selected else { panic!("no card of a note") };
+        self.send(Msg::Lanes(LanesMsg::WriteNote(id, text.into())));
+    }
+}
+
+#[test]
+fn one_click_divides_a_slow_write_into_waits_that_add_up() {
+    let mut lab = Lab::slow_write();
+    lab.click_on(Lane::Client(ClientId(1)), 1_500_000);
+    assert_eq!(lab.text("why-question"), "Why does the write take 1094 ms?");
+    let waits = [
+        "400 ms k1 waits for n1, which is down.",
+        "176 ms n2 and n4 know no leader.",
+        "400 ms k1 waits for n5, which is down.",
+        "118 ms k1 finds n2, which carries out the request.",
+    ];
+    assert_eq!(lab.answer(), waits);
+    for (id, time) in [("without-3", " 59 ms"), ("without-2", " 483 ms"), ("without-1", " 515 ms")] {
+        assert!(lab.text(id).ends_with(time), "{}", lab.text(id));
+    }
+    lab.run("#why-line-1");
+    assert_eq!(lab.session().world().now_us(), 1_325_129);
+    lab.send(Msg::Act(Action::Select(Some(Selection::Client(ClientId(1))))));
+    assert_eq!(lab.answer(), waits, "the card of the client has the same answer");
+    lab.run("#without-1");
+    assert_eq!(lab.text("why-question"), "Why does the write take 515 ms?");
+}
+
+#[test]
+fn the_card_of_the_overwrite_in_figure_8_gives_the_term_rule() {
+    let mut lab = Lab::with_scenario(include_str!("figure-8.scenario"));
+    lab.click_on(Lane::Steps, lab.start_of("Overwrite"));
+    assert_eq!(lab.text("why-question"), "Why is entry 3 overwritten?");
+    let answer = lab.answer().join("\n");
+    for part in [
+        "n1 has no quorum",
+        "Entry 3 is from term 1, so n1 can commit it only together with an entry of term 3.",
+        "n1, n2, n3 and n4 have the entry",
+        "n5 overwrites the entry on n2, n3 and n4",
+    ] {
+        assert!(answer.contains(part), "{part} is not in {answer}");
+    }
+}
+
+#[test]
+fn a_crown_names_its_timer_and_votes_also_while_the_user_follows_its_lines() {
+    let mut lab = Lab::led("five");
+    let old = lab.leader();
+    lab.run("#offer-fault");
+    lab.play_for_ms(1_000);
+    let new = lab.leader();
+    lab.run(&format!("{} #why-crown #why-line-0", new.0));
+    assert_eq!(lab.session().world().now_us(), 1_000_000);
+    assert_eq!(lab.text("why-question"), format!("Why does {new} become leader?"));
+    let answer = lab.answer().join("\n");
+    for part in [
+        format!("The leader {old} crashes"),
+        "runs out first".into(),
+        format!("vote for {new}"),
+        format!("{old} is down"),
+    ] {
+        assert!(answer.contains(&part), "{part} is not in {answer}");
+    }
+    assert!(lab.text("without-0").contains(&format!("{old} leads")));
+}
+
+#[test]
+fn a_stuck_step_names_the_missing_quorum_and_a_tried_repair() {
+    let mut lab = Lab::slow_write();
+    lab.click_on(Lane::Steps, 800_000);
+    let answer = lab.answer().join("\n");
+    assert!(
+        answer.contains("1 of {n1, n2, n5} is up")
+            && answer.contains("Restart n1. This has worked in a replay."),
+        "{answer}"
+    );
+    assert!(lab.text("without-3").ends_with("not stuck"));
+}
+
+#[test]
+fn the_map_of_the_slow_write_has_its_borders_at_538_and_555_ms() {
+    let mut lab = Lab::slow_write();
+    lab.send(Msg::Lanes(LanesMsg::Open(LaneItem::Pin(CRASH_OF_N1))));
+    lab.wait();
+    let rows = &lab.session().fault_map().expect("a map").rows;
+    let starts = |index: usize| {
+        rows[index]
+            .1
+            .iter()
+            .map(|region| ((region.time.start + 500) / 1_000, region.outcome))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(starts(0), [(490, Outcome::AllKeysStop), (555, Outcome::SomeKeysStop)]);
+    assert_eq!(starts(1), [(490, Outcome::AllKeysStop), (538, Outcome::SomeKeysStop)]);
+    assert_eq!(starts(4), []);
+    let mut run = lab.session().run();
+    run.commands.truncate(3);
+    for (fault, regions) in rows {
+        for region in regions {
+            for at_us in [region.time.start, region.time.end - 1] {
+                let mut world = run.play(at_us);
+                world.command(Command::Crash { node: fault.node().unwrap() }).unwrap();
+                world.run_until(10_000_000);
+                let working = world.everyone().iter().filter(|node| world.can_commit(*node)).count();
+                assert_eq!(
+                    region.outcome,
+                    [Outcome::AllKeysStop, Outcome::SomeKeysStop][working],
+                    "{fault:?} at {at_us}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_held_crash_has_a_map_and_a_changed_run_never_shows_the_old_one() {
+    let mut lab = Lab::slow_write();
+    lab.send(Msg::Lanes(LanesMsg::GoTo(506_795)));
+    lab.point(Phase::Down, lab.on_lane(NodeId(1), 510_000));
+    lab.point(Phase::Move, lab.on_lane(NodeId(3), 510_000));
+    lab.wait();
+    assert!(
+        lab.has_regions() && lab.text("lanes-note").ends_with("no repair: some keys stop."),
+        "{}",
+        lab.text("lanes-note")
+    );
+    lab.run("Escape");
+    assert!(!lab.has_regions());
+
+    let mut lab = Lab::led("five");
+    lab.run("#offer-split #pin-0 #map-show");
+    assert!(lab.has_regions() && !lab.text("map-legend").contains("all keys stop"));
+    lab.run("#map-down!");
+    assert!(!lab.has_regions() && lab.text("map-legend").is_empty());
+    lab.wait();
+    assert!(lab.text("map-legend").contains("all keys stop"));
+    lab.run("#map-down #map-cut");
+    assert!(lab.text("map-legend").contains("dropped"));
+}
+
+#[test]
+fn notes_outlast_a_reload_and_become_the_captions_of_a_figure() {
+    let texts = ["Three of five are up: \"stuck\" \\ <b> {x} # ``` 分裂", "n1 is back."];
+    let mut lab = Lab::slow_write();
+    lab.write_note(1_300_000, texts[1]);
+    lab.write_note(800_000, texts[0]);
+    lab.write_note(900_000, " ");
+    lab.run("Escape reload");
+    let notes = lab.session().notes().to_vec();
+    assert_eq!(notes.iter().map(|note| &*note.text).collect::<Vec<_>>(), texts);
+    lab.send(Msg::Open(Some(Dialog::Share)));
+    lab.wait();
+    let block = lab.app.sharing.form.code_block.clone();
+    let reader =
+        Lab::with_scenario(block.strip_prefix("```recraft\n").unwrap().strip_suffix("```\n").unwrap());
+    let script = &reader.session().lesson().unwrap().lesson.script;
+    assert_eq!((&script.run, script.beats.len()), (&lab.session().run(), 2));
+    for (beat, note) in script.beats.iter().zip(&notes) {
+        assert!(
+            beat.at.at_us == note.at_us
+                && matches!(&beat.says, Says::Caption { text, .. } if *text == note.text),
+            "{beat:?}"
+        );
+    }
+}
+
+#[test]
+fn random_faults_are_one_edit_and_shorten_keeps_the_failure() {
+    let mut lab = Lab::led("five");
+    lab.run("#more #more-random");
+    let first = lab.session().run();
+    assert!(first.commands.len() > 5 && lab.text("shorten").is_empty());
+    lab.run("Undo #random-faults");
+    assert_ne!(lab.session().run(), first);
+    lab.run("Undo");
+    assert_eq!(lab.session().run().commands, []);
+
+    let mut settings = *lab.session().world().settings();
+    settings.mistakes = [Mistake::VoteForStaleLog].into_iter().collect();
+    lab.command(Command::SetSettings { settings });
+    lab.run("#random-faults");
+    let long = lab.session().run();
+    lab.run("#shorten");
+    assert!(lab.session().lanes_now().pins.len() < long.commands.len());
+    assert!(lab.session().world().checks().first_violation().is_some());
+    lab.run("Undo");
+    assert_eq!(lab.session().run(), long);
+}
+
+#[test]
+fn lessons_tasks_and_figures_have_no_aids() {
+    let task = crate::features::editor::model::blank_task();
+    let lesson = crate::features::editor::model::blank();
+    let labs: [&dyn Fn() -> Lab; 3] =
+        [&|| Lab::with_scenario(&task), &|| Lab::with_scenario(&lesson), &|| {
+            Lab::open("embed?preset=three&seed=1")
+        }];
+    for open in labs {
+        let mut lab = open();
+        lab.play_for_ms(500);
+        let run = lab.session().run();
+        lab.send(Msg::Act(Action::Select(Some(Selection::Node(NodeId(1))))));
+        for node in lab.session().world().everyone().iter() {
+            lab.send(Msg::ExplainCrown(node));
+            assert!(lab.session().why().is_none());
+        }
+        lab.send(Msg::Act(Action::Pin(PinAction::RandomFaults)));
+        assert_eq!(lab.session().run(), run);
+        lab.send(Msg::More(true));
+        assert!(["more-random", "more-note", "add-note"].iter().all(|id| lab.text(id).is_empty()));
+    }
+}

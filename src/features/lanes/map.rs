@@ -1,0 +1,274 @@
+//! The fault map: its regions in the lanes, and its part of a pin's card.
+
+use std::ops::Range;
+
+use recraft_history::edit::Pin;
+use recraft_protocol::table::SmallSet;
+use recraft_protocol::types::NodeId;
+use recraft_scene::lanes::{Bar, Fill, Lane, PinKey, Row, Shade};
+use recraft_scene::palette::{Ink, rgb};
+use recraft_search::fault_map::{Fault, FaultMap, Outcome, Region};
+use recraft_telling::words::lists::duration;
+use recraft_words::punctuation::paragraph;
+use recraft_words::t;
+
+use super::Lanes;
+use crate::features::why::{request_name, second_fault_button};
+use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
+use crate::page::Page;
+use crate::session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
+use crate::session::{Action, PinAction, Session};
+use crate::ui::element::{Element, SLOT, button, div, el, fragment, p, section, span};
+use crate::ui::press::press;
+use crate::ui::words::milliseconds;
+
+pub(super) const MAP: &str = "fault-map";
+
+impl Lanes {
+    /// A held fault comes first, and then the open card.
+    pub(super) fn map_choice(&self, session: &Session) -> Option<MapChoice> {
+        let selected = match self.selected {
+            Some(LaneItem::Pin(id)) => {
+                session.lanes_of_run().pins.iter().find(|named| named.pin.id == id).map(|named| &named.pin)
+            }
+            _ => None,
+        };
+        let request = match selected {
+            Some(pin) if can_be_mapped(pin) => Some(pin.id),
+            _ => None,
+        };
+        if let Some((PinKey::Command(pin), _)) = self.dragged_pin()
+            && session.trial().is_some()
+        {
+            // While any other pin is held, the lanes show a run for which the map does not hold.
+            return if has_map(&session.pin(pin)?.pin) {
+                Some(MapChoice::Fault { pin, request })
+            } else {
+                None
+            };
+        }
+        if has_map(selected?) {
+            return Some(MapChoice::Fault { pin: selected?.id, request: None });
+        }
+        Some(MapChoice::Request(request?, self.map_kind?))
+    }
+}
+
+/// Puts the regions on the rows of the present run. A partition or a cut link has them on the lane of its pin.
+pub(super) fn add_regions<'a>(rows: impl Iterator<Item = &'a mut Row>, session: &Session, time: &Range<u64>) {
+    let Some(map) = session.fault_map() else { return };
+    for row in rows.filter(|row| !row.is_before) {
+        let is_here = |fault: &Fault| match (fault.node(), session.map_choice()) {
+            (Some(node), _) => row.lane == Lane::Node(node),
+            (None, Some(MapChoice::Fault { pin, .. })) => {
+                row.pins.iter().any(|mark| mark.id == PinKey::Command(pin))
+            }
+            (None, _) => false,
+        };
+        let Some((_, regions)) = map.rows.iter().find(|(fault, _)| is_here(fault)) else { continue };
+        let bar = |region: &Region| {
+            let Look { shade, name, short_name } = look(region.outcome);
+            Bar {
+                from_us: region.time.start.max(time.start),
+                until_us: region.time.end.min(time.end),
+                level: row.levels - 1,
+                fill: Fill::Region(shade),
+                labels: vec![name.into(), short_name.into()],
+                ..Bar::default()
+            }
+        };
+        row.regions = regions.iter().map(bar).filter(|bar| bar.from_us < bar.until_us).collect();
+        // The colours of the clusters would look like outcomes.
+        row.bars.iter_mut().for_each(|bar| bar.hue = None);
+    }
+}
+
+/// Lanes that are folded into clusters get a lane for each node of the map.
+pub(super) fn add_missing_lanes(rows: &mut Vec<Row>, session: &Session) {
+    let nodes =
+        session.fault_map().into_iter().flat_map(|map| &map.rows).filter_map(|(fault, _)| fault.node());
+    let missing: Vec<NodeId> =
+        nodes.filter(|node| rows.iter().all(|row| row.lane != Lane::Node(*node))).collect();
+    // A selected fault must stay under the pointer.
+    let index = if matches!(session.map_choice(), Some(MapChoice::Request(..))) { 0 } else { rows.len() };
+    rows.splice(
+        index..index,
+        missing.into_iter().map(|node| Row::new(Lane::Node(node), session.names().of(node))),
+    );
+}
+
+struct Look {
+    shade: Shade,
+    name: &'static str,
+    short_name: &'static str,
+}
+
+fn look(outcome: Outcome) -> Look {
+    let (shade, name, short_name) = match outcome {
+        Outcome::Completed => (Shade::Grey, t!(in "outcome": "completed"), t!(in "outcome": "completed")),
+        Outcome::Election => {
+            (Shade::Green, t!("completed, but a leader is replaced"), t!(in "outcome": "election"))
+        }
+        Outcome::NewLeader => (Shade::Blue, t!("a new leader completes it"), t!(in "outcome": "new leader")),
+        Outcome::Retried => (Shade::Yellow, t!("written after a retry"), t!(in "outcome": "retry")),
+        Outcome::Dropped => {
+            (Shade::Yellow, t!("dropped: the cluster continues without it"), t!(in "outcome": "dropped"))
+        }
+        Outcome::Aborted => (Shade::Yellow, t!(in "outcome": "aborted"), t!(in "outcome": "aborted")),
+        Outcome::Unanswered => {
+            (Shade::Purple, t!("no answer: it may still take effect"), t!(in "outcome": "no answer"))
+        }
+        Outcome::SomeKeysStop => (Shade::Lilac, t!("some keys stop"), t!(in "outcome": "some stop")),
+        Outcome::AllKeysStop => (Shade::Purple, t!("all keys stop"), t!(in "outcome": "all stop")),
+        Outcome::Lost => (Shade::Red, t!("confirmed, and then lost"), t!(in "outcome": "lost")),
+        Outcome::Unsafe => (Shade::Red, t!("a safety check fails"), t!(in "outcome": "unsafe")),
+        Outcome::Undecided => (Shade::Blank, t!("undecided after 5 s"), t!(in "outcome": "undecided")),
+    };
+    Look { shade, name, short_name }
+}
+
+/// What the map says about the place of a fault.
+pub(super) fn outcome_at(pin: &Pin, session: &Session) -> Option<String> {
+    let (_, regions) = session.fault_map()?.rows.iter().find(|(fault, _)| fault.node() == pin.node())?;
+    let outcome = look(regions.iter().find(|region| region.time.contains(&pin.at_us))?.outcome).name;
+    Some(t!(
+        "For {request}, with this seed and no repair: {outcome}.",
+        request = request_name(session.mapped_request()?),
+        outcome
+    ))
+}
+
+/// The part of a pin's card that explains the map. `None` if this pin shows no map.
+pub(super) fn card_part(pin: &Pin, page: &Page) -> Option<Element> {
+    let session = &page.session;
+    let choice = session.map_choice()?;
+    let frame = section("why-part")
+        .id(MAP)
+        .attr("tabindex", "-1")
+        .label(t!("Where can this fail?"))
+        .truth("aria-busy", session.is_mapping());
+    let Some(request) = session.mapped_request() else {
+        return Some(frame.child(
+            p("dim small").child(t!(
+                "Add a write, a split or a merge. Then the lanes show what this fault does to it."
+            )),
+        ));
+    };
+    let name = request_name(request);
+    let at = duration(request.at_us);
+    let question = match choice {
+        MapChoice::Request(_, FaultKind::Crash) => {
+            t!("What becomes of {request} if a node crashes?", request = name)
+        }
+        MapChoice::Request(_, FaultKind::CutOff) => {
+            t!("What becomes of {request} if a node is cut off?", request = name)
+        }
+        MapChoice::Fault { .. } => {
+            t!("What becomes of {request} at {at} if you move this fault?", request = name, at)
+        }
+    };
+    let result = match session.fault_map() {
+        None => p("dim").child(t!("Replaying the run…")),
+        Some(map) if map.runs == 0 => {
+            p("dim").child(t!("There is no map, because the request or the fault does not work here."))
+        }
+        Some(map) => {
+            fragment().child(legend(map, page)).child(limits(map, page)).child(list(map, choice, page))
+        }
+    };
+    let question = el("h3").class("question").id("map-question").child(question);
+    let hide = || {
+        div("row").child(
+            button("button")
+                .id("map-hide")
+                .on_click(press(&page.on, Msg::Lanes(LanesMsg::Map(request.id, None))))
+                .child(t!("Hide the map")),
+        )
+    };
+    Some(
+        frame
+            .child(question)
+            .child(choices(choice, request, pin, page))
+            .child(result)
+            .child(matches!(choice, MapChoice::Request(..)).then(hide)),
+    )
+}
+
+fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Element {
+    let show = |id, kind| {
+        button("button").id(id).on_click(press(&page.on, Msg::Lanes(LanesMsg::Map(request.id, kind))))
+    };
+    let MapChoice::Request(_, chosen) = choice else {
+        let is_victim = page.session.second_fault(request).map(|(node, _)| node) == selected.node();
+        return div("row").child(if is_victim { None } else { second_fault_button(request, None, page) });
+    };
+    let option = |id, kind| show(id, Some(kind)).truth("aria-pressed", kind == chosen);
+    div("row")
+        .child(option("map-crash", FaultKind::Crash).child(t!("Crash")))
+        .child(option("map-cut", FaultKind::CutOff).child(t!("Cut off")))
+        .child(second_fault_button(request, None, page))
+}
+
+fn legend(map: &FaultMap, page: &Page) -> Element {
+    let outcomes: SmallSet<Outcome> =
+        map.rows.iter().flat_map(|(_, regions)| regions).map(|region| region.outcome).collect();
+    el("ul").class("map-legend").id("map-legend").children(outcomes.iter().map(|&outcome| {
+        let Look { shade, name, .. } = look(outcome);
+        let colour = rgb(Ink::Region(shade), page.device.palette()).hex();
+        el("li").child(span("shade").style(format!("background:{colour}"))).child(name)
+    }))
+}
+
+fn limits(map: &FaultMap, page: &Page) -> Element {
+    let mut sentences = vec![
+        t!("This holds for this seed, if nobody repairs. Commands after the fault are left out.").to_owned(),
+    ];
+    if map.stops_load {
+        sentences.push(t!("The load stops where the map begins.").into());
+    }
+    if (2..page.session.lanes_now().tracks.nodes().len()).contains(&map.rows.len()) {
+        sentences.push(t!("The map has only {count} of the nodes.", count = map.rows.len()));
+    }
+    let explore = button("link")
+        .id("map-explore")
+        .on_click(press(&page.on, Msg::Show(Tab::Explore)))
+        .child(t!("Explore"));
+    let advice = t!("One fault cannot show that a run is safe. {explore} tries many.", explore = SLOT);
+    p("dim small").child(paragraph(&sentences)).child(" ").around(&advice, explore)
+}
+
+/// The map in words. Each region leads to its beginning, and a selected fault moves there.
+fn list(map: &FaultMap, choice: MapChoice, page: &Page) -> Element {
+    let regions =
+        map.rows.iter().flat_map(|(fault, regions)| regions.iter().map(|region| (fault.node(), region)));
+    let items = regions.enumerate().map(|(index, (node, region))| {
+        let at_us = region.time.start;
+        let msg = match choice {
+            // The fault must come after a command that begins the region.
+            MapChoice::Fault { pin, .. } => Msg::Act(Action::Pin(PinAction::Adjust {
+                pin,
+                at_us: (at_us + 1).min(region.time.end - 1),
+                node,
+            })),
+            MapChoice::Request(..) => Msg::Lanes(LanesMsg::GoTo(at_us)),
+        };
+        let text = t!(
+            "{from} to {until} ms: {outcome}",
+            from = milliseconds(at_us),
+            until = milliseconds(region.time.end),
+            outcome = look(region.outcome).name
+        );
+        let name = node.map(|node| el("b").child(page.session.names().of(node)));
+        el("li").child(
+            button("why-line")
+                .id(format!("region-{index}"))
+                .on_click(press(&page.on, msg))
+                .child(name)
+                .child(" ")
+                .child(span("grow").child(text)),
+        )
+    });
+    el("details")
+        .child(el("summary").id("map-list").child(t!("The map as a list")))
+        .child(el("ul").children(items))
+}

@@ -1,0 +1,81 @@
+//! Shares a run with its notes as captions: as a link, as HTML, and as the code block of a figure.
+
+use recraft_history::lesson::Layout;
+use recraft_script::write::quoted;
+use recraft_words::{t, tn};
+use recraft_worker::{Answer, Request};
+use yew::{Callback, Event, Html};
+
+use super::Sharing;
+use super::model::NewLink;
+use super::view::{Form, Link};
+use crate::msg::{Msg, SharingMsg};
+use crate::page::Page;
+use crate::session::Session;
+use crate::ui::checkbox::checkbox;
+use crate::ui::copy_field::{self, CopyField};
+use crate::ui::element::{Element, component};
+use crate::work::News;
+
+/// The request for the whole run as a scenario, with its notes.
+pub(super) fn scenario_request(session: &Session) -> Request {
+    let run = session.history().run();
+    Request::Write {
+        until_us: run.last_command_us().max(session.world().now_us()),
+        run,
+        notes: session.written_notes(),
+    }
+}
+
+impl Sharing {
+    /// The worker writes the scenario, because it must play the run for that.
+    pub(super) fn begin_link_with_notes(&mut self, page: &Page) {
+        self.form_mut().link = Link::Coming;
+        self.form_mut().fragment = Link::Coming;
+        page.start_job(&mut self.captioning, &scenario_request(&page.session), |sent| {
+            Msg::Sharing(SharingMsg::Captioned(sent))
+        });
+    }
+
+    pub(super) fn finish_link_with_notes(&mut self, news: News, page: &mut Page) {
+        let Ok(Answer::Written(text)) = news else {
+            self.form_mut().has_captions = false;
+            self.make_link(page);
+            return self.form_mut().say(t!("The captions could not be made, so this link has only the run."));
+        };
+        let mut head = format!("\ntitle {}\n", quoted(&page.session.title()));
+        if page.layout() != Layout::Ring {
+            head += "show logs\n";
+        }
+        let text = text.replacen('\n', &head, 1);
+        self.form_mut().code_block = format!("```recraft\n{text}```\n").into();
+        self.offer_link(NewLink::scenario(&text, page.session.edition()), page);
+    }
+}
+
+pub(super) fn switch(form: &Form, on: &Callback<Msg>) -> Option<Element> {
+    if form.notes == 0 {
+        return None;
+    }
+    let wanted = !form.has_captions;
+    let toggle = on.reform(move |_: Event| Msg::Sharing(SharingMsg::Captions(wanted)));
+    Some(checkbox("with-notes", form.has_captions, toggle).child(tn!(
+        form.notes,
+        "Show {count} note as a caption",
+        "Show {count} notes as captions"
+    )))
+}
+
+pub(super) fn code_block(form: &Form) -> Option<Html> {
+    if !form.has_captions || form.code_block.is_empty() {
+        return None;
+    }
+    Some(component::<CopyField>(copy_field::Props {
+        id: "code-block",
+        label: t!("The code block of a figure, for Markdown"),
+        text: form.code_block.clone(),
+        verb: t!("Copy block"),
+        is_primary: false,
+        next: Some(t!("Paste it into a Markdown page of a site that has the lab's plugin.")),
+    }))
+}

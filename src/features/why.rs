@@ -1,0 +1,210 @@
+//! The top of a card: one question, the lines of its answer, and the same run without each recent pin.
+
+use recraft_history::edit::{Edit, Pin};
+use recraft_protocol::machine::Operation;
+use recraft_protocol::types::NodeId;
+use recraft_sim::command::Command;
+use recraft_telling::why::{Answer, Question, Verdict};
+use recraft_telling::words::lists::duration;
+use recraft_words::wide::columns;
+use recraft_words::{NodeNames, t};
+use yew::MouseEvent;
+
+use crate::msg::{LanesMsg, Msg};
+use crate::page::Page;
+use crate::session::aids::{FaultKind, Subject, Why, can_be_mapped};
+use crate::session::{Action, PinAction};
+use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
+use crate::ui::icon::Icon;
+use crate::ui::press::{act, press};
+
+pub const WHY: &str = "why";
+/// A longer answer shows half as many lines from its beginning and from its end.
+const LINES_MAX: usize = 12;
+/// A pin with a longer title is named by its label.
+const TITLE_COLUMNS_MAX: usize = 28;
+
+/// `None` if the open card has no question.
+pub fn why(page: &Page) -> Option<Element> {
+    let session = &page.session;
+    let why = session.why()?;
+    let frame = section("why-part")
+        .id(WHY)
+        .attr("tabindex", "-1")
+        .label(t!("Why?"))
+        .truth("aria-busy", why.is_busy());
+    let Some(answer) = &why.answer else {
+        return Some(frame.child(p("dim").child(t!("Replaying the run…"))));
+    };
+    let request = why.request().and_then(|id| session.pin(id)).map(|named| &named.pin);
+    let question = question(why.question(), answer, request, session.names())?;
+    Some(
+        frame
+            .child(el("h3").class("question").id("why-question").child(question))
+            .child(lines(why.question(), answer, page))
+            .child(request.and_then(|request| map_offer(request, page)))
+            .child(variants(why, page)),
+    )
+}
+
+/// The button that asks about the crown of a node. `None` if the node has none, or if the card already has the answer.
+pub fn crown_button(node: NodeId, page: &Page) -> Option<Element> {
+    let session = &page.session;
+    if !session.has_pins()
+        || session.awaits_pins()
+        || session.why().is_some()
+        || !session.world().server(node)?.node()?.is_leader()
+    {
+        return None;
+    }
+    let name = t!("Why is {node} the leader?", node = session.names().of(node));
+    Some(button("button").id("why-crown").on_click(press(&page.on, Msg::ExplainCrown(node))).child(name))
+}
+
+pub fn explain_crown(node: NodeId, page: &mut Page) {
+    let now_us = page.session.world().now_us();
+    page.session.inquire(Some(Subject::Crown(node, now_us)));
+    page.places.focus(WHY);
+}
+
+/// For example, "the split".
+pub fn request_name(request: &Pin) -> &'static str {
+    match &request.command {
+        Command::Split { .. } => t!("the split"),
+        Command::Merge { .. } => t!("the merge"),
+        Command::ChangeMembers { .. } => t!("the membership change"),
+        Command::Request { operation: Operation::Get { .. }, .. }
+        | Command::RequestAt { operation: Operation::Get { .. }, .. } => t!("the read"),
+        _ => t!("the write"),
+    }
+}
+
+fn question(
+    question: &Question,
+    answer: &Answer,
+    request: Option<&Pin>,
+    names: &NodeNames,
+) -> Option<String> {
+    if let Question::Stuck { cluster } = question {
+        return Some(t!(
+            "Why is {cluster} stuck at {at}?",
+            cluster,
+            at = duration(answer.lines.first()?.at_us)
+        ));
+    }
+    let request = request.map(request_name);
+    let end = duration(answer.end_us);
+    Some(match &answer.verdict {
+        Verdict::Took { .. } => {
+            t!("Why does {request} take {time}?", request = request?, time = answer.verdict_words(names))
+        }
+        Verdict::Unfinished => t!("Why has {request} not finished by {end}?", request = request?, end),
+        Verdict::Aborted => t!("Why is the merge aborted?").into(),
+        Verdict::Dropped => t!("Why does the cluster drop {request}?", request = request?),
+        Verdict::Leads { leader } => t!("Why does {node} become leader?", node = names.of(leader)),
+        Verdict::Committed { entry, at_us } => {
+            t!("Why is entry {index} committed at {at}?", index = entry.id.index, at = duration(*at_us))
+        }
+        Verdict::Overwritten { entry } => t!("Why is entry {index} overwritten?", index = entry.id.index),
+        Verdict::Uncommitted { entry } => {
+            t!("Why is entry {index} not committed by {end}?", index = entry.id.index, end)
+        }
+        Verdict::Missing | Verdict::NoLeader | Verdict::StuckFor { .. } | Verdict::StillStuck => return None,
+    })
+}
+
+/// The lines of a request say how long they last. The others say when they happen.
+fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
+    let count = answer.lines.len();
+    let half = LINES_MAX / 2;
+    let folded = if count > LINES_MAX + 1 { half..count - half } else { 0..0 };
+    let waits_ms = answer.waits_ms();
+    let item = |index: usize| {
+        let line = &answer.lines[index];
+        let mut covered = index..index + 1;
+        let mut text = line.finding.words(page.session.names());
+        if folded.contains(&index) {
+            covered = folded.clone();
+            text = t!("and {more} more", more = folded.len());
+        }
+        let time = match question {
+            Question::Request => {
+                Some(el("strong").child(format!("{} ms", waits_ms[covered].iter().sum::<u64>())))
+            }
+            Question::Stuck { .. } => None,
+            _ => Some(el("time").child(duration(line.at_us))),
+        };
+        let go = button("why-line")
+            .id(format!("why-line-{index}"))
+            .title(t!("Go to this moment"))
+            .on_click(press(&page.on, Msg::Lanes(LanesMsg::GoTo(line.at_us))));
+        el("li")
+            .child(go.child(time).child(" ").child(span("grow").child(text)).child(Icon::Following.draw()))
+    };
+    el("ol").children((0..count).filter(|index| *index == folded.start || !folded.contains(index)).map(item))
+}
+
+fn map_offer(request: &Pin, page: &Page) -> Option<Element> {
+    if !can_be_mapped(request) {
+        return None;
+    }
+    let show = Msg::Lanes(LanesMsg::Map(request.id, Some(FaultKind::Crash)));
+    let offer = button("button")
+        .id("map-show")
+        .on_click(press(&page.on, show.clone()))
+        .child(t!("Where can this fail?"));
+    Some(div("row").child(offer).child(second_fault_button(request, Some(show), page)))
+}
+
+/// "With n3 down". It edits the run, and then sends `then`.
+pub fn second_fault_button(request: &Pin, then: Option<Msg>, page: &Page) -> Option<Element> {
+    let (node, edit) = page.session.second_fault(request)?;
+    let is_down = matches!(edit, Edit::Switch { on: false, .. });
+    let messages: Vec<Msg> = [Msg::Act(Action::Pin(PinAction::Edit(edit)))].into_iter().chain(then).collect();
+    let on = page.on.clone();
+    Some(
+        button("button")
+            .id("map-down")
+            .title(t!("Adds a crash at the moment of the request. A second fault shows more."))
+            .truth("aria-pressed", is_down)
+            .on_click(move |_: MouseEvent| messages.iter().for_each(|msg| on.emit(msg.clone())))
+            .child(t!("With {node} down", node = page.session.names().of(node))),
+    )
+}
+
+fn variants(why: &Why, page: &Page) -> Option<Element> {
+    why.variants.first()?;
+    let session = &page.session;
+    let items = why.variants.iter().filter_map(|variant| {
+        let named = session.pin(variant.pin)?;
+        let name = if columns(&named.title) <= TITLE_COLUMNS_MAX { &named.title } else { &named.label };
+        let verdict = variant
+            .answer
+            .as_ref()
+            .map_or_else(|| "…".into(), |answer| answer.verdict_words(session.names()));
+        let switch_off = button("why-variant")
+            .id(format!("without-{}", variant.pin.0))
+            .title(t!("Switch this pin off, and compare the runs"))
+            .on_click(act(
+                &page.on,
+                Action::Pin(PinAction::Edit(Edit::Switch { pin: variant.pin, on: false })),
+            ))
+            .child(
+                span("grow")
+                    .child(name)
+                    .child(" ")
+                    .child(el("time").child(t!("at {at}", at = duration(named.pin.at_us)))),
+            )
+            .child(" ")
+            .child(el("strong").child(verdict));
+        Some(el("li").child(switch_off))
+    });
+    let hint =
+        p("dim small").child(t!("Each is one replay with this seed, so it can also differ by chance."));
+    Some(
+        fragment()
+            .child(el("h3").child(t!("The same run without …")))
+            .child(el("ul").children(items))
+            .child(hint),
+    )
+}

@@ -1,0 +1,165 @@
+//! Finds the question that belongs to the item of a card.
+
+use recraft_history::edit::{Editor, Pin, PinId};
+use recraft_protocol::log::Payload;
+use recraft_protocol::observation::Observation;
+use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId};
+use recraft_sim::event::What;
+use recraft_sim::steps::Phase;
+use recraft_sim::tracks::{Span, Status, StepName, Tracks};
+use recraft_sim::world::World;
+use recraft_telling::why::Question;
+
+use super::why::{Case, Start, Why};
+use crate::session::{Selection, Session};
+
+/// For how long a stuck cluster is followed.
+const STUCK_US_MAX: u64 = 5_000_000;
+
+/// What a card explains. It does not depend on the cursor, so the user can follow the answer through time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    Pin(PinId),
+    /// The latest request of a client up to this time.
+    Client(ClientId, u64),
+    /// A node that is leader at this time.
+    Crown(NodeId, u64),
+    Entry(ClusterId, LogId),
+    /// The step of a cluster at this time.
+    Step(ClusterId, u64),
+}
+
+impl Subject {
+    /// The card of a node or a working cluster begins with its buttons, so these have no subject.
+    pub fn of(item: Selection, world: &World) -> Option<Self> {
+        match item {
+            Selection::Client(client) => Some(Self::Client(client, world.now_us())),
+            Selection::Entry(cluster, id) => Some(Self::Entry(cluster, id)),
+            Selection::Cluster(cluster) if Phase::of(world, cluster) == Phase::Stuck => {
+                Some(Self::Step(cluster, world.now_us()))
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Session {
+    pub(super) fn why_of(&self, subject: Subject) -> Option<Why> {
+        let editor = self.history.editor().ok()?;
+        let lanes = self.lanes_of_run();
+        let run = KnownRun { editor: &editor, tracks: lanes.tracks, end_us: lanes.end_us };
+        let case = match subject {
+            Subject::Pin(id) => run.request(|pin| pin.id == id)?,
+            Subject::Client(client, us) => {
+                run.request(|pin| pin.at_us <= us && pin.command.client() == Some(client))?
+            }
+            Subject::Crown(node, us) => run.crown(node, us)?,
+            Subject::Entry(cluster, id) => run.entry(cluster, id),
+            Subject::Step(cluster, us) => run.step(cluster, us)?,
+        };
+        Some(Why::new(editor, case))
+    }
+}
+
+struct KnownRun<'a> {
+    editor: &'a Editor,
+    tracks: &'a Tracks,
+    end_us: u64,
+}
+
+impl KnownRun<'_> {
+    /// The latest request that works and meets a condition.
+    fn request(&self, is_meant: impl Fn(&Pin) -> bool) -> Option<Case> {
+        let pin = self.editor.pins().iter().rfind(|pin| pin.works() && is_meant(pin))?;
+        if pin.command.client().is_none() && pin.command.reconfigured_clusters().is_empty() {
+            return None;
+        }
+        let start = Start { question: Question::Request, at_us: pin.at_us, pin: Some(pin.id) };
+        Some(Case { other: start.clone(), own: start, until_us: self.end_us })
+    }
+
+    fn crown(&self, node: NodeId, us: u64) -> Option<Case> {
+        let states = self.tracks.states(node, &(0..us + 1));
+        let cluster = states.last()?.value.cluster?;
+        let in_office = states.iter().rev().take_while(|span| {
+            span.value.cluster == Some(cluster)
+                && matches!(span.value.status, Status::Leading | Status::Paused)
+        });
+        let at_us = in_office.filter(|span| span.value.status == Status::Leading).last()?.from_us;
+        let phases = self.tracks.phases(cluster, &(0..at_us));
+        let led_until_us =
+            phases.iter().rfind(|span| span.value.working_leader().is_some()).map_or(0, |span| span.until_us);
+        let bid_us = self.tracks.bids(node, &(0..at_us + 1)).last().map_or(at_us, |(us, _)| *us);
+        let own = Start::at(led_until_us.min(bid_us).saturating_sub(1), Question::Crown { node, at_us });
+        Some(Case {
+            own,
+            other: Start::at(at_us, Question::Leader { key: self.key_of(cluster)? }),
+            until_us: self.end_us,
+        })
+    }
+
+    fn entry(&self, cluster: ClusterId, id: LogId) -> Case {
+        let may_be_lost = !self.tracks.violations(&(0..self.end_us + 1)).is_empty();
+        let before_us = self.editor.time_before(|world| {
+            world.checks().entry(cluster, id).is_some()
+                || world.lineage().has_ended(cluster)
+                || world.committed_up_to(cluster) >= id.index
+        });
+        let start = Start::at(before_us, Question::Entry { cluster, id, may_be_lost });
+        Case { other: start.clone(), own: start, until_us: self.end_us }
+    }
+
+    fn step(&self, cluster: ClusterId, us: u64) -> Option<Case> {
+        let steps = self.tracks.steps(cluster, &(0..self.end_us + 1));
+        let step = steps.iter().find(|step| (step.from_us..step.until_us).contains(&us))?;
+        match step.value {
+            StepName::Overwrite => Some(self.entry(cluster, self.overwritten(cluster, step.from_us)?)),
+            StepName::Phase(Phase::Stuck) => self.stuck(cluster, step, us),
+            StepName::Phase(Phase::Leading { leader }) => self.crown(leader, us),
+            StepName::Phase(Phase::Reconfiguring { .. }) => {
+                self.request(|pin| pin.at_us <= us && pin.command.reconfigured_clusters().contains(&cluster))
+            }
+            StepName::Phase(
+                Phase::Leaderless | Phase::Stalled { .. } | Phase::PreVote | Phase::Election { .. },
+            )
+            | StepName::SplitVote => {
+                let later = self.tracks.phases(cluster, &(us..self.end_us + 1));
+                later.iter().find_map(|span| self.crown(span.value.working_leader()?, span.from_us))
+            }
+            _ => None,
+        }
+    }
+
+    /// A command within the step can change what the cluster lacks, so the question begins at the latest one.
+    fn stuck(&self, cluster: ClusterId, step: &Span<StepName>, us: u64) -> Option<Case> {
+        let commands = self.editor.pins().iter().filter(|pin| pin.works() && pin.at_us <= us);
+        let at_us = commands.map(|pin| pin.at_us).fold(step.from_us, u64::max);
+        Some(Case {
+            own: Start::at(at_us, Question::Stuck { cluster }),
+            other: Start::at(at_us, Question::StuckTime { key: self.key_of(cluster)? }),
+            until_us: (step.until_us - 1).min(at_us + STUCK_US_MAX),
+        })
+    }
+
+    /// The entry that a node deletes at this time. Of several, it is the first one with any content.
+    fn overwritten(&self, cluster: ClusterId, at_us: u64) -> Option<LogId> {
+        let mut rerun = self.editor.rerun(&[], at_us);
+        if at_us > 0 {
+            while rerun.step(at_us - 1).is_some() {}
+        }
+        let before = rerun.world().clone();
+        while rerun.step(at_us).is_some() {}
+        rerun.world().events_since(before.last_seq()).find_map(|event| {
+            let What::Observed { node, observation: Observation::Truncated { first, last } } = event.what
+            else {
+                return None;
+            };
+            let log = before.nodes_in(cluster).find(|own| own.id() == node)?.log();
+            Some(log.slice(first, last).min_by_key(|entry| entry.payload == Payload::Noop)?.id)
+        })
+    }
+
+    fn key_of(&self, cluster: ClusterId) -> Option<String> {
+        Some(self.tracks.lineage().get(cluster)?.ranges.ranges().first()?.start.as_str().into())
+    }
+}
