@@ -118,7 +118,7 @@ impl Explorer {
         }
     }
 
-    /// Ends the crashes and the partition that have begun since `start`.
+    /// Ends the crashes and the partition that have begun since `start`. Like each heal, this also restores older cuts.
     fn repair_since(&mut self, start: &World) {
         if self.world.partition().is_some() && self.world.partition() != start.partition() {
             self.command(Command::Heal);

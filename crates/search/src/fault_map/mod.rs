@@ -23,8 +23,9 @@ use recraft_sim::world::World;
 pub use watch::Outcome;
 use watch::Watch;
 
-/// How long a map is at most, and how long a copy plays before it counts as undecided.
-pub const LIMIT_US: u64 = 5_000_000;
+/// How long a map is at most. After this many copies, it ends earlier.
+const LIMIT_US: u64 = 5_000_000;
+const RUNS_MAX: u32 = 2_000;
 /// How far a map continues after the baseline has come to rest.
 const MARGIN_US: u64 = 40_000;
 /// A copy is looked at whenever its time is a multiple of this.
@@ -57,6 +58,8 @@ pub struct FaultMap {
     pub runs: u32,
     /// Whether a load was stopped at the beginning of the map.
     pub stops_load: bool,
+    /// Whether a check had failed before the request. The map shows only further violations, and the checks do not report all of them.
+    pub has_old_violation: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -165,6 +168,7 @@ impl Survey {
         if played == Played::Pin(self.request) {
             let pending =
                 self.baseline.command_of(self.request).and_then(|command| Pending::of(command, world));
+            self.map.has_old_violation = world.checks().first_violation().is_some();
             self.watch = pending.map(|pending| Watch::new(pending, world));
         }
         if let Some(watch) = &mut self.watch {
@@ -197,7 +201,7 @@ impl Survey {
                 region.time.end = now_us;
             }
         }
-        if now_us >= end_us {
+        if now_us >= end_us || self.map.runs >= RUNS_MAX {
             return false;
         }
         let mut active = NodeSet::new();

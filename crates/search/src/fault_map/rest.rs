@@ -51,7 +51,7 @@ pub(super) fn lacks_quorum(world: &World, key: &str) -> bool {
     !world.active_nodes().filter(has_data).filter(has_key).any(reaches_quorums)
 }
 
-/// Measures for how long no log, commit index or epoch has changed.
+/// Measures for how long no node has got another commit index, epoch, configuration or last term in its log.
 #[derive(Clone)]
 pub(super) struct Silence {
     digest: u64,
@@ -65,11 +65,7 @@ impl Silence {
 
     /// Whether it has lasted for two of the longest election timeouts.
     pub(super) fn has_lasted(&mut self, world: &World) -> bool {
-        let timeout_us = |node: &Node| {
-            let timing = node.settings().timing;
-            world.by_clock(node.id(), timing.election.max_us.max(timing.retry_us))
-        };
-        let longest_us = world.active_nodes().map(timeout_us).max().unwrap_or(0);
+        let longest_us = longest_timeout_us(world);
         if digest(world) != self.digest || awaits_something_slow(world, longest_us) {
             *self = Self::new(world);
         }
@@ -77,9 +73,24 @@ impl Silence {
     }
 }
 
+fn longest_timeout_us(world: &World) -> u64 {
+    let timeout_us = |node: &Node| {
+        let timing = node.settings().timing;
+        world.by_clock(node.id(), timing.election.max_us.max(timing.retry_us))
+    };
+    world.active_nodes().map(timeout_us).max().unwrap_or(0)
+}
+
+/// How long a copy plays before it counts as undecided: five seconds, or up to a minute with long election timeouts.
+pub(super) fn patience_us(world: &World) -> u64 {
+    (16 * longest_timeout_us(world)).clamp(5_000_000, 60_000_000)
+}
+
+/// The length of a log does not count, because a leader without a quorum appends each retry of a client.
 fn digest(world: &World) -> u64 {
-    let add =
-        |digest: u64, node: &Node| stable_hash(&(digest, node.log().last(), node.commit(), node.at().epoch));
+    let add = |digest: u64, node: &Node| {
+        stable_hash(&(digest, node.log().last().at, node.configuration(), node.commit(), node.at().epoch))
+    };
     world.servers().map(Server::node_or_disk).fold(0, add)
 }
 

@@ -3,12 +3,11 @@
 use recraft_protocol::log::Payload;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, EpochTerm, Index};
+use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId};
 use recraft_sim::progress::{Pending, Progress};
 use recraft_sim::world::World;
 
-use super::LIMIT_US;
-use super::rest::{Silence, is_idle, lacks_quorum, sample_keys, writer};
+use super::rest::{Silence, is_idle, lacks_quorum, patience_us, sample_keys, writer};
 
 /// What becomes of a request. None of these means that the run is safe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,6 +50,11 @@ pub(super) struct Watch {
     detour: Option<Outcome>,
     /// Whether a leader has been replaced since the fault.
     has_election: bool,
+    /// For a write: the node whose response the client awaited until its first timeout, and the term of its latest entry.
+    awaited: Option<NodeId>,
+    appended_in: Option<EpochTerm>,
+    /// How many violations the checks had found before the request.
+    old_violations: usize,
     silence: Silence,
     deadline_us: u64,
 }
@@ -69,6 +73,9 @@ impl Watch {
             origin,
             terms: world.lineage().live().filter_map(|record| last_term(record.cluster)).collect(),
             leaders: 0,
+            awaited: None,
+            appended_in: None,
+            old_violations: world.checks().violations().count(),
             changes: None,
             detour: None,
             has_election: false,
@@ -84,7 +91,7 @@ impl Watch {
             detour,
             has_election: false,
             silence: Silence::new(world),
-            deadline_us: world.now_us() + LIMIT_US,
+            deadline_us: world.now_us() + patience_us(world),
             ..self.clone()
         }
     }
@@ -105,15 +112,27 @@ impl Watch {
             return;
         }
         self.progress = self.pending.progress(world);
-        if let Pending::Client(_, request) = &self.pending
-            && self.progress == Progress::Finished
+        self.follow_write(world);
+    }
+
+    /// A slow response also makes the client send its write again. So a retry counts only if it leads to an entry that is needed.
+    fn follow_write(&mut self, world: &World) {
+        let Pending::Client(client, request) = &self.pending else { return };
+        let has_timed_out = world.now_us() - request.since_us >= world.environment().patience_us;
+        if !has_timed_out && let Some(open) = world.client(*client).and_then(|view| view.outstanding.as_ref())
         {
-            let has_timed_out = world.now_us() - request.since_us > world.environment().patience_us;
-            let leader = writer(world, request.operation.key());
-            if leader.is_some_and(|leader| self.term_of_write(leader).is_some_and(|at| at < leader.at())) {
+            self.awaited = Some(open.node);
+        }
+        for leader in world.active_nodes().filter(|node| node.is_leader()) {
+            let Some(at) = self.term_of_write(leader) else { continue };
+            if Some(at) > self.appended_in {
+                if self.appended_in.is_some() || (has_timed_out && self.awaited != Some(leader.id())) {
+                    self.detour = Some(Outcome::Retried);
+                }
+                self.appended_in = Some(at);
+            }
+            if at < leader.at() && self.origin.map(|(cluster, _)| cluster) == leader.cluster() {
                 self.detour = Some(Outcome::NewLeader);
-            } else if has_timed_out {
-                self.detour = Some(Outcome::Retried);
             }
         }
     }
@@ -142,6 +161,9 @@ impl Watch {
     fn term_of_write(&self, node: &Node) -> Option<EpochTerm> {
         let Pending::Client(client, request) = &self.pending else { return None };
         let (cluster, committed) = self.origin?;
+        if !node.configuration().ranges.contains(request.operation.key()) {
+            return None;
+        }
         let first = if node.cluster() == Some(cluster) { committed + 1 } else { 1 };
         let entry = node.log().slice(first, node.log().last().index).find(|entry| {
             matches!(&entry.payload, Payload::Command(command) if command.client == *client && command.seq == request.seq)
@@ -166,7 +188,7 @@ impl Watch {
             None if world.now_us() >= self.deadline_us => Outcome::Undecided,
             None => return None,
         };
-        if world.checks().first_violation().is_none() {
+        if world.checks().violations().count() == self.old_violations {
             return Some(outcome);
         }
         Some(if self.is_lost(world) { Outcome::Lost } else { Outcome::Unsafe })

@@ -7,6 +7,7 @@ use recraft_protocol::machine::Operation;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
+use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_search::fault_map::Outcome::{
     Aborted, AllKeysStop, Completed, Dropped, Election, Lost, NewLeader, Retried, SomeKeysStop, Unanswered,
@@ -17,7 +18,7 @@ use recraft_sim::chance::Chance;
 use recraft_sim::command::{Command, Part, TimedCommand};
 use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
-use recraft_sim::setup::Setup;
+use recraft_sim::setup::{NetworkSetup, Setup};
 use recraft_sim::world::World;
 
 const REQUEST_US: u64 = 2_000_000;
@@ -272,4 +273,33 @@ fn a_confirmed_write_is_lost_if_a_node_without_it_can_win() {
         row(&map, 0).contains(&Lost)
     };
     assert!((1..5).any(is_lost));
+}
+
+/// The outcomes for one fault during a write, after a command before it.
+fn outcomes_after(command: Command, fault: Fault) -> Vec<Outcome> {
+    let mut run = situation("write", 3, Chance::Keyed);
+    run.commands.insert(1, TimedCommand { at_us: REQUEST_US, command });
+    row(&survey(&run, vec![fault]), 0)
+}
+
+#[test]
+fn a_write_that_is_only_slow_has_not_needed_its_retry() {
+    let network =
+        NetworkSetup { latency: Delay { min_us: 105_000, max_us: 105_000 }, ..NetworkSetup::default() };
+    assert_eq!(outcomes_after(Command::SetNetwork { network }, Fault::Crash(NodeId(2))), [Completed]);
+}
+
+#[test]
+fn a_map_stops_the_load_and_waits_for_long_timeouts_but_decides_nothing_in_a_held_world() {
+    assert_eq!(
+        outcomes_after(Command::Load { clients: 3, pause_us: 1_000 }, Fault::Crash(NodeId(2))),
+        [Completed]
+    );
+    let patient = Command::SetElectionTimeout {
+        node: NodeId(3),
+        timeout: Some(Delay { min_us: 2_000_000, max_us: 3_000_000 }),
+    };
+    let three_sides = Fault::Cut(vec![Command::Partition { groups: vec![nodes(1..=2), nodes(3..=4)] }]);
+    assert_eq!(outcomes_after(patient, three_sides), [Unanswered, AllKeysStop]);
+    assert_eq!(outcomes_after(Command::Hold, Fault::Crash(NodeId(2))), [Outcome::Undecided]);
 }

@@ -211,10 +211,12 @@ impl Observer for Life {
         if is_final || is_gone { Some(self.verdict_at_end(world)) } else { None }
     }
 
-    fn verdict_at_end(&self, _: &World) -> Verdict {
+    fn verdict_at_end(&self, world: &World) -> Verdict {
         let Some(entry) = self.entry.clone() else { return Verdict::Missing };
+        // A node that still has the entry can bring it back, until its index is committed.
+        let is_decided = self.holders.is_empty() || world.committed_up_to(self.cluster) >= self.id.index;
         match self.committed_us {
-            _ if self.is_overwritten => Verdict::Overwritten { entry },
+            _ if self.is_overwritten && is_decided => Verdict::Overwritten { entry },
             Some(at_us) => Verdict::Committed { entry, at_us },
             None => Verdict::Uncommitted { entry },
         }

@@ -93,12 +93,16 @@ pub enum Finding {
 /// How an attempt of a client goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// The node is down when the request arrives, or crashes before it responds.
+    /// The node is down when the request arrives.
     Down,
+    /// The node crashes before it responds.
+    Crash,
     /// The request or its response is lost.
     Lost,
     /// The node appends the request, but does not commit it.
     Uncommitted,
+    /// The same, and the node has no quorum.
+    NoQuorum,
     /// No response arrives, and no event says why.
     Silence,
     NoLeaderKnown,

@@ -16,6 +16,7 @@ pub(super) struct Attempts {
     list: Vec<Attempt>,
 }
 
+#[derive(Clone, Copy)]
 struct Attempt {
     at_us: u64,
     node: NodeId,
@@ -31,7 +32,7 @@ impl Attempts {
         Self { client, seq, list: Vec::new() }
     }
 
-    fn note(&mut self, what: &What) {
+    fn note(&mut self, what: &What, at_us: u64) {
         let Some(attempt) = self.list.last_mut() else { return };
         let request = (Endpoint::Client(self.client), Endpoint::Node(attempt.node));
         match *what {
@@ -43,7 +44,11 @@ impl Attempts {
                 }
             }
             What::Crashed { node } if node == attempt.node && !attempt.has_responded => {
-                attempt.wait = Wait::Down;
+                if attempt.wait == Wait::NoQuorum {
+                    self.divide(at_us, Wait::Crash);
+                } else {
+                    attempt.wait = Wait::Crash;
+                }
             }
             What::Observed { node, observation: Observation::Proposed { ref entry } }
                 if node == attempt.node
@@ -60,13 +65,35 @@ impl Attempts {
                     // If the response arrives in time, the attempt ends as served.
                     ClientResult::Applied { .. } => Wait::Silence,
                     // A leader that steps down refuses the request only after the client has waited for its commit.
-                    _ if attempt.wait == Wait::Uncommitted => Wait::Uncommitted,
+                    _ if matches!(attempt.wait, Wait::Uncommitted | Wait::NoQuorum) => attempt.wait,
                     ClientResult::NotLeader { leader: None } => Wait::NoLeaderKnown,
                     ClientResult::NotLeader { .. } | ClientResult::WrongShard { .. } => Wait::Redirected,
                     ClientResult::Merging => Wait::Merging,
                 };
             }
             _ => {}
+        }
+    }
+
+    fn look_at_quorum(&mut self, world: &World) {
+        let Some(attempt) = self.list.last_mut() else { return };
+        if attempt.has_responded
+            || world.changes_commit_quorum()
+            || !world.active_nodes().any(|node| node.id() == attempt.node && node.is_leader())
+        {
+            return;
+        }
+        match attempt.wait {
+            Wait::Uncommitted if !world.can_commit(attempt.node) => attempt.wait = Wait::NoQuorum,
+            Wait::NoQuorum if world.can_commit(attempt.node) => self.divide(world.now_us(), Wait::Silence),
+            _ => {}
+        }
+    }
+
+    /// From this time on, the latest attempt waits for another reason.
+    fn divide(&mut self, at_us: u64, wait: Wait) {
+        if let Some(&attempt) = self.list.last() {
+            self.list.push(Attempt { at_us, wait, ..attempt });
         }
     }
 
@@ -112,9 +139,10 @@ impl Observer for Attempts {
                     self.finish(world);
                     return Some(Verdict::Took { us: took_us });
                 }
-                _ => self.note(what),
+                _ => self.note(what, world.now_us()),
             }
         }
+        self.look_at_quorum(world);
         None
     }
 

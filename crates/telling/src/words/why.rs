@@ -45,7 +45,11 @@ impl Finding {
             }
             Self::Unreached { voters, .. } => t!("A request to {voters} is lost.", voters = list(voters)),
             Self::Wins { leader, votes } => {
-                t!("{leader} wins with the votes of {votes}.", leader = names.of(leader), votes = list(votes))
+                t!(
+                    "{leader} wins as soon as it has the votes of {votes}.",
+                    leader = names.of(leader),
+                    votes = list(votes)
+                )
             }
             Self::StartsAsLeader { leader } => {
                 t!("The run starts with {leader} as its leader.", leader = names.of(leader))
@@ -92,6 +96,15 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
             "{client} waits for {nodes}, which is down.",
             "{client} waits for {nodes}, which are down.",
             client,
+            nodes
+        ),
+        (Wait::Crash, _) => {
+            tn!(count, "{nodes} crashes before it responds.", "{nodes} crash before they respond.", nodes)
+        }
+        (Wait::NoQuorum, _) => tn!(
+            count,
+            "{nodes} appends the request, but has no quorum.",
+            "{nodes} append the request, but have no quorum.",
             nodes
         ),
         (Wait::Lost, _) => t!("A message between {client} and {nodes} is lost.", client, nodes),
@@ -162,7 +175,7 @@ impl Answer {
             Verdict::Dropped => t!(in "outcome": "dropped").into(),
             Verdict::Unfinished => t!("not finished by {end}", end),
             Verdict::Missing => t!(in "outcome": "does not exist").into(),
-            Verdict::Leads { leader } => t!("{leader} leads at {end}", leader = names.of(leader), end),
+            Verdict::Leads { leader } => t!("{leader} leads from {end}", leader = names.of(leader), end),
             Verdict::NoLeader => t!("no leader by {end}", end),
             Verdict::Committed { at_us, .. } => t!("committed at {at}", at = duration(at_us)),
             Verdict::Overwritten { .. } => t!(in "outcome": "overwritten").into(),

@@ -110,7 +110,7 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 6] {
                     list.push(case(
                         &recent,
                         cluster,
-                        Question::Entry { cluster, id: entry.id, may_be_lost: false },
+                        Question::Entry { cluster, id: entry.id, may_be_lost: rng.percent(50) },
                     ));
                 }
                 Observation::RequestAccepted { .. } if has_command => {
@@ -222,6 +222,21 @@ impl Evidence<'_> {
             .map(|event| &event.what)
     }
 
+    /// For how much of a time a condition holds.
+    fn time_us(&self, from_us: u64, until_us: u64, holds: impl Fn(&World) -> bool) -> u64 {
+        let mut playback = self.case.start.clone();
+        let mut sum_us = 0;
+        while playback.world.now_us() < until_us {
+            let before_us = playback.world.now_us().max(from_us);
+            let has_held = holds(&playback.world);
+            playback.step(until_us);
+            if has_held {
+                sum_us += playback.world.now_us().saturating_sub(before_us);
+            }
+        }
+        sum_us
+    }
+
     fn confirms_verdict(&self) -> bool {
         let Answer { verdict, end_us, lines } = self.answer;
         let start = &self.case.start.world;
@@ -253,8 +268,11 @@ impl Evidence<'_> {
             Verdict::Leads { leader } => witness.node(*leader).is_leader(),
             Verdict::NoLeader | Verdict::StillStuck => witness.leader().is_none_or(|leader| !self.end.can_commit(leader.id())),
             Verdict::Committed { entry, .. } => witness.is_committed(entry.id),
-            Verdict::Overwritten { entry } | Verdict::Uncommitted { entry } => !witness.is_committed(entry.id),
-            Verdict::StuckFor { us } => *us < FOLLOWED_US && Phase::of(self.end, witness.cluster) != Phase::Stuck,
+            Verdict::Overwritten { entry } => !witness.is_committed(entry.id) && (witness.holders(entry.id).is_empty() || self.end.checks().committed_entry(witness.cluster, entry.id.index).is_some()),
+Verdict::Uncommitted { entry } => !witness.is_committed(entry.id),
+            Verdict::StuckFor { us } => { let key = &start.lineage().get(witness.cluster).unwrap().ranges.ranges()[0].start;
+let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contains(key) && Phase::of(world, it.cluster) == Phase::Stuck);
+*us == self.time_us(0, *end_us, is_stuck) && !is_stuck(self.end) }
         }
     }
 
@@ -277,7 +295,8 @@ impl Evidence<'_> {
         match finding {
             Finding::Attempts { nodes, wait, .. } => {
                 let until_us = self.answer.lines.get(index + 1).map_or(self.answer.end_us, |next| next.at_us);
-                nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
+                let responder = self.end.requests().of(CLIENT).unwrap().answer.as_ref().map(|reply| reply.from);
+(*wait != Wait::Served || responder == nodes.last().copied()) && nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
             }
             Finding::Phase { cluster, phase, quorum } => {
                 let is_its_quorum = |leader| quorum.as_ref().is_none_or(|quorum| *quorum == witness.node(leader).commit_quorum());
@@ -326,13 +345,24 @@ impl Evidence<'_> {
     }
 
     fn confirms_wait(&self, asked: NodeId, wait: Wait, from_us: u64, until_us: u64) -> bool {
+        if wait == Wait::Silence {
+            let asks = |what: &What| matches!(what, What::ClientAsked { client: CLIENT, node, .. } if *node == asked);
+            return self.events(0, until_us).any(asks);
+        }
+        if wait == Wait::NoQuorum
+            && self.time_us(from_us, until_us + 1, |world| !world.can_commit(asked)) == 0
+        {
+            return false;
+        }
         let ends = [Endpoint::Client(CLIENT), Endpoint::Node(asked)];
         self.events(from_us, until_us).any(|what| match (wait, what) {
-            (Wait::Down, What::Crashed { node })
-            | (Wait::Silence, What::ClientAsked { client: CLIENT, node, .. }) => *node == asked,
+            (Wait::Crash, What::Crashed { node }) => *node == asked,
             (Wait::Down, What::MessageLost { from, to, why: Loss::ReceiverDown, .. })
             | (Wait::Lost, What::MessageLost { from, to, .. }) => ends.contains(from) && ends.contains(to),
-            (Wait::Uncommitted, What::Observed { node, observation: Observation::Proposed { entry } }) => {
+            (
+                Wait::Uncommitted | Wait::NoQuorum,
+                What::Observed { node, observation: Observation::Proposed { entry } },
+            ) => {
                 *node == asked
                     && matches!(&entry.payload, Payload::Command(command) if command.client == CLIENT)
             }
