@@ -21,6 +21,7 @@ pub mod marks;
 pub mod moves;
 pub mod now;
 pub mod offers;
+pub mod other_settings;
 pub mod outline;
 pub mod practice;
 pub mod presenter;

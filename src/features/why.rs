@@ -1,24 +1,30 @@
 //! The top of a card: one question, the lines of its answer, and the same run without each recent pin.
 
 use recraft_history::edit::{Edit, Pin};
+use recraft_history::lesson::Says;
 use recraft_protocol::machine::Operation;
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
-use recraft_telling::why::{Answer, Question, Verdict};
+use recraft_sim::steps::Phase;
+use recraft_telling::claims::Claim;
+use recraft_telling::diagnosis::Fault;
+use recraft_telling::why::{Answer, Finding, Question, Verdict};
 use recraft_telling::words::lists::duration;
 use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
 use yew::MouseEvent;
 
+use crate::activity::Activity;
+use crate::features::other_settings::{Alternative, changes_method_later, other_settings};
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
 use crate::session::aids::{FaultKind, Subject, Why, can_be_mapped};
-use crate::session::{Action, PinAction};
+use crate::session::{Action, LessonStep, PinAction, Selection};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, press};
 
-pub const WHY: &str = "why";
+pub const WHY: &str = "why-question";
 /// A longer answer shows half as many lines from its beginning and from its end.
 const LINES_MAX: usize = 12;
 /// A pin with a longer title is named by its label.
@@ -27,23 +33,82 @@ const TITLE_COLUMNS_MAX: usize = 28;
 /// `None` if the open card has no question.
 pub fn why(page: &Page) -> Option<Element> {
     let session = &page.session;
-    let why = session.why()?;
-    let frame = section("why-part")
-        .id(WHY)
-        .attr("tabindex", "-1")
-        .label(t!("Why?"))
-        .truth("aria-busy", why.is_busy());
+    // While a pin is held, the page shows another run.
+    if session.trial().is_some() {
+        return None;
+    }
+    let Some(why) = session.why() else { return way_to_sandbox(page) };
+    let frame = section("why-part").label(t!("Why?")).truth("aria-busy", why.is_busy());
     let Some(answer) = &why.answer else {
         return Some(frame.child(p("dim").child(t!("Replaying the run…"))));
     };
     let request = why.request().and_then(|id| session.pin(id)).map(|named| &named.pin);
+    let has_method = request.is_some_and(|pin| matches!(pin.command, Command::ChangeMembers { .. }))
+        && !changes_method_later(session);
     let question = question(why.question(), answer, request, session.names())?;
     Some(
         frame
-            .child(el("h3").class("question").id("why-question").child(question))
+            .child(el("h3").class("question").id(WHY).attr("tabindex", "-1").child(question))
             .child(lines(why.question(), answer, page))
             .child(request.and_then(|request| map_offer(request, page)))
+            .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
             .child(variants(why, page)),
+    )
+}
+
+/// A scenario with captions has no aids. Unless a question is open or may be graded, the reader can close the captions and get the answer.
+fn way_to_sandbox(page: &Page) -> Option<Element> {
+    let session = &page.session;
+    if !matches!(session.selection()?, Selection::Entry(..) | Selection::Client(_))
+        || page.embedded.is_some()
+        || session.has_pins()
+    {
+        return None;
+    }
+    let card = session.lesson()?;
+    let only_tells = card
+        .lesson
+        .script
+        .beats
+        .iter()
+        .all(|beat| matches!(beat.says, Says::Caption { your_move: None, .. }));
+    let is_free = only_tells || (matches!(page.activity(), Activity::Library(_)) && !card.asks());
+    if !is_free || session.is_puzzle() || session.origin.task.is_some() || !page.activity().is_scenario() {
+        return None;
+    }
+    Some(
+        button("button")
+            .id("why-in-sandbox")
+            .on_click(act(&page.on, Action::Lesson(LessonStep::Close)))
+            .child(t!("Close the captions, and ask why")),
+    )
+}
+
+/// Carries out the advice at the cursor. `None` if the cluster is no longer in the state for which it was tried.
+fn repair_button(faults: &[Fault], cluster: ClusterId, tried_us: u64, page: &Page) -> Option<Element> {
+    let session = &page.session;
+    let has_changed = session.history().last_command().is_some_and(|last| last.at_us > tried_us);
+    if has_changed
+        || session.world().now_us() < tried_us
+        || Phase::of(session.world(), cluster) != Phase::Stuck
+    {
+        return None;
+    }
+    let mut world = session.world().clone();
+    let mut actions = Vec::new();
+    for fault in faults {
+        for command in fault.repair(&world) {
+            world.command(command.clone()).ok()?;
+            actions.push(Action::Do(command));
+        }
+    }
+    Some(
+        div("row").child(
+            button("button")
+                .id("why-repair")
+                .on_click(press(&page.on, Msg::Acts(actions)))
+                .child(t!("Repair it now")),
+        ),
     )
 }
 
@@ -127,6 +192,13 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
             covered = folded.clone();
             text = t!("and {more} more", more = folded.len());
         }
+        if let (Question::Stuck { cluster }, Finding::Claim(Claim::Advice(faults))) =
+            (question, &line.finding)
+        {
+            return el("li")
+                .child(p("why-line").id(format!("why-line-{index}")).child(text))
+                .child(repair_button(faults, *cluster, line.at_us, page));
+        }
         let time = match question {
             Question::Request => {
                 Some(el("strong").child(format!("{} ms", waits_ms[covered].iter().sum::<u64>())))
@@ -178,16 +250,21 @@ fn variants(why: &Why, page: &Page) -> Option<Element> {
     let items = why.variants.iter().filter_map(|variant| {
         let named = session.pin(variant.pin)?;
         let name = if columns(&named.title) <= TITLE_COLUMNS_MAX { &named.title } else { &named.label };
-        let verdict = variant
-            .answer
-            .as_ref()
-            .map_or_else(|| "…".into(), |answer| answer.verdict_words(session.names()));
+        let verdict = match &variant.answer {
+            None => "…".into(),
+            Some(Answer { verdict: Verdict::Leads { leader }, end_us, .. })
+                if *end_us == why.answer.as_ref()?.end_us =>
+            {
+                t!("{leader} leads at that time", leader = session.names().of(leader))
+            }
+            Some(answer) => answer.verdict_words(session.names()),
+        };
         let switch_off = button("why-variant")
             .id(format!("without-{}", variant.pin.0))
             .title(t!("Switch this pin off, and compare the runs"))
-            .on_click(act(
+            .on_click(press(
                 &page.on,
-                Action::Pin(PinAction::Edit(Edit::Switch { pin: variant.pin, on: false })),
+                Msg::Lanes(LanesMsg::Edit(PinAction::Edit(Edit::Switch { pin: variant.pin, on: false }))),
             ))
             .child(
                 span("grow")

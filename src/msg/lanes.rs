@@ -5,6 +5,7 @@ use recraft_scene::hand::{Phase, Pointer};
 use recraft_scene::lanes::{Bar, Detail, Lane, PinKey};
 
 use super::Tab;
+use crate::session::PinAction;
 use crate::session::aids::FaultKind;
 
 #[derive(Clone, Debug)]
@@ -24,6 +25,8 @@ pub enum LanesMsg {
     GoTo(u64),
     /// Open the card of a request with this fault map, or without any.
     Map(PinId, Option<FaultKind>),
+    /// An edit whose button disappears with it. The keyboard focus must not fall on another button that edits.
+    Edit(PinAction),
     RandomFaults,
     AddNote,
     WriteNote(u32, String),

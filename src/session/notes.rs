@@ -48,8 +48,31 @@ impl Session {
         self.notes.sort_by_key(|note| (note.at_us, note.id));
     }
 
+    pub fn remove_note(&mut self, id: u32) {
+        self.removed_note = self.written_notes().into_iter().find(|note| note.id == id);
+        self.notes.retain(|note| note.id != id);
+    }
+
+    pub const fn can_restore_note(&self) -> bool {
+        self.removed_note.is_some()
+    }
+
+    pub(super) fn restore_note(&mut self) {
+        if let Some(note) = self.removed_note.take()
+            && let Ok(id) = self.add_note()
+        {
+            self.write_note(id, note.text);
+            self.move_note(id, note.at_us);
+        }
+    }
+
     /// Removes the empty notes, except the one whose card is open.
     pub fn drop_empty_notes(&mut self, open: Option<u32>) {
         self.notes.retain(|note| Some(note.id) == open || !note.text.trim().is_empty());
     }
+}
+
+/// The notice that offers to restore a note.
+pub fn note_removed() -> &'static str {
+    t!("The note is removed.")
 }

@@ -28,6 +28,7 @@ use super::selected::Selected;
 use super::speed::Speed;
 use super::task::TaskPlayer;
 use super::you::You;
+use crate::session::Travel;
 
 pub struct Session {
     /// The run with all its branches. The world is the state at the cursor.
@@ -45,6 +46,8 @@ pub struct Session {
     pub(super) record: Record,
     pub(super) past: Past,
     pub(super) notes: Vec<Note>,
+    /// The note that the user has just removed. Undo restores it, until they do something else.
+    pub(super) removed_note: Option<Note>,
     pub origin: Origin,
     pub(super) requests: Requests,
     /// Why the last action failed, if it did.
@@ -152,6 +155,7 @@ impl Session {
             record,
             past: Past::default(),
             notes: Vec::new(),
+            removed_note: None,
             origin: Origin { preset, title: None, text: None, task: None, commands, awaits_client: false },
             requests: Requests::default(),
             complaint: None,
@@ -165,6 +169,10 @@ impl Session {
     pub fn act(&mut self, action: Action) {
         self.complaint = None;
         self.let_go();
+        if action == Action::Travel(Travel::Undo) && self.removed_note.is_some() {
+            return self.restore_note();
+        }
+        self.removed_note = None;
         let was_moving = self.playback.is_moving();
         let before_us = self.world().now_us();
         if !matches!(action, Action::Move(_) | Action::Select(_)) {
@@ -307,7 +315,8 @@ impl Session {
     /// The scenario of the run as its author has written it, as long as the run goes as it says.
     pub fn text(&self) -> Option<&str> {
         let is_whole = self.history.branch().commands().count() == self.origin.commands;
-        let is_same = is_whole && if self.has_lesson() { self.on_script() } else { !self.is_changed() };
+        let is_same =
+            is_whole && if self.has_lesson() { self.on_script() } else { !self.has_other_commands() };
         if !is_same || self.is_on_side_road() {
             return None;
         }
@@ -326,9 +335,11 @@ impl Session {
 
     /// Whether the user has changed the run or written a note since it was opened.
     pub fn is_changed(&self) -> bool {
-        !self.notes.is_empty()
-            || self.history.branches().count() > 1
-            || self.history.branch().commands().count() > self.origin.commands
+        !self.notes.is_empty() || self.has_other_commands()
+    }
+
+    fn has_other_commands(&self) -> bool {
+        self.history.branches().count() > 1 || self.history.branch().commands().count() > self.origin.commands
     }
 
     /// The number that decides everything random in the run.

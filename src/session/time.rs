@@ -259,6 +259,9 @@ impl Session {
 
     /// What Undo would take back, in words.
     pub fn undoable(&self) -> Option<String> {
+        if self.removed_note.is_some() {
+            return Some(t!("the last edit").into());
+        }
         if self.history.undoes_edit() {
             return Some(t!("the last edit").into());
         }
@@ -294,7 +297,16 @@ impl Session {
         self.arrive();
         self.release_after_the_end();
         self.playback.pause();
-        match self.history.next(stop) {
+        let mut next = self.history.next(stop);
+        // The first commit of a leader is not a named step, but a split or a merge must wait for it.
+        let awaits_commit = self
+            .world()
+            .active_nodes()
+            .any(|node| self.world().can_commit(node.id()) && !node.has_committed_in_term());
+        if next.is_none() && stop == Stop::NamedStep && awaits_commit {
+            next = self.history.next(Stop::At(Kinds::COMMITS));
+        }
+        match next {
             Some(to) if to <= self.history.branch().head() => self.history.seek(to),
             Some(to) => self.playback.skip(self.world().now_us(), to.at_us),
             None => {

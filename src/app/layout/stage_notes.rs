@@ -6,7 +6,8 @@ use yew::prelude::*;
 use crate::app::App;
 use crate::input::Intent;
 use crate::page::lesson_closed;
-use crate::session::question_counts;
+use crate::session::notes::note_removed;
+use crate::session::{Travel, question_counts};
 use crate::ui::element::button;
 use crate::ui::notice::{notice, way_home};
 use crate::ui::press::intend;
@@ -21,6 +22,15 @@ impl App {
         let on = &self.page.on;
         if text == lesson_closed() {
             return Some(way_home(on));
+        }
+        if text == note_removed() && self.page.session.can_restore_note() {
+            return Some(
+                button("button")
+                    .id("restore-note")
+                    .on_click(intend(on, Intent::Seek(Travel::Undo)))
+                    .child(t!("Undo"))
+                    .into(),
+            );
         }
         // It is far from the main button, so that one press too many cannot reach it.
         if text == question_counts() && self.page.session.needs_choice() {

@@ -2,7 +2,7 @@
 
 use recraft_history::lesson::Says;
 use recraft_protocol::mistakes::Mistake;
-use recraft_protocol::types::{ClientId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_scene::geometry::pt;
 use recraft_scene::hand::Phase;
 use recraft_scene::lanes::Lane;
@@ -118,6 +118,11 @@ fn a_stuck_step_names_the_missing_quorum_and_a_tried_repair() {
         "{answer}"
     );
     assert!(lab.text("without-3").ends_with("not stuck"));
+    lab.run("#why-repair");
+    assert!(
+        lab.session().world().server(NodeId(1)).unwrap().is_up() && lab.session().world().now_us() >= 800_000
+    );
+    assert!(!lab.text("why-question").contains("stuck"));
 }
 
 #[test]
@@ -163,7 +168,8 @@ fn a_held_crash_has_a_map_and_a_changed_run_never_shows_the_old_one() {
     lab.point(Phase::Move, lab.on_lane(NodeId(3), 510_000));
     lab.wait();
     assert!(
-        lab.has_regions() && lab.text("lanes-note").ends_with("no repair: some keys stop."),
+        lab.has_regions()
+            && lab.text("lanes-note").ends_with("no later commands: some keys cannot be written."),
         "{}",
         lab.text("lanes-note")
     );
@@ -172,11 +178,11 @@ fn a_held_crash_has_a_map_and_a_changed_run_never_shows_the_old_one() {
 
     let mut lab = Lab::led("five");
     lab.run("#offer-split #pin-0 #map-show");
-    assert!(lab.has_regions() && !lab.text("map-legend").contains("all keys stop"));
+    assert!(lab.has_regions() && !lab.text("map-legend").contains("no key can be written"));
     lab.run("#map-down!");
     assert!(!lab.has_regions() && lab.text("map-legend").is_empty());
     lab.wait();
-    assert!(lab.text("map-legend").contains("all keys stop"));
+    assert!(lab.text("map-legend").contains("no key can be written"));
     lab.run("#map-down #map-cut");
     assert!(lab.text("map-legend").contains("dropped"));
 }
@@ -188,7 +194,9 @@ fn notes_outlast_a_reload_and_become_the_captions_of_a_figure() {
     lab.write_note(1_300_000, texts[1]);
     lab.write_note(800_000, texts[0]);
     lab.write_note(900_000, " ");
-    lab.run("Escape reload");
+    lab.run("Escape #note-1 #note-remove");
+    assert_eq!(lab.session().notes().len(), 1);
+    lab.run("#restore-note reload");
     let notes = lab.session().notes().to_vec();
     assert_eq!(notes.iter().map(|note| &*note.text).collect::<Vec<_>>(), texts);
     lab.send(Msg::Open(Some(Dialog::Share)));
@@ -252,4 +260,42 @@ fn lessons_tasks_and_figures_have_no_aids() {
         lab.send(Msg::More(true));
         assert!(["more-random", "more-note", "add-note"].iter().all(|id| lab.text(id).is_empty()));
     }
+}
+
+#[test]
+fn the_card_of_a_client_follows_its_latest_request_and_names_a_missing_quorum() {
+    let mut lab = Lab::led("three");
+    lab.run("#offer-write");
+    lab.play_for_ms(500);
+    lab.send(Msg::Act(Action::Select(Some(Selection::Client(ClientId(1))))));
+    assert_eq!(lab.answer().len(), 1);
+    let leader = lab.leader();
+    lab.run("#offer-cut #offer-write");
+    lab.play_for_ms(60);
+    lab.command(Command::Heal);
+    let answer = lab.answer();
+    assert_eq!(answer[0], format!("60 ms {leader} appends the request, but has no quorum."));
+    assert!(answer[1].ends_with("carries out the request, and responds."), "{answer:?}");
+}
+
+#[test]
+fn a_click_on_the_map_moves_the_selected_fault_and_its_card_says_when_it_is_between_the_steps() {
+    let mut lab = Lab::led("five");
+    let leader = lab.leader();
+    lab.run("#offer-split");
+    lab.click_on(Lane::Node(leader), lab.start_of("End (N)"));
+    lab.run("#crash #pin-1");
+    assert!(lab.text("between-steps").contains("no gap"));
+    lab.click_on(Lane::Node(NodeId(5)), 1_200_000);
+    assert_eq!(lab.session().run().commands[1].command, Command::Crash { node: NodeId(5) });
+    assert!(lab.has_regions() && lab.text("between-steps").is_empty());
+}
+
+#[test]
+fn the_card_of_an_entry_leads_out_of_a_scenario_to_its_answer() {
+    let mut lab = Lab::open("?scenario=figure-8&step=3");
+    let id = lab.session().world().server(NodeId(1)).unwrap().node_or_disk().log().get(2).unwrap().id;
+    lab.send(Msg::Act(Action::Select(Some(Selection::Entry(ClusterId(1), id)))));
+    lab.run("#why-in-sandbox");
+    assert_eq!(lab.text("why-question"), "Why is entry 2 overwritten?");
 }

@@ -106,7 +106,7 @@ fn a_drag_is_shown_at_once_and_becomes_one_edit_that_survives_a_reload() {
     let at_us = target.expect("the run without the crash commits J").at_us;
     let near = lab.on_lane(NodeId(3), at_us).plus(pt(4.0, 0.0));
     lab.point(Phase::Move, near);
-    assert!(lab.text("lanes-note").ends_with("when J is committed: crash n3."), "{}", lab.text("lanes-note"));
+    assert!(lab.text("lanes-note").contains("when J is committed: crash n3."), "{}", lab.text("lanes-note"));
     assert_eq!((lab.session().run(), &lab.picture().axis), (original.clone(), &axis));
     let shown = (lab.session().shown_world().state_hash(), lab.text("now-what"));
 
@@ -329,4 +329,11 @@ fn both_directions_of_a_link_are_one_edit() {
         lab.run(key);
         assert_eq!(lab.session().world().cut_links().count(), count);
     }
+}
+
+#[test]
+fn next_step_alone_leads_to_a_cluster_that_can_split() {
+    let mut lab = Lab::open("?preset=five&seed=3&chance=keyed");
+    lab.run("n n n #offer-split");
+    assert!(matches!(lab.session().run().commands.pop().unwrap().command, Command::Split { .. }));
 }

@@ -15,8 +15,10 @@ use crate::features::timeline::model::Timeline;
 use crate::features::timeline::travel::undoing;
 use crate::msg::{LanesMsg, Msg, WhatIfMsg};
 use crate::page::Page;
+use crate::page::device::Width;
+use crate::session::aids::MapChoice;
 use crate::session::pins::words::why_idle;
-use crate::session::{Action, PinAction, Session};
+use crate::session::{Action, PinAction};
 use crate::ui::element::{Element, button, component, div, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, press, word_button};
@@ -33,23 +35,26 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
     }
     let on = &page.on;
     let is_unfolded = session.compared_branch().is_some();
-    let landing = landing(lanes, session);
+    let landing = landing(lanes, page);
     let mut sentence =
         p("").id("lanes-note").role("status").class_if("hint", !has_before && landing.is_none());
     if has_before {
         sentence = sentence.on_click(act(on, toggle_before(page)));
     }
+    // After a move of the selected fault, the user wants to read what it has changed.
+    let explains_map = session.fault_map().is_some()
+        && (!has_before || matches!(session.map_choice(), Some(MapChoice::Request(..))));
     let text = match landing {
         Some(landing) => landing,
+        None if explains_map => {
+            t!("The outcome if the fault happens there, for this seed, if nobody repairs.").into()
+        }
         None if has_before => session.differences().first().cloned().unwrap_or_default(),
         None if session.awaits_pins() => {
             t!("The last command is far ahead. The pins appear when the run gets closer to it.").into()
         }
         None if lanes.picture.rows.iter().any(|(row, _)| matches!(row.lane, Lane::Cluster(_))) => {
             t!("Drag a pin to another moment. Click a lane to add a fault.").into()
-        }
-        None if session.fault_map().is_some() => {
-            t!("The outcome if the fault happens there, for this seed, if nobody repairs.").into()
         }
         None => t!("Drag a pin to move it. Click a lane to add a fault, or a step to ask why.").into(),
     };
@@ -98,6 +103,7 @@ fn aids(page: &Page) -> Element {
             t!("Remove the pins that the failed check does not need"),
             Msg::Act(Action::Pin(PinAction::Shorten)),
         )
+        .class("urgent")
     } else {
         aid(
             "random-faults",
@@ -110,10 +116,15 @@ fn aids(page: &Page) -> Element {
     fragment().child(note).child(faults.once())
 }
 
-fn landing(lanes: &Lanes, session: &Session) -> Option<String> {
+fn landing(lanes: &Lanes, page: &Page) -> Option<String> {
+    let session = &page.session;
     session.trial()?;
     let (PinKey::Command(id), _) = lanes.dragged_pin()? else { return None };
     let named = session.pin(id)?;
+    let outcome = outcome_at(&named.pin, session);
+    if outcome.is_some() && page.device.width() == Width::Narrow {
+        return outcome;
+    }
     let at = milliseconds(named.pin.at_us);
     let mut sentences =
         vec![match session.snap_targets().iter().find(|target| target.at_us == named.pin.at_us) {
@@ -123,6 +134,6 @@ fn landing(lanes: &Lanes, session: &Session) -> Option<String> {
             None => t!("At {at} ms: {command}.", at, command = named.title),
         }];
     sentences.extend(why_idle(&named.pin, session.names()));
-    sentences.extend(outcome_at(&named.pin, session));
+    sentences.extend(outcome);
     Some(paragraph(&sentences))
 }

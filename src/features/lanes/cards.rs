@@ -1,22 +1,23 @@
 //! The cards of a pin, a lane and a step. They can do everything that a drag does, for keyboards and small screens.
 
+use recraft_checks::lineage::ClusterRecord;
 use recraft_history::edit::{Edit, EditError, Pin};
-use recraft_protocol::settings::{Extensions, MembershipScheme, Settings};
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Lane, NamedPin};
-use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::command::Command;
+use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_telling::words::lists::{duration, sentence};
 use recraft_words::t;
 use yew::prelude::*;
 
 use super::{Lanes, map, notes};
 use crate::browser::value_of;
+use crate::features::other_settings::{Alternative, other_settings};
 use crate::features::why::{crown_button, why};
 use crate::msg::{Dialog, LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
 use crate::session::acts::client;
-use crate::session::aids::has_map;
-use crate::session::branches::protocol_changes;
+use crate::session::aids::{Subject, has_map};
 use crate::session::pins::words::{edit_error, why_idle};
 use crate::session::{Action, PinAction, Selection, Session};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
@@ -30,12 +31,15 @@ pub fn card(lanes: &Lanes, page: &Page) -> Option<Element> {
     Some(match lanes.selected.as_ref()? {
         LaneItem::Pin(id) => of_pin(page.session.pin(*id)?, page),
         LaneItem::Note(id) => notes::card(page.session.note(*id)?, &lanes.picture, page),
-        LaneItem::Step(step) => of_step(step, page),
+        LaneItem::Step(step) => of_step(present_step(lanes, &page.session).unwrap_or(step), page),
         LaneItem::Lane(Lane::Settings) => of_settings(page),
         LaneItem::Lane(lane) => {
             let (row, _) = lanes.picture.rows.iter().find(|(row, _)| row.lane == *lane)?;
             let at = t!("at {at} ms", at = milliseconds(page.session.world().now_us()));
-            frame(&row.name, at, page).child(why(page)).child(additions(*lane, page))
+            frame(&row.name, at, page)
+                .child(why(page))
+                .child(additions(*lane, page))
+                .child(between_steps(page.session.world().now_us(), &page.session))
         }
     })
 }
@@ -64,18 +68,20 @@ fn of_pin(NamedPin { pin, label, title }: &NamedPin, page: &Page) -> Element {
         .id("pin-switch")
         .on_click(act(on, Action::Pin(PinAction::Edit(Edit::Switch { pin: pin.id, on: !pin.is_on }))))
         .child(if pin.is_on { t!("Switch off") } else { t!("Switch on") });
-    let removal = Action::Pin(PinAction::Remove(pin.id));
+    let removal = Msg::Lanes(LanesMsg::Edit(PinAction::Remove(pin.id)));
     let remove = if pin.works() {
         None
     } else {
-        Some(button("button").id("pin-remove").on_click(act(on, removal)).child(t!("Remove")))
+        Some(button("button").id("pin-remove").on_click(press(on, removal)).child(t!("Remove")))
     };
+    let is_cut = matches!(pin.command, Command::CutLink { .. });
     let has_repair = page.session.lanes_now().pins.iter().any(|other| other.pin.fault() == Some(pin.id));
     // A request begins with its question. A fault begins with its buttons, because its map changes with each press.
     let map = map::card_part(pin, page);
     let (above, below) = if has_map(pin) { (None, map) } else { (map.or_else(|| why(page)), None) };
     frame(label, t!("at {at} ms", at = milliseconds(pin.at_us)), page)
         .child(above)
+        .child(between_steps(pin.at_us, &page.session))
         .child(
             div("row")
                 .child(nudge("pin-earlier", t!(in "pin": "Earlier"), false))
@@ -87,6 +93,7 @@ fn of_pin(NamedPin { pin, label, title }: &NamedPin, page: &Page) -> Element {
             div("row").child(time_field(pin, page)).child(pin.node().map(|node| node_menu(pin, node, page)))
         }))
         .child(why_idle(pin, names).map(|why| p("note warn").id("pin-idle").child(why)))
+        .child(is_cut.then(|| other_settings(&[Alternative::PreVote], page)))
         .child(below)
         .child((label != title).then(|| p("dim small").child(sentence(title, names))))
         .child(has_repair.then(|| p("dim small").child(t!("Its repair moves with it."))))
@@ -165,38 +172,43 @@ fn additions(lane: Lane, page: &Page) -> Element {
 }
 
 fn of_settings(page: &Page) -> Element {
-    let first = first_settings(&page.session);
-    let now = first.extensions;
-    let variants = [
-        ("with-pre-vote", Extensions { pre_vote: !now.pre_vote, ..now }),
-        ("with-check-quorum", Extensions { check_quorum: !now.check_quorum, ..now }),
-        ("with-joint", Extensions { membership: MembershipScheme::Joint, ..now }),
-        ("with-recraft", Extensions { membership: MembershipScheme::ReCraft, ..now }),
-    ];
-    let offer = |(id, extensions): (&'static str, Extensions)| {
-        let settings = Settings { extensions, ..first };
-        let name = protocol_changes(&first, &settings).pop()?;
-        let edit = Edit::Add(TimedCommand { at_us: 0, command: Command::SetSettings { settings } });
-        Some(button("button").id(id).on_click(act(&page.on, Action::Pin(PinAction::Edit(edit)))).child(name))
-    };
     let others = button("button quiet")
         .id("lane-more")
         .on_click(press(&page.on, Msg::Open(Some(Dialog::Protocol))))
         .child(t!("Change any setting from the cursor on…"));
     frame(t!(in "lane": "Settings"), String::new(), page)
-        .child(el("h3").child(t!("Play the same run with")))
-        .child(div("row").children(variants.into_iter().filter_map(offer)).child(others))
+        .child(other_settings(&Alternative::ALL, page))
+        .child(div("row").child(others))
 }
 
-/// The settings with which the run begins, after the commands at time 0.
-fn first_settings(session: &Session) -> Settings {
-    let mut first = session.world().setup().settings;
-    for timed in session.history().branch().commands().take_while(|timed| timed.at_us == 0) {
-        if let Command::SetSettings { settings } = timed.command {
-            first = settings;
-        }
+/// The step that the open card explains. After an edit, this is no longer the one that was clicked.
+fn present_step<'a>(lanes: &'a Lanes, session: &Session) -> Option<&'a Bar> {
+    let Subject::Step(cluster, us) = session.subject()? else { return None };
+    lanes
+        .picture
+        .steps()
+        .find(|step| step.cluster == Some(cluster) && (step.from_us..step.until_us).contains(&us))
+}
+
+/// People look for a gap between the two steps of a split. This says that there is none, if the second one begins at this time.
+fn between_steps(us: u64, session: &Session) -> Option<Element> {
+    let tracks = session.lanes_now().tracks;
+    let is_border = |record: &ClusterRecord| {
+        matches!(
+            tracks.phase_changes(record.cluster, us)[..],
+            [
+                Phase::Reconfiguring { step: Reconfiguration::SplitPlan, .. },
+                Phase::Reconfiguring { step: Reconfiguration::SplitEnd, .. },
+                ..
+            ]
+        )
+    };
+    if !tracks.lineage().iter().any(is_border) {
+        return None;
     }
-    first
+    Some(p("dim small").id("between-steps").child(t!(
+        "This is between the two steps of the split. There is no gap: the leader appends N at once."
+    )))
 }
 
 fn of_step(step: &Bar, page: &Page) -> Element {

@@ -5,7 +5,7 @@ use std::ops::Range;
 use recraft_history::edit::Pin;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
-use recraft_scene::lanes::{Bar, Fill, Lane, PinKey, Row, Shade};
+use recraft_scene::lanes::{Bar, Fill, Lane, PinKey, Row, Shade, Sign};
 use recraft_scene::palette::{Ink, rgb};
 use recraft_search::fault_map::{Fault, FaultMap, Outcome, Region};
 use recraft_telling::words::lists::duration;
@@ -17,12 +17,12 @@ use crate::features::why::{request_name, second_fault_button};
 use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
 use crate::session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
-use crate::session::{Action, PinAction, Session};
+use crate::session::{PinAction, Session};
 use crate::ui::element::{Element, SLOT, button, div, el, fragment, p, section, span};
 use crate::ui::press::press;
 use crate::ui::words::milliseconds;
 
-pub(super) const MAP: &str = "fault-map";
+pub(super) const MAP: &str = "map-question";
 
 impl Lanes {
     /// A held fault comes first, and then the open card.
@@ -79,7 +79,8 @@ pub(super) fn add_regions<'a>(rows: impl Iterator<Item = &'a mut Row>, session: 
         };
         row.regions = regions.iter().map(bar).filter(|bar| bar.from_us < bar.until_us).collect();
         // The colours of the clusters would look like outcomes.
-        row.bars.iter_mut().for_each(|bar| bar.hue = None);
+        row.bars.retain(|bar| !matches!(bar.fill, Fill::Member | Fill::Leader));
+        row.signs.retain(|(_, sign)| *sign == Sign::Violation);
     }
 }
 
@@ -118,11 +119,13 @@ fn look(outcome: Outcome) -> Look {
         Outcome::Unanswered => {
             (Shade::Purple, t!("no answer: it may still take effect"), t!(in "outcome": "no answer"))
         }
-        Outcome::SomeKeysStop => (Shade::Lilac, t!("some keys stop"), t!(in "outcome": "some stop")),
-        Outcome::AllKeysStop => (Shade::Purple, t!("all keys stop"), t!(in "outcome": "all stop")),
+        Outcome::SomeKeysStop => (Shade::Lilac, t!("some keys cannot be written"), t!("some keys stop")),
+        Outcome::AllKeysStop => (Shade::Purple, t!("no key can be written"), t!("all keys stop")),
         Outcome::Lost => (Shade::Red, t!("confirmed, and then lost"), t!(in "outcome": "lost")),
         Outcome::Unsafe => (Shade::Red, t!("a safety check fails"), t!(in "outcome": "unsafe")),
-        Outcome::Undecided => (Shade::Blank, t!("undecided after 5 s"), t!(in "outcome": "undecided")),
+        Outcome::Undecided => {
+            (Shade::Blank, t!("undecided: the run does not come to rest"), t!(in "outcome": "undecided"))
+        }
     };
     Look { shade, name, short_name }
 }
@@ -132,7 +135,7 @@ pub(super) fn outcome_at(pin: &Pin, session: &Session) -> Option<String> {
     let (_, regions) = session.fault_map()?.rows.iter().find(|(fault, _)| fault.node() == pin.node())?;
     let outcome = look(regions.iter().find(|region| region.time.contains(&pin.at_us))?.outcome).name;
     Some(t!(
-        "For {request}, with this seed and no repair: {outcome}.",
+        "For {request}, with this seed and no later commands: {outcome}.",
         request = request_name(session.mapped_request()?),
         outcome
     ))
@@ -143,8 +146,7 @@ pub(super) fn card_part(pin: &Pin, page: &Page) -> Option<Element> {
     let session = &page.session;
     let choice = session.map_choice()?;
     let frame = section("why-part")
-        .id(MAP)
-        .attr("tabindex", "-1")
+        .id("fault-map")
         .label(t!("Where can this fail?"))
         .truth("aria-busy", session.is_mapping());
     let Some(request) = session.mapped_request() else {
@@ -176,7 +178,7 @@ pub(super) fn card_part(pin: &Pin, page: &Page) -> Option<Element> {
             fragment().child(legend(map, page)).child(limits(map, page)).child(list(map, choice, page))
         }
     };
-    let question = el("h3").class("question").id("map-question").child(question);
+    let question = el("h3").class("question").id(MAP).attr("tabindex", "-1").child(question);
     let hide = || {
         div("row").child(
             button("button")
@@ -223,6 +225,14 @@ fn limits(map: &FaultMap, page: &Page) -> Element {
     let mut sentences = vec![
         t!("This holds for this seed, if nobody repairs. Commands after the fault are left out.").to_owned(),
     ];
+    if map.has_old_violation {
+        sentences.push(
+            t!("A check has already failed before the request. The map can miss further violations.").into(),
+        );
+    }
+    if matches!(page.session.map_choice(), Some(MapChoice::Fault { .. })) {
+        sentences.push(t!("After the request has ended, the map shows the effect on the clusters.").into());
+    }
     if map.stops_load {
         sentences.push(t!("The load stops where the map begins.").into());
     }
@@ -245,7 +255,7 @@ fn list(map: &FaultMap, choice: MapChoice, page: &Page) -> Element {
         let at_us = region.time.start;
         let msg = match choice {
             // The fault must come after a command that begins the region.
-            MapChoice::Fault { pin, .. } => Msg::Act(Action::Pin(PinAction::Adjust {
+            MapChoice::Fault { pin, .. } => Msg::Lanes(LanesMsg::Edit(PinAction::Adjust {
                 pin,
                 at_us: (at_us + 1).min(region.time.end - 1),
                 node,

@@ -39,6 +39,7 @@ use crate::msg::{LaneItem, LanesMsg, Msg};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::session::aids::{FaultKind, Subject};
+use crate::session::notes::note_removed;
 use crate::session::{Action, PinAction, Travel};
 use pointer::Press;
 
@@ -120,12 +121,22 @@ impl Lanes {
                 page.session.pause();
                 go_to(us, page);
             }
+            LanesMsg::Edit(action) => {
+                page.places.focus(if matches!(action, PinAction::Adjust { .. }) {
+                    map::MAP
+                } else {
+                    view::SLIDER
+                });
+                page.act(Action::Pin(action));
+                self.unfold(page);
+            }
             LanesMsg::Map(request, kind) => self.show_map(request, kind, page),
             LanesMsg::RandomFaults => {
                 page.act(Action::Pin(PinAction::RandomFaults));
                 page.places.more = false;
                 self.unfold(page);
                 page.let_time_run();
+                page.places.focus(view::SLIDER);
             }
             LanesMsg::AddNote => match page.session.add_note() {
                 Ok(id) => {
@@ -141,9 +152,10 @@ impl Lanes {
                 go_to(us, page);
             }
             LanesMsg::RemoveNote(id) => {
-                page.session.write_note(id, String::new());
+                page.session.remove_note(id);
+                page.complain(note_removed());
                 self.selected = None;
-                page.places.focus("add-note");
+                page.places.focus(view::SLIDER);
             }
             LanesMsg::View(tab, at_us) => {
                 go_to(at_us, page);
@@ -205,6 +217,9 @@ impl Lanes {
             page.places.more = false;
             let subject = subject_of(item, page.session.world().now_us());
             page.session.inquire(subject);
+            // The question is at the top of the card.
+            browser::scroll_to_start("side");
+            browser::scroll_to_start(cards::CARD);
         } else if let Some(closed) = &self.selected {
             page.places.focus(view::id_of(closed));
         }

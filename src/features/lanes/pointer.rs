@@ -5,6 +5,7 @@
 //! | drag a pin | move it in time, or to the lane of another node |
 //! | drag anything else | move through time |
 //! | click a pin, a lane, a step, a request or a crown | open its card |
+//! | click the map of a selected fault | move the fault there |
 //! | click Before | unfold its lanes, or fold them |
 //! | swipe up or down | open, scroll or fold the lanes |
 
@@ -12,13 +13,13 @@ use recraft_history::Branch;
 use recraft_history::edit::PinId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hand::{Phase, Pointer};
-use recraft_scene::lanes::{Detail, Lane, NamedPin, PinKey};
+use recraft_scene::lanes::{Detail, Fill, Lane, NamedPin, PinKey};
 
 use super::{Lanes, go_to, is_editable, view};
 use crate::browser;
 use crate::msg::LaneItem;
 use crate::page::Page;
-use crate::session::aids::Subject;
+use crate::session::aids::{MapChoice, Subject};
 use crate::session::{Action, PinAction, Travel};
 
 /// A step attracts a pin or a click from this distance, in pixels.
@@ -197,6 +198,18 @@ impl Lanes {
         let lane = self.picture.lane_at(at.y);
         if at.x >= self.picture.plot().start && lane != Some(Lane::Settings) {
             go_to(self.time_of_click(at), page);
+        }
+        if let Some(MapChoice::Fault { pin, .. }) = page.session.map_choice()
+            && let Some(region) = self.picture.bar_at(at)
+            && matches!(region.fill, Fill::Region(_))
+        {
+            let has_node = page.session.pin(pin).is_some_and(|named| named.pin.node().is_some());
+            let node = match lane {
+                Some(Lane::Node(node)) if has_node => Some(node),
+                _ => None,
+            };
+            let at_us = self.time_of_click(at).max(region.from_us + 1).min(region.until_us - 1);
+            return page.act(Action::Pin(PinAction::Adjust { pin, at_us, node }));
         }
         if is_editable(page) {
             let item = match (self.picture.bar_at(at), lane) {

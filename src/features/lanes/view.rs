@@ -30,7 +30,7 @@ use crate::ui::press::{act, icon_button, press, send};
 use crate::ui::words::milliseconds;
 
 pub(super) const WINDOW: &str = "lanes-window";
-const SLIDER: &str = "lanes";
+pub const SLIDER: &str = "lanes";
 /// With Shift, an arrow key moves a pin this far.
 const FINE_US: u64 = 1_000;
 

@@ -7,7 +7,7 @@ use recraft_words::punctuation::{ends_sentence, signs};
 use recraft_words::t;
 use recraft_worker::{Answer, Flaw, Piece, Request};
 
-use super::notes::scenario_request;
+use super::notes::{scenario_request, with_title};
 use super::{FILE_MAX, LinkOutcome, Sharing};
 use crate::activity::Asker;
 use crate::browser::{self, Given, Timeout};
@@ -32,7 +32,7 @@ impl Sharing {
     /// Saves the scenario of the run as its author has written it, or asks the worker to write the run as one.
     pub(super) fn write_file(&mut self, page: &mut Page) {
         if let Some(text) = page.session.text()
-            && page.session.notes().is_empty()
+            && !self.form.has_captions
         {
             // A file without the line is played in the latest edition.
             let edition = page.session.edition();
@@ -40,7 +40,7 @@ impl Sharing {
             return self.say_saved(save(page, &text));
         }
         self.form_mut().say(t!("Saving the file…"));
-        self.file(page, &scenario_request(&page.session));
+        self.file(page, &scenario_request(&page.session, self.form.has_captions));
     }
 
     /// Asks the worker to read a scenario, or passes a lecture on. Other files are opened as logs of a cluster.
@@ -105,6 +105,9 @@ impl Sharing {
         self.patience = None;
         page.notice.take_if(|notice| *notice == playing());
         match news {
+            Ok(Answer::Written(text)) if self.form.has_captions => {
+                self.say_saved(save(page, &with_title(&text, page)));
+            }
             Ok(Answer::Written(text)) => self.say_saved(save(page, &text)),
             Ok(Answer::Played(played)) => {
                 page.open_scenario(played, Asker::Reader, self.start);

@@ -17,13 +17,13 @@ use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, component};
 use crate::work::News;
 
-/// The request for the whole run as a scenario, with its notes.
-pub(super) fn scenario_request(session: &Session) -> Request {
+/// The request for the whole run as a scenario.
+pub(super) fn scenario_request(session: &Session, has_captions: bool) -> Request {
     let run = session.history().run();
     Request::Write {
         until_us: run.last_command_us().max(session.world().now_us()),
         run,
-        notes: session.written_notes(),
+        notes: if has_captions { session.written_notes() } else { Vec::new() },
     }
 }
 
@@ -32,7 +32,7 @@ impl Sharing {
     pub(super) fn begin_link_with_notes(&mut self, page: &Page) {
         self.form_mut().link = Link::Coming;
         self.form_mut().fragment = Link::Coming;
-        page.start_job(&mut self.captioning, &scenario_request(&page.session), |sent| {
+        page.start_job(&mut self.captioning, &scenario_request(&page.session, true), |sent| {
             Msg::Sharing(SharingMsg::Captioned(sent))
         });
     }
@@ -43,14 +43,19 @@ impl Sharing {
             self.make_link(page);
             return self.form_mut().say(t!("The captions could not be made, so this link has only the run."));
         };
-        let mut head = format!("\ntitle {}\n", quoted(&page.session.title()));
-        if page.layout() != Layout::Ring {
-            head += "show logs\n";
-        }
-        let text = text.replacen('\n', &head, 1);
+        let text = with_title(&text, page);
         self.form_mut().code_block = format!("```recraft\n{text}```\n").into();
         self.offer_link(NewLink::scenario(&text, page.session.edition()), page);
     }
+}
+
+/// Adds the title and the layout that the user sees to a written run.
+pub(super) fn with_title(text: &str, page: &Page) -> String {
+    let mut head = format!("\ntitle {}\n", quoted(&page.session.title()));
+    if page.layout() != Layout::Ring {
+        head += "show logs\n";
+    }
+    text.replacen('\n', &head, 1)
 }
 
 pub(super) fn switch(form: &Form, on: &Callback<Msg>) -> Option<Element> {

@@ -128,7 +128,7 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
 /// What the link contains, and where it starts.
 fn scope(sharing: &Form, on: &Callback<Msg>) -> Element {
     if sharing.has_captions {
-        return p("dim").child(t!("The link has the current branch, and starts at the first note."));
+        return p("dim").child(t!("The link starts at the first note. It has only the current branch, without the pins that are off."));
     }
     let this_moment = t!("From this moment ({now} ms)", now = milliseconds(sharing.span.from_us));
     fragment()

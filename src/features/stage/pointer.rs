@@ -11,6 +11,7 @@ use recraft_scene::view::Target;
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
 use recraft_sim::world::World;
+use recraft_telling::node_log::NodeLog;
 
 use super::Stage;
 use crate::msg::{Msg, StartLogsMsg};
@@ -152,13 +153,8 @@ impl Stage {
         let world = page.session.world();
         let (node, index) = log_cell_at(&self.scene, at)?;
         let node = world.server(node)?.node_or_disk();
-        let id = node.log().get(index)?.id;
-        // After a split, a log still has the entries of the old cluster.
-        let mut record = world.lineage().get(node.cluster()?)?;
-        while record.epoch > id.at.epoch {
-            record = world.lineage().get(*record.parents.first()?)?;
-        }
-        Some(Target::Entry(record.cluster, id))
+        let found = NodeLog::of(node.durable()).at(index)?;
+        Some(Target::Entry(found.cluster, found.entry.id))
     }
 
     /// The nodes on the smaller side of a line. `None` if it does not go between any nodes.

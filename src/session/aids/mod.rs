@@ -71,6 +71,7 @@ impl Session {
 
     pub(super) fn refresh_aids(&mut self) {
         self.drop_outdated_aids();
+        self.follow_selected_item();
         let aids = &self.record.aids;
         let (Some(subject), Some(_)) = (aids.subject, aids.version) else { return };
         // An answer that changed while the run plays could not be read.
@@ -85,6 +86,10 @@ impl Session {
         }
         self.record.aids.why = why;
         self.record.aids.is_asked = true;
+    }
+
+    pub const fn subject(&self) -> Option<Subject> {
+        self.record.aids.subject
     }
 
     pub const fn why(&self) -> Option<&Why> {

@@ -3,7 +3,7 @@
 use recraft_history::edit::{Editor, Pin, PinId};
 use recraft_protocol::log::Payload;
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId};
+use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_sim::event::What;
 use recraft_sim::steps::Phase;
 use recraft_sim::tracks::{Span, Status, StepName, Tracks};
@@ -20,8 +20,6 @@ const STUCK_US_MAX: u64 = 5_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     Pin(PinId),
-    /// The latest request of a client up to this time.
-    Client(ClientId, u64),
     /// A node that is leader at this time.
     Crown(NodeId, u64),
     Entry(ClusterId, LogId),
@@ -33,7 +31,6 @@ impl Subject {
     /// The card of a node or a working cluster begins with its buttons, so these have no subject.
     pub fn of(item: Selection, world: &World) -> Option<Self> {
         match item {
-            Selection::Client(client) => Some(Self::Client(client, world.now_us())),
             Selection::Entry(cluster, id) => Some(Self::Entry(cluster, id)),
             Selection::Cluster(cluster) if Phase::of(world, cluster) == Phase::Stuck => {
                 Some(Self::Step(cluster, world.now_us()))
@@ -44,15 +41,36 @@ impl Subject {
 }
 
 impl Session {
+    /// The card of a client explains its latest request. That of a stuck cluster explains its present state, until it is free.
+    pub(super) fn follow_selected_item(&mut self) {
+        let now_us = self.world().now_us();
+        let mut past = self
+            .lanes_of_run()
+            .pins
+            .iter()
+            .map(|named| &named.pin)
+            .filter(|pin| pin.works() && pin.at_us <= now_us);
+        let subject = match (self.selection(), self.record.aids.subject) {
+            (Some(Selection::Client(client)), _) => {
+                past.rfind(|pin| pin.command.client() == Some(client)).map(|pin| Subject::Pin(pin.id))
+            }
+            (Some(Selection::Cluster(cluster)), Some(Subject::Step(_, us)))
+                if Phase::of(self.world(), cluster) == Phase::Stuck =>
+            {
+                Some(Subject::Step(cluster, past.map(|pin| pin.at_us).fold(us.min(now_us), u64::max)))
+            }
+            (Some(Selection::Cluster(_)), _) => None,
+            _ => return,
+        };
+        self.inquire(subject);
+    }
+
     pub(super) fn why_of(&self, subject: Subject) -> Option<Why> {
         let editor = self.history.editor().ok()?;
         let lanes = self.lanes_of_run();
         let run = KnownRun { editor: &editor, tracks: lanes.tracks, end_us: lanes.end_us };
         let case = match subject {
             Subject::Pin(id) => run.request(|pin| pin.id == id)?,
-            Subject::Client(client, us) => {
-                run.request(|pin| pin.at_us <= us && pin.command.client() == Some(client))?
-            }
             Subject::Crown(node, us) => run.crown(node, us)?,
             Subject::Entry(cluster, id) => run.entry(cluster, id),
             Subject::Step(cluster, us) => run.step(cluster, us)?,

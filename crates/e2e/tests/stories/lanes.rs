@@ -18,7 +18,7 @@ fn crash_in_a_split(page: &Page, size: Size) -> Outcome {
     page.find("#outline-n1[data-role=down]").map(drop)
 }
 
-fn middle(page: &Page, css: &str) -> Outcome<(f64, f64)> {
+pub(crate) fn middle(page: &Page, css: &str) -> Outcome<(f64, f64)> {
     let [x, y, width, height] = page.find(css)?.place()?;
     Ok((x + width / 2.0, y + height / 2.0))
 }

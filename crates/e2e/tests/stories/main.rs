@@ -2,6 +2,7 @@
 //! a file.
 
 mod access;
+mod aids;
 mod before_the_program;
 mod begin;
 mod board;

@@ -78,7 +78,7 @@ fn a_replaced_text_can_be_brought_back() {
         let shows = |what: &str, text: &str| page.wait_until(what, || Ok(self::text(page)? == text));
         shows("the own text", own)?;
         page.find("#record")?.click()?;
-        page.wait_until("the record", || Ok(text(page)?.contains("say \"…\"")))?;
+        page.wait_until("the record", || Ok(text(page)?.contains("seed 1")))?;
         page.press_holding(key::CONTROL, "z")?;
         shows("the own text after Undo", own)?;
         page.find("#writing-begin")?.choose("Empty lesson")?;
@@ -106,7 +106,7 @@ fn recorded_runs_and_course_lessons_can_be_edited() {
         page.find("#play")?.click()?;
         open_desk(page)?;
         page.find("#record")?.click()?;
-        page.wait_until("the record", || Ok(text(page)?.contains("say \"…\"\ncrash n2")))?;
+        page.wait_until("the record", || Ok(text(page)?.contains("s\ncrash n2")))?;
         wait_for_verdict(page, "No errors")?;
         page.find("#writing-begin")?.choose("Electing a leader")?;
         page.wait_until("the lesson", || Ok(text(page)?.contains("title \"Electing a leader\"")))?;

@@ -42,7 +42,8 @@ pub fn paint(picture: &Picture, brush: &mut dyn Brush) {
 
 fn paint_row(picture: &Picture, row: &Row, frame: Rect, brush: &mut dyn Brush) {
     let line = level(row, frame, row.levels - 1);
-    if !matches!(row.lane, Lane::Node(_) | Lane::Cluster(_)) && row.levels == 1 {
+    let is_filled = matches!(row.lane, Lane::Node(_) | Lane::Cluster(_)) && row.regions.is_empty();
+    if !is_filled && row.levels == 1 {
         across(line, Stroke::new(Ink::Faint, 1.0).alpha(0.7), brush);
     }
     for (shown, frame) in picture.bars(row, frame) {
@@ -57,7 +58,7 @@ fn paint_row(picture: &Picture, row: &Row, frame: Rect, brush: &mut dyn Brush) {
             last = Some((x, kind));
         }
     }
-    let future_x = if row.regions.is_empty() { picture.axis.x(row.played_us).max(frame.x) } else { frame.x };
+    let future_x = picture.axis.x(row.played_us).max(frame.x);
     if future_x < frame.right() {
         brush.blocks(
             &mut [Rect { x: future_x, w: frame.right() - future_x, ..frame }].into_iter(),

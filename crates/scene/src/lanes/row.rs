@@ -31,7 +31,7 @@ pub struct Row {
     /// Into how many lines its height is divided. Pins and signs are on the last one.
     pub levels: usize,
     pub bars: Vec<Bar>,
-    /// The parts of a fault map. They lie on top of the bars, which are then pale.
+    /// The parts of a fault map. They lie on top of the bars.
     pub regions: Vec<Bar>,
     pub signs: Vec<(u64, Sign)>,
     /// In order of time.

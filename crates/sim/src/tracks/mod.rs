@@ -216,6 +216,14 @@ impl Tracks {
         phases
     }
 
+    /// The phase of a cluster just before this time, and all that begin at it, even if they are replaced at once.
+    #[must_use]
+    pub fn phase_changes(&self, cluster: ClusterId, us: u64) -> Vec<Phase> {
+        let Some(track) = self.phases.get(&cluster) else { return Vec::new() };
+        let before = track.spans(&(us.saturating_sub(1)..us)).into_iter().map(|span| span.value);
+        before.chain(track.points(&(us..us + 1), POINTS_MAX).map(|(_, phase)| phase)).collect()
+    }
+
     /// The phases of a cluster, interrupted by its news.
     pub fn steps(&self, cluster: ClusterId, time: &Range<u64>) -> Vec<Span<StepName>> {
         let mut steps = Vec::new();

@@ -1,4 +1,4 @@
-//! Measures how fast the lanes follow a drag, and what a frame costs while they are open.
+//! Measures how fast the lanes follow a drag, how long a fault map takes, and what a frame costs while they are open.
 
 use std::path::Path;
 use std::thread;
@@ -10,10 +10,10 @@ use recraft_share::{Packing, Shared, text};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Moment;
-use xtask::site::Site;
 
 use crate::frames::{FRAMES, Frame};
 use crate::table::{Goal, Row, Table, quantile};
+use xtask::site::Site;
 
 const SECOND_US: u64 = 1_000_000;
 /// The position of real time among the speeds of a link.
@@ -22,6 +22,16 @@ const ROUNDS: usize = 3;
 const ROUND: Duration = Duration::from_secs(2);
 
 pub fn measure(page: &Page, beside: Option<&Path>, table: &mut Table) -> Outcome {
+    for (offer, what) in [("#offer-split", "split"), ("#offer-merge", "merge")] {
+        for (button, fault) in [("map-crash", "crashes"), ("map-cut", "cuts")] {
+            table.add(Row::of(
+                &format!("the map of {fault} in a {what} of seven nodes"),
+                &maps_ms(page, offer, button)?,
+                "ms",
+                Goal::Under(300.0),
+            ));
+        }
+    }
     let other = beside.map(|folder| Site::new(folder).start(0)).transpose()?;
     for (preset, nodes) in [(Preset::Five, 5), (Preset::FiveByFive, 25), (Preset::Hundred, 100)] {
         for seconds in [10, 600] {
@@ -104,6 +114,31 @@ fn drags_ms(page: &Page) -> Outcome<Vec<f64>> {
         longest.push(quantile(script_ms(page)?, 1.0));
     }
     Ok(longest)
+}
+
+/// The time from a press of this button until the page shows the map.
+fn maps_ms(page: &Page, offer: &str, button: &str) -> Outcome<Vec<f64>> {
+    let mut times = Vec::new();
+    for seed in 1..=ROUNDS {
+        page.go_to("about:blank")?;
+        page.go_to(&format!("{}?preset=seven&seed={seed}&chance=keyed&speed=1&play=1&panels=0", page.url()))?;
+        page.find("#offer-split:not([aria-disabled])")?.click()?;
+        if offer != "#offer-split" {
+            page.find(&format!("{offer}:not([aria-disabled])"))?.click()?;
+        }
+        page.find(&format!(".pins [aria-label*={}]", offer.trim_start_matches("#offer-")))?.focus()?;
+        page.press(recraft_e2e::key::ENTER)?;
+        page.find("#map-show")?.click()?;
+        page.find(&format!(":is(#map-crash, #map-cut):not(#{button})"))?.click()?;
+        thread::sleep(ROUND);
+        page.script::<()>(&format!("const start = performance.now();
+            const map = document.querySelector('#fault-map');
+            new MutationObserver(() => {{ if (map.ariaBusy === 'false') window.mapMs = performance.now() - start; }})
+                .observe(map, {{ attributeFilter: ['aria-busy'] }});
+            document.querySelector('#{button}').click();"))?;
+        times.push(page.wait_for("the map", || page.script::<Option<f64>>("return window.mapMs ?? null;"))?);
+    }
+    Ok(times)
 }
 
 fn script_ms(page: &Page) -> Outcome<Vec<f64>> {
