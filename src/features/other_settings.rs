@@ -23,7 +23,7 @@ impl Alternative {
     pub const ALL: [Self; 4] = [Self::PreVote, Self::CheckQuorum, Self::Joint, Self::ReCraft];
 }
 
-/// An alternative that the run already has gets no button.
+/// Pre-Vote and CheckQuorum are toggled. The method that the run already has gets no button.
 pub fn other_settings(alternatives: &[Alternative], page: &Page) -> Element {
     let first = first_settings(&page.session);
     let now = first.extensions;

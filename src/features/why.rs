@@ -4,6 +4,7 @@ use recraft_history::edit::{Edit, Pin};
 use recraft_history::lesson::Says;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::command::Command;
 use recraft_sim::steps::Phase;
 use recraft_telling::claims::Claim;
@@ -39,30 +40,34 @@ pub fn why(page: &Page) -> Option<Element> {
     }
     let Some(why) = session.why() else { return way_to_sandbox(page) };
     let frame = section("why-part").label(t!("Why?")).truth("aria-busy", why.is_busy());
+    let heading = el("h3").class("question").id(WHY).attr("tabindex", "-1");
     let Some(answer) = &why.answer else {
-        return Some(frame.child(p("dim").child(t!("Replaying the run…"))));
+        return Some(frame.child(heading.child(t!("Replaying the run…"))).child(fragment()));
     };
     let request = why.request().and_then(|id| session.pin(id)).map(|named| &named.pin);
     let has_method = request.is_some_and(|pin| matches!(pin.command, Command::ChangeMembers { .. }))
         && !changes_method_later(session);
     let question = question(why.question(), answer, request, session.names())?;
     Some(
-        frame
-            .child(el("h3").class("question").id(WHY).attr("tabindex", "-1").child(question))
-            .child(lines(why.question(), answer, page))
-            .child(request.and_then(|request| map_offer(request, page)))
-            .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
-            .child(variants(why, page)),
+        frame.child(heading.child(question)).child(
+            fragment()
+                .child(lines(why.question(), answer, page))
+                .child(request.and_then(|request| map_offer(request, page)))
+                .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
+                .child(variants(why, page)),
+        ),
     )
 }
 
 /// A scenario with captions has no aids. Unless a question is open or may be graded, the reader can close the captions and get the answer.
 fn way_to_sandbox(page: &Page) -> Option<Element> {
     let session = &page.session;
-    if !matches!(session.selection()?, Selection::Entry(..) | Selection::Client(_))
-        || page.embedded.is_some()
-        || session.has_pins()
-    {
+    let has_question = match session.selection()? {
+        Selection::Entry(..) => true,
+        Selection::Client(client) => client < FIRST_LOAD_CLIENT,
+        _ => false,
+    };
+    if !has_question || page.embedded.is_some() || session.has_pins() {
         return None;
     }
     let card = session.lesson()?;
@@ -174,7 +179,9 @@ fn question(
         Verdict::Uncommitted { entry } => {
             t!("Why is entry {index} not committed by {end}?", index = entry.id.index, end)
         }
-        Verdict::Missing | Verdict::NoLeader | Verdict::StuckFor { .. } | Verdict::StillStuck => return None,
+        Verdict::Missing | Verdict::NoLeader | Verdict::OutageOf { .. } | Verdict::OngoingOutage => {
+            return None;
+        }
     })
 }
 
@@ -232,6 +239,8 @@ fn map_offer(request: &Pin, page: &Page) -> Option<Element> {
 pub fn second_fault_button(request: &Pin, then: Option<Msg>, page: &Page) -> Option<Element> {
     let (node, edit) = page.session.second_fault(request)?;
     let is_down = matches!(edit, Edit::Switch { on: false, .. });
+    let node = page.session.names().of(node);
+    let name = if then.is_some() { t!("And with {node} down?", node) } else { t!("With {node} down", node) };
     let messages: Vec<Msg> = [Msg::Act(Action::Pin(PinAction::Edit(edit)))].into_iter().chain(then).collect();
     let on = page.on.clone();
     Some(
@@ -240,21 +249,20 @@ pub fn second_fault_button(request: &Pin, then: Option<Msg>, page: &Page) -> Opt
             .title(t!("Adds a crash at the moment of the request. A second fault shows more."))
             .truth("aria-pressed", is_down)
             .on_click(move |_: MouseEvent| messages.iter().for_each(|msg| on.emit(msg.clone())))
-            .child(t!("With {node} down", node = page.session.names().of(node))),
+            .child(name),
     )
 }
 
 fn variants(why: &Why, page: &Page) -> Option<Element> {
     why.variants.first()?;
+    let crowned_us = why.answer.as_ref()?.end_us;
     let session = &page.session;
     let items = why.variants.iter().filter_map(|variant| {
         let named = session.pin(variant.pin)?;
         let name = if columns(&named.title) <= TITLE_COLUMNS_MAX { &named.title } else { &named.label };
         let verdict = match &variant.answer {
             None => "…".into(),
-            Some(Answer { verdict: Verdict::Leads { leader }, end_us, .. })
-                if *end_us == why.answer.as_ref()?.end_us =>
-            {
+            Some(Answer { verdict: Verdict::Leads { leader }, end_us, .. }) if *end_us == crowned_us => {
                 t!("{leader} leads at that time", leader = session.names().of(leader))
             }
             Some(answer) => answer.verdict_words(session.names()),

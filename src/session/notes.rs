@@ -49,16 +49,16 @@ impl Session {
     }
 
     pub fn remove_note(&mut self, id: u32) {
-        self.removed_note = self.written_notes().into_iter().find(|note| note.id == id);
+        self.removed_note = self.written_notes().into_iter().find(|note| note.id == id).zip(self.version());
         self.notes.retain(|note| note.id != id);
     }
 
-    pub const fn can_restore_note(&self) -> bool {
-        self.removed_note.is_some()
+    pub fn can_restore_note(&self) -> bool {
+        self.removed_note.as_ref().is_some_and(|(_, version)| Some(*version) == self.version())
     }
 
     pub(super) fn restore_note(&mut self) {
-        if let Some(note) = self.removed_note.take()
+        if let Some((note, _)) = self.removed_note.take()
             && let Ok(id) = self.add_note()
         {
             self.write_note(id, note.text);

@@ -14,7 +14,7 @@ use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::pace::pace;
 
 use super::action::{Action, Editor, Selection};
-use super::aids::Subject;
+use super::aids::{Subject, Version};
 use super::draft::Draft;
 use super::event::Outbox;
 use super::feed::Feed;
@@ -46,8 +46,8 @@ pub struct Session {
     pub(super) record: Record,
     pub(super) past: Past,
     pub(super) notes: Vec<Note>,
-    /// The note that the user has just removed. Undo restores it, until they do something else.
-    pub(super) removed_note: Option<Note>,
+    /// The note that the user has removed last. Undo restores it while the run is in this version.
+    pub(super) removed_note: Option<(Note, Version)>,
     pub origin: Origin,
     pub(super) requests: Requests,
     /// Why the last action failed, if it did.
@@ -169,10 +169,10 @@ impl Session {
     pub fn act(&mut self, action: Action) {
         self.complaint = None;
         self.let_go();
-        if action == Action::Travel(Travel::Undo) && self.removed_note.is_some() {
+        if action == Action::Travel(Travel::Undo) && self.can_restore_note() {
             return self.restore_note();
         }
-        self.removed_note = None;
+
         let was_moving = self.playback.is_moving();
         let before_us = self.world().now_us();
         if !matches!(action, Action::Move(_) | Action::Select(_)) {

@@ -259,7 +259,7 @@ impl Session {
 
     /// What Undo would take back, in words.
     pub fn undoable(&self) -> Option<String> {
-        if self.removed_note.is_some() {
+        if self.can_restore_note() {
             return Some(t!("the last edit").into());
         }
         if self.history.undoes_edit() {
@@ -303,7 +303,7 @@ impl Session {
             .world()
             .active_nodes()
             .any(|node| self.world().can_commit(node.id()) && !node.has_committed_in_term());
-        if next.is_none() && stop == Stop::NamedStep && awaits_commit {
+        if next.is_none() && stop == Stop::NamedStep && self.has_pins() && awaits_commit {
             next = self.history.next(Stop::At(Kinds::COMMITS));
         }
         match next {

@@ -53,7 +53,7 @@ fn one_click_divides_a_slow_write_into_waits_that_add_up() {
     assert_eq!(lab.text("why-question"), "Why does the write take 1094 ms?");
     let waits = [
         "400 ms k1 waits for n1, which is down.",
-        "176 ms n2 and n4 know no leader.",
+        "176 ms n2 and n4 reply that they know no leader.",
         "400 ms k1 waits for n5, which is down.",
         "118 ms k1 finds n2, which carries out the request.",
     ];
@@ -117,7 +117,7 @@ fn a_stuck_step_names_the_missing_quorum_and_a_tried_repair() {
             && answer.contains("Restart n1. This has worked in a replay."),
         "{answer}"
     );
-    assert!(lab.text("without-3").ends_with("not stuck"));
+    assert!(lab.text("without-2").contains("no working leader for"), "{}", lab.text("without-2"));
     lab.run("#why-repair");
     assert!(
         lab.session().world().server(NodeId(1)).unwrap().is_up() && lab.session().world().now_us() >= 800_000
@@ -183,6 +183,7 @@ fn a_held_crash_has_a_map_and_a_changed_run_never_shows_the_old_one() {
     assert!(!lab.has_regions() && lab.text("map-legend").is_empty());
     lab.wait();
     assert!(lab.text("map-legend").contains("no key can be written"));
+    assert!(lab.text("map-question").contains("is down. What becomes of the split if another node crashes?"));
     lab.run("#map-down #map-cut");
     assert!(lab.text("map-legend").contains("dropped"));
 }
@@ -196,7 +197,7 @@ fn notes_outlast_a_reload_and_become_the_captions_of_a_figure() {
     lab.write_note(900_000, " ");
     lab.run("Escape #note-1 #note-remove");
     assert_eq!(lab.session().notes().len(), 1);
-    lab.run("#restore-note reload");
+    lab.run("b Undo reload");
     let notes = lab.session().notes().to_vec();
     assert_eq!(notes.iter().map(|note| &*note.text).collect::<Vec<_>>(), texts);
     lab.send(Msg::Open(Some(Dialog::Share)));
@@ -268,13 +269,13 @@ fn the_card_of_a_client_follows_its_latest_request_and_names_a_missing_quorum() 
     lab.run("#offer-write");
     lab.play_for_ms(500);
     lab.send(Msg::Act(Action::Select(Some(Selection::Client(ClientId(1))))));
-    assert_eq!(lab.answer().len(), 1);
+    assert!(lab.answer().pop().unwrap().ends_with("The response travels to k1."));
     let leader = lab.leader();
     lab.run("#offer-cut #offer-write");
     lab.play_for_ms(60);
     lab.command(Command::Heal);
     let answer = lab.answer();
-    assert_eq!(answer[0], format!("60 ms {leader} appends the request, but has no quorum."));
+    assert_eq!(answer[0], format!("60 ms {leader} has the request, but no quorum."));
     assert!(answer[1].ends_with("carries out the request, and responds."), "{answer:?}");
 }
 
@@ -285,6 +286,7 @@ fn a_click_on_the_map_moves_the_selected_fault_and_its_card_says_when_it_is_betw
     lab.run("#offer-split");
     lab.click_on(Lane::Node(leader), lab.start_of("End (N)"));
     lab.run("#crash #pin-1");
+    assert!(lab.text("lanes-note").contains("instead of"), "a fault in the pale future is compared, too");
     assert!(lab.text("between-steps").contains("no gap"));
     lab.click_on(Lane::Node(NodeId(5)), 1_200_000);
     assert_eq!(lab.session().run().commands[1].command, Command::Crash { node: NodeId(5) });

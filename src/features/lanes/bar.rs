@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use recraft_history::Branch;
 use recraft_scene::lanes::{Lane, PinKey};
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
@@ -13,7 +12,7 @@ use super::pointer::toggle_before;
 use crate::features::timeline::branches::{self, Branches};
 use crate::features::timeline::model::Timeline;
 use crate::features::timeline::travel::undoing;
-use crate::msg::{LanesMsg, Msg, WhatIfMsg};
+use crate::msg::{Dialog, LanesMsg, Msg, WhatIfMsg};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::session::aids::MapChoice;
@@ -41,7 +40,7 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
     if has_before {
         sentence = sentence.on_click(act(on, toggle_before(page)));
     }
-    // After a move of the selected fault, the user wants to read what it has changed.
+    // A selected fault is there to be moved, so what an edit has changed comes first. Its card explains the map.
     let explains_map = session.fault_map().is_some()
         && (!has_before || matches!(session.map_choice(), Some(MapChoice::Request(..))));
     let text = match landing {
@@ -63,7 +62,8 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
     let branches = || {
         component::<Branches>(branches::Props {
             timeline: timeline.clone(),
-            before: session.before_branch().map(Branch::id),
+            // The name of a branch is about an older edit. Beside the sentence about the latest one, it would mislead.
+            before: session.compared_branch(),
             on: on.clone(),
         })
     };
@@ -113,7 +113,10 @@ fn aids(page: &Page) -> Element {
             Msg::Lanes(LanesMsg::RandomFaults),
         )
     };
-    fragment().child(note).child(faults.once())
+    let share = || {
+        aid("share-notes", Icon::Share, t!("Share"), t!("Share with notes…"), Msg::Open(Some(Dialog::Share)))
+    };
+    fragment().child(note).child((!session.notes().is_empty()).then(share)).child(faults.once())
 }
 
 fn landing(lanes: &Lanes, page: &Page) -> Option<String> {

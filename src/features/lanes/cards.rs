@@ -4,7 +4,7 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_history::edit::{Edit, EditError, Pin};
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Lane, NamedPin};
-use recraft_sim::command::Command;
+use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_telling::words::lists::{duration, sentence};
 use recraft_words::t;
@@ -16,7 +16,7 @@ use crate::features::other_settings::{Alternative, other_settings};
 use crate::features::why::{crown_button, why};
 use crate::msg::{Dialog, LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
-use crate::session::acts::client;
+use crate::session::acts::{Act, client};
 use crate::session::aids::{Subject, has_map};
 use crate::session::pins::words::{edit_error, why_idle};
 use crate::session::{Action, PinAction, Selection, Session};
@@ -136,13 +136,24 @@ fn node_menu(pin: &Pin, own: NodeId, page: &Page) -> Element {
         .child(menu.children(page.session.lanes_now().tracks.nodes().map(option)))
 }
 
+/// The lanes have already shown the run without this command, also in their pale future. As an edit, it is compared with that run.
+fn as_edit(mut act: Act, session: &Session) -> Act {
+    if let Ok(Action::Do(command)) = &act.does
+        && !session.awaits_pins()
+    {
+        let timed = TimedCommand { at_us: session.world().now_us(), command: command.clone() };
+        act.does = Ok(Action::Pin(PinAction::Edit(Edit::Add(timed))));
+    }
+    act
+}
+
 /// What the user can add to a lane at the cursor.
 fn additions(lane: Lane, page: &Page) -> Element {
     let session = &page.session;
     let on = &page.on;
     let faults = |node| {
         let acts = ["crash", "isolate", "pause"].map(|id| session.act_on(Some(Selection::Node(node)), id));
-        div("row").children(acts.iter().flatten().map(|act| act_button(act, on)))
+        div("row").children(acts.into_iter().flatten().map(|act| act_button(&as_edit(act, session), on)))
     };
     let more = |msg| button("button quiet").id("lane-more").on_click(press(on, msg)).child(t!("More"));
     let inspect = |item| more(Msg::Act(Action::Select(Some(item))));

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use recraft_history::edit::Pin;
+use recraft_history::edit::{Edit, Pin};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Fill, Lane, PinKey, Row, Shade, Sign};
@@ -79,7 +79,8 @@ pub(super) fn add_regions<'a>(rows: impl Iterator<Item = &'a mut Row>, session: 
         };
         row.regions = regions.iter().map(bar).filter(|bar| bar.from_us < bar.until_us).collect();
         // The colours of the clusters would look like outcomes.
-        row.bars.retain(|bar| !matches!(bar.fill, Fill::Member | Fill::Leader));
+        row.bars.retain(|bar| bar.fill != Fill::Member);
+        row.bars.iter_mut().for_each(|bar| bar.hue = None);
         row.signs.retain(|(_, sign)| *sign == Sign::Violation);
     }
 }
@@ -124,7 +125,7 @@ fn look(outcome: Outcome) -> Look {
         Outcome::Lost => (Shade::Red, t!("confirmed, and then lost"), t!(in "outcome": "lost")),
         Outcome::Unsafe => (Shade::Red, t!("a safety check fails"), t!(in "outcome": "unsafe")),
         Outcome::Undecided => {
-            (Shade::Blank, t!("undecided: the run does not come to rest"), t!(in "outcome": "undecided"))
+            (Shade::Blank, t!("undecided: the run does not settle"), t!(in "outcome": "undecided"))
         }
     };
     Look { shade, name, short_name }
@@ -158,7 +159,17 @@ pub(super) fn card_part(pin: &Pin, page: &Page) -> Option<Element> {
     };
     let name = request_name(request);
     let at = duration(request.at_us);
+    let down = match session.second_fault(request) {
+        Some((node, Edit::Switch { on: false, .. })) => Some(session.names().of(node)),
+        _ => None,
+    };
     let question = match choice {
+        MapChoice::Request(_, FaultKind::Crash) if let Some(node) = &down => {
+            t!("{node} is down. What becomes of {request} if another node crashes?", node, request = name)
+        }
+        MapChoice::Request(_, FaultKind::CutOff) if let Some(node) = &down => {
+            t!("{node} is down. What becomes of {request} if another node is cut off?", node, request = name)
+        }
         MapChoice::Request(_, FaultKind::Crash) => {
             t!("What becomes of {request} if a node crashes?", request = name)
         }

@@ -7,7 +7,7 @@ use yew::{Callback, InputEvent, KeyboardEvent, SubmitEvent};
 
 use super::cards::frame;
 use crate::browser::value_of;
-use crate::msg::{Dialog, LanesMsg, Msg};
+use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
 use crate::session::notes::NOTE_MAX;
 use crate::ui::element::{Element, button, div, el, p};
@@ -43,12 +43,6 @@ pub(super) fn card(note: &Note, picture: &Picture, page: &Page) -> Element {
                 )
                 .child(sends("pin-later", LanesMsg::MoveNote(id, later_us)).child(t!(in "pin": "Later")))
                 .child(sends("note-remove", LanesMsg::RemoveNote(id)).child(t!("Remove"))),
-        )
-        .child(
-            button("button")
-                .id("share-notes")
-                .on_click(press(on, Msg::Open(Some(Dialog::Share))))
-                .child(t!("Share with notes…")),
         )
         .child(p("dim small").child(t!(
             "Share turns your notes into captions. A note can have {limit} characters.",

@@ -36,14 +36,14 @@ pub struct Aids {
 
 /// Each change of a run starts a branch or adds a command.
 #[derive(Clone, Copy, PartialEq)]
-struct Version {
+pub(super) struct Version {
     branch: BranchId,
     commands: usize,
 }
 
 impl Session {
     /// `None` if the run has no aids.
-    fn version(&self) -> Option<Version> {
+    pub(super) fn version(&self) -> Option<Version> {
         if !self.has_pins() || self.awaits_pins() {
             return None;
         }

@@ -55,8 +55,8 @@ impl Session {
         self.reach(violation_us);
         tn!(
             count,
-            "The same check fails without {count} pin. Undo brings it back.",
-            "The same check fails without {count} pins. Undo brings them back."
+            "{count} pin is removed. The same check still fails.",
+            "{count} pins are removed. The same check still fails."
         )
     }
 }

@@ -59,7 +59,9 @@ impl Session {
             {
                 Some(Subject::Step(cluster, past.map(|pin| pin.at_us).fold(us.min(now_us), u64::max)))
             }
-            (Some(Selection::Cluster(_)), _) => None,
+            (Some(cluster @ Selection::Cluster(_)), _) if self.editor().is_none() => {
+                Subject::of(cluster, self.world())
+            }
             _ => return,
         };
         self.inquire(subject);
@@ -154,7 +156,7 @@ impl KnownRun<'_> {
         let at_us = commands.map(|pin| pin.at_us).fold(step.from_us, u64::max);
         Some(Case {
             own: Start::at(at_us, Question::Stuck { cluster }),
-            other: Start::at(at_us, Question::StuckTime { key: self.key_of(cluster)? }),
+            other: Start::at(at_us, Question::Outage { key: self.key_of(cluster)? }),
             until_us: (step.until_us - 1).min(at_us + STUCK_US_MAX),
         })
     }

@@ -112,7 +112,7 @@ impl Why {
     fn recent_pins(&self, answer: &Answer) -> Vec<Variant> {
         let last_us = match answer.verdict {
             Verdict::Committed { at_us, .. } => at_us,
-            Verdict::StuckFor { .. } | Verdict::StillStuck => self.case.own.at_us,
+            Verdict::OutageOf { .. } | Verdict::OngoingOutage => self.case.own.at_us,
             Verdict::Overwritten { .. } => answer.lines.last().map_or(0, |line| line.at_us),
             _ => answer.end_us,
         };

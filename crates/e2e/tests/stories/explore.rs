@@ -32,7 +32,7 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
         assert!(found.contains("A run in which “No double vote” is violated"), "{found}");
         page.expect_accessible("a run that was found")?;
         page.find("#load-find")?.click()?;
-        page.find(".run-lanes.open .pins button")?;
+        page.find(".run-lanes.open .pins button:first-child")?;
         page.find("#shorten")?;
         page.wait_until("nothing wrong yet", || {
             let verdict = page.find("#verdict")?.text()?;

@@ -4,6 +4,7 @@ use recraft_protocol::log::Payload;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId};
+use recraft_sim::flight::{Endpoint, Fate};
 use recraft_sim::progress::{Pending, Progress};
 use recraft_sim::world::World;
 
@@ -50,7 +51,7 @@ pub(super) struct Watch {
     detour: Option<Outcome>,
     /// Whether a leader has been replaced since the fault.
     has_election: bool,
-    /// For a write: the node whose response the client awaited until its first timeout, and the term of its latest entry.
+    /// For a write: the node that could still get it at the client's first timeout, and the term of its latest entry.
     awaited: Option<NodeId>,
     appended_in: Option<EpochTerm>,
     /// How many violations the checks had found before the request.
@@ -121,7 +122,13 @@ impl Watch {
         let has_timed_out = world.now_us() - request.since_us >= world.environment().patience_us;
         if !has_timed_out && let Some(open) = world.client(*client).and_then(|view| view.outstanding.as_ref())
         {
-            self.awaited = Some(open.node);
+            let is_on_its_way = world.flights().any(|flight| {
+                flight.from == Endpoint::Client(*client)
+                    && flight.fate == Fate::Arrives
+                    && flight.due_us > world.now_us()
+            });
+            let may_be_queued = world.is_paused(open.node) || world.write_ends_us(open.node).is_some();
+            self.awaited = if is_on_its_way || may_be_queued { Some(open.node) } else { None };
         }
         for leader in world.active_nodes().filter(|node| node.is_leader()) {
             let Some(at) = self.term_of_write(leader) else { continue };

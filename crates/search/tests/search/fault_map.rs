@@ -303,3 +303,11 @@ fn a_map_stops_the_load_and_waits_for_long_timeouts_but_decides_nothing_in_a_hel
     assert_eq!(outcomes_after(patient, three_sides), [Unanswered, AllKeysStop]);
     assert_eq!(outcomes_after(Command::Hold, Fault::Crash(NodeId(2))), [Outcome::Undecided]);
 }
+
+#[test]
+fn a_write_whose_request_is_lost_needs_its_retry_even_at_the_same_leader() {
+    let mut run = situation("write", 8, Chance::Keyed);
+    let network = NetworkSetup { loss_ppm: 100_000, ..NetworkSetup::default() };
+    run.commands.insert(1, TimedCommand { at_us: REQUEST_US, command: Command::SetNetwork { network } });
+    assert_eq!(row(&survey(&run, vec![Fault::Crash(NodeId(5))]), 0), [Retried, Completed]);
+}

@@ -11,7 +11,7 @@ use recraft_sim::event::What;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
-use super::{Finding, Line, Observer, Verdict};
+use super::{Finding, Line, Observer, Verdict, lacks_quorum};
 use crate::claims::Claim;
 use crate::node_log::NodeLog;
 
@@ -123,7 +123,7 @@ impl Life {
         }
         if self.leader != Some(leader) {
             self.leader = None;
-        } else if !self.lacks_quorum && !world.changes_commit_quorum() && !world.can_commit(leader) {
+        } else if !self.lacks_quorum && lacks_quorum(node, world) {
             self.lacks_quorum = true;
             self.add(Finding::NoQuorum { leader }, world);
         }

@@ -101,7 +101,7 @@ pub enum Wait {
     Lost,
     /// The node appends the request, but does not commit it.
     Uncommitted,
-    /// The same, and the node has no quorum.
+    /// The node has appended the request, and has no quorum.
     NoQuorum,
     /// No response arrives, and no event says why.
     Silence,
@@ -111,6 +111,10 @@ pub enum Wait {
     Merging,
     /// The last node carries the request out. Those before it have redirected the client.
     Served,
+    /// The three parts of `Served`, for a request that has had no trouble.
+    Arrival,
+    Commit,
+    Response,
 }
 
 /// Why a node starts an election.
@@ -150,10 +154,10 @@ pub enum Verdict {
     Uncommitted {
         entry: Arc<Entry>,
     },
-    StuckFor {
+    OutageOf {
         us: u64,
     },
-    StillStuck,
+    OngoingOutage,
 }
 
 impl Verdict {

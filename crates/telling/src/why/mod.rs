@@ -11,9 +11,11 @@ mod findings;
 mod request;
 mod stuck;
 
+use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_sim::event::What;
 use recraft_sim::progress::Pending;
+use recraft_sim::steps::phase::is_in_later_term;
 use recraft_sim::world::World;
 
 pub use findings::{Finding, Trigger, Verdict, Wait};
@@ -30,8 +32,8 @@ pub enum Question {
     Entry { cluster: ClusterId, id: LogId, may_be_lost: bool },
     /// What does this cluster lack now, and what frees it?
     Stuck { cluster: ClusterId },
-    /// For how long is the cluster with this key stuck?
-    StuckTime { key: String },
+    /// For how long has the cluster with this key no leader with a quorum?
+    Outage { key: String },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,7 +84,7 @@ impl Inquiry {
                 Box::new(entry::Life::new(cluster, id, may_be_lost, world))
             }
             Question::Stuck { cluster } => Box::new(stuck::Outage::explained(cluster, world)?),
-            Question::StuckTime { ref key } => Box::new(stuck::Outage::of_key(key)),
+            Question::Outage { ref key } => Box::new(stuck::Outage::of_key(key)),
         };
         Some(Self { observer, seq: world.last_seq() })
     }
@@ -127,4 +129,12 @@ impl Answer {
         let borders_ms: Vec<u64> = times_us.map(|us| (us - first.at_us) / 1_000).collect();
         borders_ms.windows(2).map(|pair| pair[1] - pair[0]).collect()
     }
+}
+
+/// Whether a leader is paused, or reaches too few nodes that accept its term. A changed rule can have another quorum.
+fn lacks_quorum(leader: &Node, world: &World) -> bool {
+    let followers =
+        world.contacts(leader.id()).filter(|node| !is_in_later_term(node, leader)).map(Node::id).collect();
+    !world.changes_commit_quorum()
+        && (world.is_paused(leader.id()) || !leader.commit_quorum().is_met_by(&followers))
 }

@@ -8,7 +8,7 @@ use recraft_sim::event::What;
 use recraft_sim::flight::{Endpoint, Flight, FlightId, Loss};
 use recraft_sim::world::World;
 
-use super::{Finding, Line, Observer, Verdict, Wait};
+use super::{Finding, Line, Observer, Verdict, Wait, lacks_quorum};
 
 pub(super) struct Attempts {
     client: ClientId,
@@ -22,8 +22,9 @@ struct Attempt {
     node: NodeId,
     /// Older messages belong to an earlier attempt.
     messages_before: FlightId,
-    /// Whether the node has sent a response.
-    has_responded: bool,
+    /// When the node has appended the request, and when it has sent a response.
+    appended_us: Option<u64>,
+    responded_us: Option<u64>,
     wait: Wait,
 }
 
@@ -43,7 +44,7 @@ impl Attempts {
                     attempt.wait = Wait::Lost;
                 }
             }
-            What::Crashed { node } if node == attempt.node && !attempt.has_responded => {
+            What::Crashed { node } if node == attempt.node && attempt.responded_us.is_none() => {
                 if attempt.wait == Wait::NoQuorum {
                     self.divide(at_us, Wait::Crash);
                 } else {
@@ -53,14 +54,15 @@ impl Attempts {
             What::Observed { node, observation: Observation::Proposed { ref entry } }
                 if node == attempt.node
                     && matches!(&entry.payload, Payload::Command(command) if (command.client, command.seq) == (self.client, self.seq))
-                    && !attempt.has_responded =>
+                    && attempt.responded_us.is_none() =>
             {
                 attempt.wait = Wait::Uncommitted;
+                attempt.appended_us.get_or_insert(at_us);
             }
             What::Observed { node, observation: Observation::ClientAnswered(ref reply) }
                 if node == attempt.node && (reply.client, reply.seq) == (self.client, self.seq) =>
             {
-                attempt.has_responded = true;
+                attempt.responded_us.get_or_insert(at_us);
                 attempt.wait = match reply.result {
                     // If the response arrives in time, the attempt ends as served.
                     ClientResult::Applied { .. } => Wait::Silence,
@@ -77,15 +79,19 @@ impl Attempts {
 
     fn look_at_quorum(&mut self, world: &World) {
         let Some(attempt) = self.list.last_mut() else { return };
-        if attempt.has_responded
-            || world.changes_commit_quorum()
-            || !world.active_nodes().any(|node| node.id() == attempt.node && node.is_leader())
-        {
+        let Some(node) = world.active_nodes().find(|node| node.id() == attempt.node) else { return };
+        if attempt.responded_us.is_some() || !node.is_leader() {
             return;
         }
         match attempt.wait {
-            Wait::Uncommitted if !world.can_commit(attempt.node) => attempt.wait = Wait::NoQuorum,
-            Wait::NoQuorum if world.can_commit(attempt.node) => self.divide(world.now_us(), Wait::Silence),
+            Wait::Uncommitted if lacks_quorum(node, world) => {
+                if attempt.appended_us == Some(world.now_us()) {
+                    attempt.wait = Wait::NoQuorum;
+                } else {
+                    self.divide(world.now_us(), Wait::NoQuorum);
+                }
+            }
+            Wait::NoQuorum if !lacks_quorum(node, world) => self.divide(world.now_us(), Wait::Silence),
             _ => {}
         }
     }
@@ -93,6 +99,7 @@ impl Attempts {
     /// From this time on, the latest attempt waits for another reason.
     fn divide(&mut self, at_us: u64, wait: Wait) {
         if let Some(&attempt) = self.list.last() {
+            self.list.pop_if(|last| last.at_us == at_us);
             self.list.push(Attempt { at_us, wait, ..attempt });
         }
     }
@@ -106,7 +113,8 @@ impl Attempts {
             at_us: world.now_us(),
             node,
             messages_before: FlightId(first - 1),
-            has_responded: false,
+            appended_us: None,
+            responded_us: None,
             wait: Wait::Silence,
         });
     }
@@ -115,6 +123,15 @@ impl Attempts {
         let Some(reply) = world.requests().of(self.client).and_then(|request| request.answer.as_ref()) else {
             return;
         };
+        if let Some((last, earlier)) = self.list.split_last_mut()
+            && last.node == reply.from
+            && earlier.iter().all(|attempt| attempt.wait == Wait::Redirected)
+            && let Some((appended_us, responded_us)) = last.appended_us.zip(last.responded_us)
+        {
+            last.wait = Wait::Arrival;
+            self.divide(appended_us, Wait::Commit);
+            return self.divide(responded_us, Wait::Response);
+        }
         // The response to an earlier attempt can overtake the latest one.
         if self.list.last().is_some_and(|last| last.node != reply.from) {
             self.begin(reply.from, world);

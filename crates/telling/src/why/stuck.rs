@@ -1,4 +1,4 @@
-//! Says what a stuck cluster lacks, and measures for how long it stays stuck.
+//! Says what a stuck cluster lacks, and measures for how long it has no working leader.
 
 use recraft_protocol::types::ClusterId;
 use recraft_sim::event::What;
@@ -14,8 +14,8 @@ pub(super) struct Outage {
     key: String,
     /// The number of changes of the world at the last look.
     changes: Option<u64>,
-    stuck_since_us: Option<u64>,
-    /// For how long it was stuck before that.
+    leaderless_since_us: Option<u64>,
+    /// For how long it had no working leader before that.
     earlier_us: u64,
     lines: Vec<Line>,
 }
@@ -37,7 +37,7 @@ impl Outage {
     }
 
     fn total_us(&self, world: &World) -> u64 {
-        self.earlier_us + self.stuck_since_us.map_or(0, |since_us| world.now_us() - since_us)
+        self.earlier_us + self.leaderless_since_us.map_or(0, |since_us| world.now_us() - since_us)
     }
 }
 
@@ -46,17 +46,19 @@ impl Observer for Outage {
         if self.changes.replace(world.changes()) != Some(world.changes()) || !events.is_empty() {
             self.earlier_us = self.total_us(world);
             let mut owners = world.lineage().live().filter(|record| record.ranges.contains(&self.key));
-            let is_stuck = owners.any(|record| Phase::of(world, record.cluster) == Phase::Stuck);
-            self.stuck_since_us = if is_stuck { Some(world.now_us()) } else { None };
+            let is_leaderless = owners.any(|record| {
+                Phase::under_leader(world, record.cluster).and_then(Phase::working_leader).is_none()
+            });
+            self.leaderless_since_us = if is_leaderless { Some(world.now_us()) } else { None };
         }
         None
     }
 
     fn verdict_at_end(&self, world: &World) -> Verdict {
-        if self.stuck_since_us.is_some() {
-            Verdict::StillStuck
+        if self.leaderless_since_us.is_some() {
+            Verdict::OngoingOutage
         } else {
-            Verdict::StuckFor { us: self.total_us(world) }
+            Verdict::OutageOf { us: self.total_us(world) }
         }
     }
 

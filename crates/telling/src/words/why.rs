@@ -103,8 +103,8 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
         }
         (Wait::NoQuorum, _) => tn!(
             count,
-            "{nodes} appends the request, but has no quorum.",
-            "{nodes} append the request, but have no quorum.",
+            "{nodes} has the request, but no quorum.",
+            "{nodes} have the request, but no quorum.",
             nodes
         ),
         (Wait::Lost, _) => t!("A message between {client} and {nodes} is lost.", client, nodes),
@@ -115,10 +115,18 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
             nodes
         ),
         (Wait::Silence, _) => t!("{client} waits for a response from {nodes}.", client, nodes),
-        (Wait::NoLeaderKnown, _) => tn!(count, "{nodes} knows no leader.", "{nodes} know no leader.", nodes),
+        (Wait::NoLeaderKnown, _) => tn!(
+            count,
+            "{nodes} replies that it knows no leader.",
+            "{nodes} reply that they know no leader.",
+            nodes
+        ),
         (Wait::Redirected, _) => {
             tn!(count, "{nodes} redirects {client}.", "{nodes} redirect {client}.", nodes, client)
         }
+        (Wait::Arrival, _) => t!("The request travels to {leader}, which appends it.", leader = nodes),
+        (Wait::Commit, _) => t!("{leader} waits until the entry is committed.", leader = nodes),
+        (Wait::Response, _) => t!("The response travels to {client}.", client),
         (Wait::Merging, _) => t!("{client} must wait for the end of a merge.", client),
         (Wait::Served, [_, .., leader]) => {
             t!("{client} finds {leader}, which carries out the request.", client, leader = names.of(leader))
@@ -132,7 +140,7 @@ fn phase_words(cluster: ClusterId, phase: Phase, need: Option<&Quorum>, names: &
     match (phase, need) {
         (Phase::Reconfiguring { leader, step: Reconfiguration::Promised, .. }, _) => {
             t!(
-                "{cluster} has promised. Its leader {leader} waits for another cluster.",
+                "{cluster} has promised. Its leader {leader} has no decision yet.",
                 cluster,
                 leader = names.of(leader)
             )
@@ -180,9 +188,9 @@ impl Answer {
             Verdict::Committed { at_us, .. } => t!("committed at {at}", at = duration(at_us)),
             Verdict::Overwritten { .. } => t!(in "outcome": "overwritten").into(),
             Verdict::Uncommitted { .. } => t!("not committed by {end}", end),
-            Verdict::StuckFor { us: 0 } => t!(in "outcome": "not stuck").into(),
-            Verdict::StuckFor { us } => t!("stuck for {time}", time = duration(us)),
-            Verdict::StillStuck => t!("still stuck at {end}", end),
+            Verdict::OutageOf { us: 0 } => t!("a leader has a quorum").into(),
+            Verdict::OutageOf { us } => t!("no working leader for {time}", time = duration(us)),
+            Verdict::OngoingOutage => t!("no working leader at {end}", end),
         }
     }
 }

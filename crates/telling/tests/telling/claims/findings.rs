@@ -266,12 +266,12 @@ impl Evidence<'_> {
             Verdict::Unfinished => lines.last().is_some_and(|last| matches!(last.finding, Finding::Phase { cluster, .. } if !self.end.lineage().has_ended(cluster))),
             Verdict::Missing => matches!(self.case.question, Question::Entry { cluster, id, .. } if self.end.checks().entry(cluster, id).is_none()),
             Verdict::Leads { leader } => witness.node(*leader).is_leader(),
-            Verdict::NoLeader | Verdict::StillStuck => witness.leader().is_none_or(|leader| !self.end.can_commit(leader.id())),
+            Verdict::NoLeader | Verdict::OngoingOutage => witness.leader().is_none_or(|leader| !self.end.can_commit(leader.id())),
             Verdict::Committed { entry, .. } => witness.is_committed(entry.id),
             Verdict::Overwritten { entry } => !witness.is_committed(entry.id) && (witness.holders(entry.id).is_empty() || self.end.checks().committed_entry(witness.cluster, entry.id.index).is_some()),
 Verdict::Uncommitted { entry } => !witness.is_committed(entry.id),
-            Verdict::StuckFor { us } => { let key = &start.lineage().get(witness.cluster).unwrap().ranges.ranges()[0].start;
-let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contains(key) && Phase::of(world, it.cluster) == Phase::Stuck);
+            Verdict::OutageOf { us } => { let key = &start.lineage().get(witness.cluster).unwrap().ranges.ranges()[0].start;
+let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contains(key) && Phase::of(world, it.cluster).working_leader().is_none());
 *us == self.time_us(0, *end_us, is_stuck) && !is_stuck(self.end) }
         }
     }
@@ -296,7 +296,7 @@ let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contain
             Finding::Attempts { nodes, wait, .. } => {
                 let until_us = self.answer.lines.get(index + 1).map_or(self.answer.end_us, |next| next.at_us);
                 let responder = self.end.requests().of(CLIENT).unwrap().answer.as_ref().map(|reply| reply.from);
-(*wait != Wait::Served || responder == nodes.last().copied()) && nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
+(!matches!(wait, Wait::Served | Wait::Response) || responder == nodes.last().copied()) && nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
             }
             Finding::Phase { cluster, phase, quorum } => {
                 let is_its_quorum = |leader| quorum.as_ref().is_none_or(|quorum| *quorum == witness.node(leader).commit_quorum());
@@ -326,8 +326,8 @@ let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contain
             Finding::StartsAsLeader { leader } => witness.leads(*leader) && world.statistics().elections == 0,
             Finding::Appends { leader, at } => *at == id.at && reports_now(*leader, &|it| matches!(it, Observation::Proposed { entry } if entry.id == id)),
             Finding::Holders { nodes } => witness.all(nodes, |node| node.log().holds(id)) && witness.holders(id).is_subset(nodes),
-            Finding::NoQuorum { leader } => witness.leads(*leader) && (!witness.has_quorum(*leader) || world.active_nodes().any(|node| node.exchange().is_some() || node.at().epoch > id.at.epoch)),
-            Finding::LeadsWithout { leader, at } => leads_in(*leader, *at) && !witness.node(*leader).log().holds(id),
+            Finding::NoQuorum { leader } => witness.leads(*leader) && !witness.has_quorum(*leader),
+Finding::LeadsWithout { leader, at } => leads_in(*leader, *at) && !witness.node(*leader).log().holds(id),
             Finding::Commits { node } => witness.is_committed(id) && reports_now(*node, &|it| matches!(it, Observation::Committed { index, .. } if *index >= id.index)),
             Finding::Overwritten { nodes, leader } => {
                 witness.all(nodes, |node| !node.log().holds(id) || node.cluster() != Some(witness.cluster)) && leader.is_none_or(|leader| witness.node(leader).at() > id.at)
@@ -349,10 +349,8 @@ let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contain
             let asks = |what: &What| matches!(what, What::ClientAsked { client: CLIENT, node, .. } if *node == asked);
             return self.events(0, until_us).any(asks);
         }
-        if wait == Wait::NoQuorum
-            && self.time_us(from_us, until_us + 1, |world| !world.can_commit(asked)) == 0
-        {
-            return false;
+        if wait == Wait::NoQuorum {
+            return self.time_us(from_us, until_us + 1, |world| !world.can_commit(asked)) > 0;
         }
         let ends = [Endpoint::Client(CLIENT), Endpoint::Node(asked)];
         self.events(from_us, until_us).any(|what| match (wait, what) {
@@ -360,13 +358,13 @@ let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contain
             (Wait::Down, What::MessageLost { from, to, why: Loss::ReceiverDown, .. })
             | (Wait::Lost, What::MessageLost { from, to, .. }) => ends.contains(from) && ends.contains(to),
             (
-                Wait::Uncommitted | Wait::NoQuorum,
+                Wait::Uncommitted | Wait::Arrival,
                 What::Observed { node, observation: Observation::Proposed { entry } },
             ) => {
                 *node == asked
                     && matches!(&entry.payload, Payload::Command(command) if command.client == CLIENT)
             }
-            (Wait::Served, What::ClientAnswered { client: CLIENT, .. }) => true,
+            (Wait::Served | Wait::Response, What::ClientAnswered { client: CLIENT, .. }) => true,
             (_, What::Observed { node, observation: Observation::ClientAnswered(reply) })
                 if *node == asked && reply.client == CLIENT =>
             {
@@ -378,6 +376,7 @@ let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contain
                             ClientResult::NotLeader { leader: Some(_) } | ClientResult::WrongShard { .. }
                         )
                         | (Wait::Merging, ClientResult::Merging)
+                        | (Wait::Commit, ClientResult::Applied { .. })
                 )
             }
             _ => false,
