@@ -26,7 +26,7 @@ use crate::ui::icon::Icon;
 use crate::ui::press::{act, press};
 
 pub const WHY: &str = "why-question";
-/// A longer answer shows half as many lines from its beginning and from its end.
+/// A longer answer keeps its first and last lines, and folds those in between.
 const LINES_MAX: usize = 12;
 /// A pin with a longer title is named by its label.
 const TITLE_COLUMNS_MAX: usize = 28;
@@ -42,16 +42,21 @@ pub fn why(page: &Page) -> Option<Element> {
     let frame = section("why-part").label(t!("Why?")).truth("aria-busy", why.is_busy());
     let heading = el("h3").class("question").id(WHY).attr("tabindex", "-1");
     let Some(answer) = &why.answer else {
+        // With the same number of children as later, the heading stays the same element and keeps the focus.
         return Some(frame.child(heading.child(t!("Replaying the run…"))).child(fragment()));
     };
     let request = why.request().and_then(|id| session.pin(id)).map(|named| &named.pin);
     let has_method = request.is_some_and(|pin| matches!(pin.command, Command::ChangeMembers { .. }))
         && !changes_method_later(session);
+    let ends_epoch = matches!(answer.verdict, Verdict::Took { .. })
+        && request.is_some_and(|pin| matches!(pin.command, Command::Split { .. } | Command::Merge { .. }));
+    let scope = t!("This is the time until N is committed. A new cluster may still need data and a leader.");
     let question = question(why.question(), answer, request, session.names())?;
     Some(
         frame.child(heading.child(question)).child(
             fragment()
                 .child(lines(why.question(), answer, page))
+                .child(ends_epoch.then(|| p("dim small").child(scope)))
                 .child(request.and_then(|request| map_offer(request, page)))
                 .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
                 .child(variants(why, page)),
@@ -59,7 +64,7 @@ pub fn why(page: &Page) -> Option<Element> {
     )
 }
 
-/// A scenario with captions has no aids. Unless a question is open or may be graded, the reader can close the captions and get the answer.
+/// The button that closes the captions of a scenario, so that the card can answer. `None` if a question is open or may be graded.
 fn way_to_sandbox(page: &Page) -> Option<Element> {
     let session = &page.session;
     let has_question = match session.selection()? {

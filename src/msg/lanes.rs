@@ -1,6 +1,7 @@
 //! The messages of the lanes.
 
 use recraft_history::edit::PinId;
+use recraft_protocol::types::NodeId;
 use recraft_scene::hand::{Phase, Pointer};
 use recraft_scene::lanes::{Bar, Detail, Lane, PinKey};
 
@@ -25,6 +26,8 @@ pub enum LanesMsg {
     GoTo(u64),
     /// Open the card of a request with this fault map, or without any.
     Map(PinId, Option<FaultKind>),
+    /// Choose this node and time in the map of a request.
+    Aim(Option<NodeId>, u64),
     /// An edit whose button disappears with it. The keyboard focus must not fall on another button that edits.
     Edit(PinAction),
     RandomFaults,

@@ -100,7 +100,7 @@ fn a_crown_names_its_timer_and_votes_also_while_the_user_follows_its_lines() {
         format!("The leader {old} crashes"),
         "runs out first".into(),
         format!("vote for {new}"),
-        format!("{old} is down"),
+        format!("{old}, which is down"),
     ] {
         assert!(answer.contains(&part), "{part} is not in {answer}");
     }
@@ -300,4 +300,15 @@ fn the_card_of_an_entry_leads_out_of_a_scenario_to_its_answer() {
     lab.send(Msg::Act(Action::Select(Some(Selection::Entry(ClusterId(1), id)))));
     lab.run("#why-in-sandbox");
     assert_eq!(lab.text("why-question"), "Why is entry 2 overwritten?");
+}
+
+#[test]
+fn a_click_on_the_map_of_a_request_offers_that_fault() {
+    let mut lab = Lab::led("five");
+    lab.run("#offer-split #pin-0 #map-show");
+    lab.click_on(Lane::Node(NodeId(5)), 1_100_000);
+    assert!(lab.has_regions() && lab.text("map-place").ends_with("some keys cannot be written."));
+    lab.run("#map-add");
+    assert_eq!(lab.session().run().commands[1].command, Command::Crash { node: NodeId(5) });
+    assert!(!lab.has_regions() && lab.start_of("Stuck") >= 1_100_000);
 }

@@ -29,7 +29,7 @@ pub const CARD: &str = "lane-card";
 
 pub fn card(lanes: &Lanes, page: &Page) -> Option<Element> {
     Some(match lanes.selected.as_ref()? {
-        LaneItem::Pin(id) => of_pin(page.session.pin(*id)?, page),
+        LaneItem::Pin(id) => of_pin(page.session.pin(*id)?, lanes, page),
         LaneItem::Note(id) => notes::card(page.session.note(*id)?, &lanes.picture, page),
         LaneItem::Step(step) => of_step(present_step(lanes, &page.session).unwrap_or(step), page),
         LaneItem::Lane(Lane::Settings) => of_settings(page),
@@ -56,7 +56,7 @@ pub(super) fn frame(title: &str, detail: String, page: &Page) -> Element {
         .child(el("header").child(heading).child(close))
 }
 
-fn of_pin(NamedPin { pin, label, title }: &NamedPin, page: &Page) -> Element {
+fn of_pin(NamedPin { pin, label, title }: &NamedPin, lanes: &Lanes, page: &Page) -> Element {
     let on = &page.on;
     let names = page.session.names();
     let tied = if pin.can_move() { None } else { Some(edit_error(EditError::TiedToMessage)) };
@@ -77,7 +77,7 @@ fn of_pin(NamedPin { pin, label, title }: &NamedPin, page: &Page) -> Element {
     let is_cut = matches!(pin.command, Command::CutLink { .. });
     let has_repair = page.session.lanes_now().pins.iter().any(|other| other.pin.fault() == Some(pin.id));
     // A request begins with its question. A fault begins with its buttons, because its map changes with each press.
-    let map = map::card_part(pin, page);
+    let map = map::card_part(pin, lanes.aimed_at, page);
     let (above, below) = if has_map(pin) { (None, map) } else { (map.or_else(|| why(page)), None) };
     frame(label, t!("at {at} ms", at = milliseconds(pin.at_us)), page)
         .child(above)

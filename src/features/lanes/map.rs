@@ -2,18 +2,19 @@
 
 use std::ops::Range;
 
-use recraft_history::edit::{Edit, Pin};
+use recraft_history::edit::{Edit, Pin, PinId};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
-use recraft_scene::lanes::{Bar, Fill, Lane, PinKey, Row, Shade, Sign};
+use recraft_scene::lanes::{Bar, Detail, Fill, Lane, PinKey, Row, Shade, Sign, Window};
 use recraft_scene::palette::{Ink, rgb};
 use recraft_search::fault_map::{Fault, FaultMap, Outcome, Region};
+use recraft_sim::command::TimedCommand;
 use recraft_telling::words::lists::duration;
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
 
-use super::Lanes;
-use crate::features::why::{request_name, second_fault_button};
+use super::{Lanes, go_to};
+use crate::features::why::{WHY, request_name, second_fault_button};
 use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
 use crate::session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
@@ -24,7 +25,33 @@ use crate::ui::words::milliseconds;
 
 pub(super) const MAP: &str = "map-question";
 
+/// The map of a request begins at this share.
+const MAP_SHARE: f32 = 0.03;
+
 impl Lanes {
+    pub(super) fn show_map(&mut self, request: PinId, kind: Option<FaultKind>, page: &mut Page) {
+        if self.map_kind.is_some() != kind.is_some() {
+            page.places.focus(if kind.is_some() { MAP } else { WHY });
+        }
+        self.show(Detail::Nodes, page);
+        self.select(Some(LaneItem::Pin(request)), page);
+        self.map_kind = kind;
+        self.dropped = None;
+        if let Some(named) = page.session.pin(request) {
+            self.window = Window { at_us: named.pin.at_us, share: MAP_SHARE };
+            self.scrolled_at_us = Some(page.session.world().now_us());
+        }
+    }
+
+    /// Goes to a place in the map of a request. The lanes do not scroll, so the map stays in view.
+    pub(super) fn aim(&mut self, node: Option<NodeId>, us: u64, page: &mut Page) {
+        page.session.pause();
+        go_to(us, page);
+        self.aimed_at = node;
+        self.scrolled_at_us = Some(page.session.world().now_us());
+        page.places.focus(MAP);
+    }
+
     /// A held fault comes first, and then the open card.
     pub(super) fn map_choice(&self, session: &Session) -> Option<MapChoice> {
         let selected = match self.selected {
@@ -143,7 +170,7 @@ pub(super) fn outcome_at(pin: &Pin, session: &Session) -> Option<String> {
 }
 
 /// The part of a pin's card that explains the map. `None` if this pin shows no map.
-pub(super) fn card_part(pin: &Pin, page: &Page) -> Option<Element> {
+pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Option<Element> {
     let session = &page.session;
     let choice = session.map_choice()?;
     let frame = section("why-part")
@@ -201,10 +228,31 @@ pub(super) fn card_part(pin: &Pin, page: &Page) -> Option<Element> {
     Some(
         frame
             .child(question)
+            .child(aimed_at.and_then(|node| offer_at_cursor(node, page)))
             .child(choices(choice, request, pin, page))
             .child(result)
             .child(matches!(choice, MapChoice::Request(..)).then(hide)),
     )
+}
+
+/// Says what the map has for this node at the cursor, and offers to add that fault to the run.
+fn offer_at_cursor(node: NodeId, page: &Page) -> Option<Element> {
+    let session = &page.session;
+    let at_us = session.world().now_us();
+    let (fault, regions) = session.fault_map()?.rows.iter().find(|(fault, _)| fault.node() == Some(node))?;
+    let outcome = look(regions.iter().find(|region| region.time.contains(&at_us))?.outcome).name;
+    let edit = Edit::Add(TimedCommand { at_us, command: fault.commands(session.world())?.pop()? });
+    let add = button("button primary")
+        .id("map-add")
+        .on_click(press(&page.on, Msg::Lanes(LanesMsg::Edit(PinAction::Edit(edit)))))
+        .child(t!("Add this fault"));
+    let sentence = t!(
+        "{node} at {at} ms: {outcome}.",
+        node = session.names().of(node),
+        at = milliseconds(at_us),
+        outcome
+    );
+    Some(div("row").child(span("grow").id("map-place").role("status").child(sentence)).child(add))
 }
 
 fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Element {
@@ -271,7 +319,7 @@ fn list(map: &FaultMap, choice: MapChoice, page: &Page) -> Element {
                 at_us: (at_us + 1).min(region.time.end - 1),
                 node,
             })),
-            MapChoice::Request(..) => Msg::Lanes(LanesMsg::GoTo(at_us)),
+            MapChoice::Request(..) => Msg::Lanes(LanesMsg::Aim(node, at_us)),
         };
         let text = t!(
             "{from} to {until} ms: {outcome}",

@@ -26,7 +26,7 @@ pub mod view;
 pub mod words;
 
 use recraft_history::BranchId;
-use recraft_history::edit::PinId;
+use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::Pointer;
 use recraft_scene::lanes::{self, Detail, Drag, Picture, PinKey, Space, Window};
@@ -34,7 +34,6 @@ use recraft_scene::palette::Theme;
 use yew::NodeRef;
 
 use crate::browser;
-use crate::features::why::WHY;
 use crate::msg::{LaneItem, LanesMsg, Msg};
 use crate::page::Page;
 use crate::page::device::Width;
@@ -47,8 +46,6 @@ use pointer::Press;
 const USUAL_WIDTH: f32 = 1_200.0;
 /// When the cursor leaves the window, it comes back at this share of the width.
 const CURSOR_SHARE: f32 = 0.3;
-/// The map of a request begins at this share.
-const MAP_SHARE: f32 = 0.03;
 
 #[derive(Default)]
 pub struct Lanes {
@@ -64,6 +61,8 @@ pub struct Lanes {
     pub selected: Option<LaneItem>,
     /// The map that the user has opened on the card of a request.
     map_kind: Option<FaultKind>,
+    /// The node that the user has chosen in that map. The card offers its fault at the cursor.
+    aimed_at: Option<NodeId>,
     press: Option<Press>,
     /// The branch and the time at which the mouse has dropped a pin. The axis stays until the mouse leaves, so that the pin stays under it.
     dropped: Option<(BranchId, u64)>,
@@ -128,8 +127,10 @@ impl Lanes {
                     view::SLIDER
                 });
                 page.act(Action::Pin(action));
+                self.map_kind = None;
                 self.unfold(page);
             }
+            LanesMsg::Aim(node, us) => self.aim(node, us, page),
             LanesMsg::Map(request, kind) => self.show_map(request, kind, page),
             LanesMsg::RandomFaults => {
                 page.act(Action::Pin(PinAction::RandomFaults));
@@ -194,22 +195,9 @@ impl Lanes {
         }
     }
 
-    fn show_map(&mut self, request: PinId, kind: Option<FaultKind>, page: &mut Page) {
-        if self.map_kind.is_some() != kind.is_some() {
-            page.places.focus(if kind.is_some() { map::MAP } else { WHY });
-        }
-        self.show(Detail::Nodes, page);
-        self.select(Some(LaneItem::Pin(request)), page);
-        self.map_kind = kind;
-        self.dropped = None;
-        if let Some(named) = page.session.pin(request) {
-            self.window = Window { at_us: named.pin.at_us, share: MAP_SHARE };
-            self.scrolled_at_us = Some(page.session.world().now_us());
-        }
-    }
-
     /// There is only one card, so this clears the selection on the stage.
     fn select(&mut self, item: Option<LaneItem>, page: &mut Page) {
+        self.aimed_at = None;
         self.map_kind = None;
         if let Some(item) = &item {
             page.session.pause();

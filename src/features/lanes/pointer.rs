@@ -5,12 +5,13 @@
 //! | drag a pin | move it in time, or to the lane of another node |
 //! | drag anything else | move through time |
 //! | click a pin, a lane, a step, a request or a crown | open its card |
-//! | click the map of a selected fault | move the fault there |
+//! | click the map | move the selected fault there, or offer to add one |
 //! | click Before | unfold its lanes, or fold them |
 //! | swipe up or down | open, scroll or fold the lanes |
 
 use recraft_history::Branch;
 use recraft_history::edit::PinId;
+use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hand::{Phase, Pointer};
 use recraft_scene::lanes::{Detail, Fill, Lane, NamedPin, PinKey};
@@ -199,17 +200,12 @@ impl Lanes {
         if at.x >= self.picture.plot().start && lane != Some(Lane::Settings) {
             go_to(self.time_of_click(at), page);
         }
-        if let Some(MapChoice::Fault { pin, .. }) = page.session.map_choice()
-            && let Some(region) = self.picture.bar_at(at)
+        if let Some(region) = self.picture.bar_at(at)
             && matches!(region.fill, Fill::Region(_))
         {
-            let has_node = page.session.pin(pin).is_some_and(|named| named.pin.node().is_some());
-            let node = match lane {
-                Some(Lane::Node(node)) if has_node => Some(node),
-                _ => None,
-            };
+            let node = if let Some(Lane::Node(node)) = lane { Some(node) } else { None };
             let at_us = self.time_of_click(at).max(region.from_us + 1).min(region.until_us - 1);
-            return page.act(Action::Pin(PinAction::Adjust { pin, at_us, node }));
+            return self.click_on_map(node, at_us, page);
         }
         if is_editable(page) {
             let item = match (self.picture.bar_at(at), lane) {
@@ -237,6 +233,14 @@ impl Lanes {
                 page.session.inquire(self.picture.bar_at(at).map(|bar| Subject::Crown(node, bar.from_us)));
             }
         }
+    }
+
+    fn click_on_map(&mut self, node: Option<NodeId>, at_us: u64, page: &mut Page) {
+        let Some(MapChoice::Fault { pin, .. }) = page.session.map_choice() else {
+            return self.aim(node, at_us, page);
+        };
+        let has_node = page.session.pin(pin).is_some_and(|named| named.pin.node().is_some());
+        page.act(Action::Pin(PinAction::Adjust { pin, at_us, node: if has_node { node } else { None } }));
     }
 
     pub(super) fn time_of_click(&self, at: Point) -> u64 {

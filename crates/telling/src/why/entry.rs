@@ -149,10 +149,11 @@ impl Life {
     fn note_observation(&mut self, node: NodeId, observation: &Observation, events: &[&What], world: &World) {
         let index = self.id.index;
         match observation {
+            // Another cluster can have an entry with the same index and term.
             Observation::Proposed { entry }
-                if entry.id == self.id && self.entry.is_none()
-                // Another cluster can have an entry with the same index and term.
-                && world.checks().entry(self.cluster, self.id).is_some() =>
+                if entry.id == self.id
+                    && self.entry.is_none()
+                    && world.checks().entry(self.cluster, self.id).is_some() =>
             {
                 self.entry = Some(entry.clone());
                 self.holders.insert(node);

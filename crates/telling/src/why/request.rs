@@ -35,6 +35,10 @@ impl Attempts {
 
     fn note(&mut self, what: &What, at_us: u64) {
         let Some(attempt) = self.list.last_mut() else { return };
+        let is_request = |payload: &Payload| match payload {
+            Payload::Command(command) => command.client == self.client && command.seq == self.seq,
+            _ => false,
+        };
         let request = (Endpoint::Client(self.client), Endpoint::Node(attempt.node));
         match *what {
             What::MessageLost { flight, from, to, why } if flight > attempt.messages_before => {
@@ -52,9 +56,7 @@ impl Attempts {
                 }
             }
             What::Observed { node, observation: Observation::Proposed { ref entry } }
-                if node == attempt.node
-                    && matches!(&entry.payload, Payload::Command(command) if (command.client, command.seq) == (self.client, self.seq))
-                    && attempt.responded_us.is_none() =>
+                if node == attempt.node && attempt.responded_us.is_none() && is_request(&entry.payload) =>
             {
                 attempt.wait = Wait::Uncommitted;
                 attempt.appended_us.get_or_insert(at_us);

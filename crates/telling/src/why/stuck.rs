@@ -45,10 +45,10 @@ impl Observer for Outage {
     fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
         if self.changes.replace(world.changes()) != Some(world.changes()) || !events.is_empty() {
             self.earlier_us = self.total_us(world);
-            let mut owners = world.lineage().live().filter(|record| record.ranges.contains(&self.key));
-            let is_leaderless = owners.any(|record| {
-                Phase::under_leader(world, record.cluster).and_then(Phase::working_leader).is_none()
-            });
+            // In a merge, the old cluster comes first. It serves the key until it ends.
+            let owner = world.lineage().live().find(|record| record.ranges.contains(&self.key))?;
+            let is_leaderless =
+                Phase::under_leader(world, owner.cluster).and_then(Phase::working_leader).is_none();
             self.leaderless_since_us = if is_leaderless { Some(world.now_us()) } else { None };
         }
         None

@@ -8,7 +8,7 @@ use recraft_sim::tracks::StepName;
 use recraft_words::punctuation::{two_sentences, with_colon, with_full_stop};
 use recraft_words::{NodeNames, t, tn};
 
-use super::advice::{down, every_one};
+use super::advice::every_one;
 use super::lists::{duration, quorum, sentence, time};
 use super::refusals::vote_refusal;
 use super::steps::step_name;
@@ -39,7 +39,12 @@ impl Finding {
                 voter = names.of(voter),
                 reason = vote_refusal(reason, *voter, *candidate, names)
             ),
-            Self::Unreached { voters, loss: Loss::ReceiverDown } => down(voters, names),
+            Self::Unreached { voters, loss: Loss::ReceiverDown } => tn!(
+                voters.len(),
+                "The request does not reach {voters}, which is down.",
+                "The request does not reach {voters}, which are down.",
+                voters = list(voters)
+            ),
             Self::Unreached { voters, loss: Loss::Cut } => {
                 t!("A cut stops the request to {voters}.", voters = list(voters))
             }

@@ -104,7 +104,7 @@ pub fn entry_card(card: &EntryCard, props: &super::Props) -> Html {
         let those = card.held.iter().filter(|(_, knows)| committed.is_none_or(|wanted| wanted == *knows));
         links(those.map(|&(node, _)| node).collect())
     };
-    div("card entry")
+    div("card")
         .key("entry")
         .attr("data-entry-card", card.id.to_string())
         .child(heading(

@@ -258,58 +258,114 @@ impl Evidence<'_> {
                 _ => None,
             })
         };
-        lines.is_sorted_by_key(|line| line.at_us) && match verdict {
-            Verdict::Took { us } => start.now_us() + us == *end_us && self.answer.waits_ms().iter().sum::<u64>() == us / 1_000 && self.events(*end_us, *end_us).any(ends_request),
+        if !lines.is_sorted_by_key(|line| line.at_us) {
+            return false;
+        }
+        match verdict {
+            Verdict::Took { us } => {
+                start.now_us() + us == *end_us
+                    && self.answer.waits_ms().iter().sum::<u64>() == us / 1_000
+                    && self.events(*end_us, *end_us).any(ends_request)
+            }
             Verdict::Aborted => self.end.statistics().merges_aborted > start.statistics().merges_aborted,
             Verdict::Dropped => request_is_committed() == Some(false),
             Verdict::Unfinished if is_write => self.end.client(CLIENT).unwrap().answered == 0,
-            Verdict::Unfinished => lines.last().is_some_and(|last| matches!(last.finding, Finding::Phase { cluster, .. } if !self.end.lineage().has_ended(cluster))),
-            Verdict::Missing => matches!(self.case.question, Question::Entry { cluster, id, .. } if self.end.checks().entry(cluster, id).is_none()),
+            Verdict::Unfinished => match lines.last().map(|last| &last.finding) {
+                Some(Finding::Phase { cluster, .. }) => !self.end.lineage().has_ended(*cluster),
+                _ => false,
+            },
+            Verdict::Missing => match self.case.question {
+                Question::Entry { cluster, id, .. } => self.end.checks().entry(cluster, id).is_none(),
+                _ => false,
+            },
             Verdict::Leads { leader } => witness.node(*leader).is_leader(),
-            Verdict::NoLeader | Verdict::OngoingOutage => witness.leader().is_none_or(|leader| !self.end.can_commit(leader.id())),
+            Verdict::NoLeader | Verdict::OngoingOutage => {
+                witness.leader().is_none_or(|leader| !self.end.can_commit(leader.id()))
+            }
             Verdict::Committed { entry, .. } => witness.is_committed(entry.id),
-            Verdict::Overwritten { entry } => !witness.is_committed(entry.id) && (witness.holders(entry.id).is_empty() || self.end.checks().committed_entry(witness.cluster, entry.id.index).is_some()),
-Verdict::Uncommitted { entry } => !witness.is_committed(entry.id),
-            Verdict::OutageOf { us } => { let key = &start.lineage().get(witness.cluster).unwrap().ranges.ranges()[0].start;
-let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contains(key) && Phase::of(world, it.cluster).working_leader().is_none());
-*us == self.time_us(0, *end_us, is_stuck) && !is_stuck(self.end) }
+            Verdict::Overwritten { entry } => {
+                match self.end.checks().committed_entry(witness.cluster, entry.id.index) {
+                    Some(committed) => committed != entry.id,
+                    None => witness.holders(entry.id).is_empty(),
+                }
+            }
+            Verdict::Uncommitted { entry } => !witness.is_committed(entry.id),
+            Verdict::OutageOf { us } => {
+                let key = &start.lineage().get(witness.cluster).unwrap().ranges.ranges()[0].start;
+                let is_leaderless = |world: &World| {
+                    let mut owners = world.lineage().live().filter(|record| record.ranges.contains(key));
+                    owners.all(|record| Phase::of(world, record.cluster).working_leader().is_none())
+                };
+                *us == self.time_us(0, *end_us, is_leaderless) && !is_leaderless(self.end)
+            }
         }
     }
 
+    /// What a node has reported at this time.
+    fn reports(&self, id: NodeId, at_us: u64) -> impl Iterator<Item = &Observation> {
+        self.events(at_us, at_us).filter_map(move |what| match what {
+            What::Observed { node, observation } if *node == id => Some(observation),
+            _ => None,
+        })
+    }
+
     fn confirms(&self, index: usize, world: &World) -> bool {
-        let Line { at_us, ref finding } = self.answer.lines[index];
+        let line = &self.answer.lines[index];
+        let at_us = line.at_us;
         let witness = Witness { world, cluster: self.case.cluster, seed: 0 };
-        let reports_now = |id: NodeId, is_meant: &dyn Fn(&Observation) -> bool| {
-            self.events(at_us, at_us).any(|what| matches!(what, What::Observed { node, observation } if *node == id && is_meant(observation)))
-        };
-        let id = self.answer.verdict.entry().map_or(LogId::NONE, |entry| entry.id);
-        let leads_in =
-            |leader: NodeId, at: EpochTerm| witness.leads(leader) && witness.node(leader).at() == at;
-        let won = || {
-            if let Question::Crown { node, .. } = self.case.question {
-                self.end.server(node).unwrap().node_or_disk().at()
-            } else {
-                id.at
-            }
-        };
-        match finding {
-            Finding::Attempts { nodes, wait, .. } => {
+        match (&line.finding, &self.case.question) {
+            (Finding::Attempts { nodes, wait, .. }, _) => {
                 let until_us = self.answer.lines.get(index + 1).map_or(self.answer.end_us, |next| next.at_us);
-                let responder = self.end.requests().of(CLIENT).unwrap().answer.as_ref().map(|reply| reply.from);
-(!matches!(wait, Wait::Served | Wait::Response) || responder == nodes.last().copied()) && nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
+                let responder =
+                    self.end.requests().of(CLIENT).unwrap().answer.as_ref().map(|reply| reply.from);
+                if matches!(wait, Wait::Served | Wait::Response) && responder != nodes.last().copied() {
+                    return false;
+                }
+                nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
             }
-            Finding::Phase { cluster, phase, quorum } => {
-                let is_its_quorum = |leader| quorum.as_ref().is_none_or(|quorum| *quorum == witness.node(leader).commit_quorum());
-                Phase::of(world, *cluster) == *phase && phase.working_leader().is_none_or(|leader| witness.has_quorum(leader) && is_its_quorum(leader))
+            (Finding::Phase { cluster, phase, quorum }, _) => {
+                let is_its_quorum = |leader| {
+                    quorum.as_ref().is_none_or(|quorum| *quorum == witness.node(leader).commit_quorum())
+                };
+                Phase::of(world, *cluster) == *phase
+                    && phase
+                        .working_leader()
+                        .is_none_or(|leader| witness.has_quorum(leader) && is_its_quorum(leader))
             }
-            Finding::LeaderCrashes { leader } => witness.leads(*leader) && self.events(at_us, at_us).any(|what| *what == What::Crashed { node: *leader }),
+            (Finding::LeaderCrashes { leader }, _) => {
+                witness.leads(*leader)
+                    && self.events(at_us, at_us).any(|what| *what == What::Crashed { node: *leader })
+            }
+            (_, Question::Crown { node, .. }) => self.confirms_election(line, *node, &witness),
+            (_, Question::Entry { id, .. }) => self.confirms_entry(line, *id, &witness),
+            (Finding::Topic(topic), _) => witness.confirms_topic(topic),
+            (Finding::Claim(claim), _) => match &self.answer.lines[0].finding {
+                Finding::Topic(topic) => witness.confirms(claim, topic),
+                _ => false,
+            },
+            _ => false,
+        }
+    }
+
+    fn confirms_election(&self, line: &Line, winner: NodeId, witness: &Witness) -> bool {
+        let at_us = line.at_us;
+        let world = witness.world;
+        let won = self.end.server(winner).unwrap().node_or_disk().at();
+        match &line.finding {
             Finding::FailedTerms { count } => {
                 let last_led = world.steps().tenure(witness.cluster).map_or(0, |tenure| tenure.at.term);
-                (1..(won().term - last_led) as usize).contains(count)
+                (1..(won.term - last_led) as usize).contains(count)
             }
             Finding::Candidate { node, at, trigger } => {
-                let has_timed_out = world.server(*node).unwrap().timer(Timer::Election).is_some_and(|timer| timer.due_us == at_us);
-                reports_now(*node, &|it| matches!(it, Observation::StoodForElection { at: own, .. } if own == at))
+                let has_timed_out = world
+                    .server(*node)
+                    .unwrap()
+                    .timer(Timer::Election)
+                    .is_some_and(|timer| timer.due_us == at_us);
+                let stands = self.reports(*node, at_us).any(|report| {
+                    matches!(report, Observation::StoodForElection { .. }) && report.at() == Some(*at)
+                });
+                stands
                     && match trigger {
                         Trigger::FirstTimer => has_timed_out && witness.nodes().all(|other| other.at() < *at),
                         Trigger::Timer => has_timed_out,
@@ -317,30 +373,61 @@ let is_stuck = |world: &World| world.lineage().live().any(|it| it.ranges.contain
                         Trigger::Other => true,
                     }
             }
-            Finding::Votes { voters, candidate } => witness.all(voters, |voter| witness.has_reported(voter.id(), |it| *it == Observation::VoteGranted { to: *candidate, at: won() })),
-            Finding::Refusal { voter, candidate, reason } => reports_now(*voter, &|it| *it == Observation::VoteRefused { to: *candidate, reason: *reason }),
-            Finding::Unreached { voters, loss } => voters.iter().all(|voter| {
-                self.events(self.answer.lines[0].at_us, at_us).any(|what| matches!(what, What::MessageLost { to, why, .. } if *to == Endpoint::Node(voter) && why == loss))
-            }),
-            Finding::Wins { leader, votes } => reports_now(*leader, &|it| matches!(it, Observation::BecameLeader { how: Leadership::Elected { votes: own }, .. } if own == votes)),
-            Finding::StartsAsLeader { leader } => witness.leads(*leader) && world.statistics().elections == 0,
-            Finding::Appends { leader, at } => *at == id.at && reports_now(*leader, &|it| matches!(it, Observation::Proposed { entry } if entry.id == id)),
-            Finding::Holders { nodes } => witness.all(nodes, |node| node.log().holds(id)) && witness.holders(id).is_subset(nodes),
-            Finding::NoQuorum { leader } => witness.leads(*leader) && !witness.has_quorum(*leader),
-Finding::LeadsWithout { leader, at } => leads_in(*leader, *at) && !witness.node(*leader).log().holds(id),
-            Finding::Commits { node } => witness.is_committed(id) && reports_now(*node, &|it| matches!(it, Observation::Committed { index, .. } if *index >= id.index)),
-            Finding::Overwritten { nodes, leader } => {
-                witness.all(nodes, |node| !node.log().holds(id) || node.cluster() != Some(witness.cluster)) && leader.is_none_or(|leader| witness.node(leader).at() > id.at)
+            Finding::Votes { voters, candidate } => {
+                let vote = Observation::VoteGranted { to: *candidate, at: won };
+                witness.all(voters, |voter| witness.has_reported(voter.id(), |report| *report == vote))
             }
-            Finding::Topic(topic) => witness.confirms_topic(topic),
-            Finding::Claim(claim) => match &self.answer.lines[0].finding {
-                Finding::Topic(topic) => witness.confirms(claim, topic),
-                _ => match claim {
-                    Claim::OldTerm { leader, at, .. } => leads_in(*leader, *at) && *at > id.at && witness.node(*leader).log().holds(id) && !witness.is_committed(id),
-                    Claim::CarriedAcross { leader } => witness.leads(*leader) && witness.node(*leader).at().term == 0,
+            Finding::Refusal { voter, candidate, reason } => {
+                let refusal = Observation::VoteRefused { to: *candidate, reason: *reason };
+                self.reports(*voter, at_us).any(|report| *report == refusal)
+            }
+            Finding::Unreached { voters, loss } => voters.iter().all(|voter| {
+                self.events(self.answer.lines[0].at_us, at_us).any(|what| match what {
+                    What::MessageLost { to, why, .. } => *to == Endpoint::Node(voter) && why == loss,
                     _ => false,
-                },
-            },
+                })
+            }),
+            Finding::Wins { leader, votes } => {
+                let win =
+                    Observation::BecameLeader { at: won, how: Leadership::Elected { votes: votes.clone() } };
+                self.reports(*leader, at_us).any(|report| *report == win)
+            }
+            Finding::StartsAsLeader { leader } => witness.leads(*leader) && world.statistics().elections == 0,
+            Finding::Claim(Claim::CarriedAcross { leader }) => witness.leads(*leader) && won.term == 0,
+            _ => false,
+        }
+    }
+
+    fn confirms_entry(&self, line: &Line, id: LogId, witness: &Witness) -> bool {
+        let leads_in =
+            |leader: NodeId, at: EpochTerm| witness.leads(leader) && witness.node(leader).at() == at;
+        match &line.finding {
+            Finding::Appends { leader, at } => self.reports(*leader, line.at_us).any(|report| match report {
+                Observation::Proposed { entry } => entry.id == id && *at == id.at,
+                _ => false,
+            }),
+            Finding::Holders { nodes } => {
+                witness.all(nodes, |node| node.log().holds(id)) && witness.holders(id).is_subset(nodes)
+            }
+            Finding::NoQuorum { leader } => witness.leads(*leader) && !witness.has_quorum(*leader),
+            Finding::LeadsWithout { leader, at } => {
+                leads_in(*leader, *at) && !witness.node(*leader).log().holds(id)
+            }
+            Finding::Commits { node } => self.reports(*node, line.at_us).any(|report| match report {
+                Observation::Committed { index, .. } => *index >= id.index && witness.is_committed(id),
+                _ => false,
+            }),
+            Finding::Overwritten { nodes, leader } => {
+                witness.all(nodes, |node| !node.log().holds(id) || node.cluster() != Some(witness.cluster))
+                    && leader.is_none_or(|leader| witness.node(leader).at() > id.at)
+            }
+            Finding::Claim(Claim::OldTerm { leader, at, .. }) => {
+                leads_in(*leader, *at)
+                    && *at > id.at
+                    && witness.node(*leader).log().holds(id)
+                    && !witness.is_committed(id)
+            }
+            _ => false,
         }
     }
 
