@@ -233,6 +233,10 @@ fn random_faults_are_one_edit_and_shorten_keeps_the_failure() {
     lab.run("#random-faults");
     let long = lab.session().run();
     lab.run("#shorten");
+    let first = lab.session().lanes_now().pins.iter().find(|named| named.pin.command.disturbs()).unwrap();
+    assert!(
+        lab.picture().time_in_view().contains(&first.pin.at_us) && lab.text("notice").contains(&first.label)
+    );
     assert!(lab.session().lanes_now().pins.len() < long.commands.len());
     assert!(lab.session().world().checks().first_violation().is_some());
     lab.run("Undo");
@@ -311,4 +315,6 @@ fn a_click_on_the_map_of_a_request_offers_that_fault() {
     lab.run("#map-add");
     assert_eq!(lab.session().run().commands[1].command, Command::Crash { node: NodeId(5) });
     assert!(!lab.has_regions() && lab.start_of("Stuck") >= 1_100_000);
+    lab.run("#map-show");
+    assert!(lab.text("map-other").contains("second fault, after “crash n5”"));
 }

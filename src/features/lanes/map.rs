@@ -25,8 +25,8 @@ use crate::ui::words::milliseconds;
 
 pub(super) const MAP: &str = "map-question";
 
-/// The map of a request begins at this share.
-const MAP_SHARE: f32 = 0.03;
+/// A map or a shortened run begins at this share of the width.
+pub(super) const START_SHARE: f32 = 0.03;
 
 impl Lanes {
     pub(super) fn show_map(&mut self, request: PinId, kind: Option<FaultKind>, page: &mut Page) {
@@ -38,7 +38,7 @@ impl Lanes {
         self.map_kind = kind;
         self.dropped = None;
         if let Some(named) = page.session.pin(request) {
-            self.window = Window { at_us: named.pin.at_us, share: MAP_SHARE };
+            self.window = Window { at_us: named.pin.at_us, share: START_SHARE };
             self.scrolled_at_us = Some(page.session.world().now_us());
         }
     }
@@ -212,9 +212,11 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
         Some(map) if map.runs == 0 => {
             p("dim").child(t!("There is no map, because the request or the fault does not work here."))
         }
-        Some(map) => {
-            fragment().child(legend(map, page)).child(limits(map, page)).child(list(map, choice, page))
-        }
+        Some(map) => fragment()
+            .child(other_fault(map, choice, session))
+            .child(legend(map, page))
+            .child(limits(map, page))
+            .child(list(map, choice, page)),
     };
     let question = el("h3").class("question").id(MAP).attr("tabindex", "-1").child(question);
     let hide = || {
@@ -268,6 +270,23 @@ fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Ele
         .child(option("map-crash", FaultKind::Crash).child(t!("Crash")))
         .child(option("map-cut", FaultKind::CutOff).child(t!("Cut off")))
         .child(second_fault_button(request, None, page))
+}
+
+/// Names the first fault of the run that lies within the map. From there on, the map shows the effect of both faults.
+fn other_fault(map: &FaultMap, choice: MapChoice, session: &Session) -> Option<Element> {
+    let MapChoice::Request(..) = choice else { return None };
+    let start_us = session.mapped_request()?.at_us;
+    let end_us =
+        map.rows.iter().filter_map(|(_, regions)| regions.last()).map(|region| region.time.end).max()?;
+    let other = session.lanes_of_run().pins.iter().find(|named| {
+        named.pin.works() && has_map(&named.pin) && (start_us + 1..end_us).contains(&named.pin.at_us)
+    })?;
+    let text = t!(
+        "From {at} on, this is a second fault, after “{command}”.",
+        at = duration(other.pin.at_us),
+        command = other.title
+    );
+    Some(p("small").id("map-other").child(text))
 }
 
 fn legend(map: &FaultMap, page: &Page) -> Element {

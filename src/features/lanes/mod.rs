@@ -188,6 +188,14 @@ impl Lanes {
         }
     }
 
+    /// Shows a shortened run from where it goes wrong, although the cursor is at the failed check.
+    pub fn scroll_to_first_fault(&mut self, page: &Page) {
+        if let Some(first) = page.session.lanes_now().pins.iter().find(|named| named.pin.command.disturbs()) {
+            self.window = Window { at_us: first.pin.at_us, share: map::START_SHARE };
+            self.scrolled_at_us = Some(page.session.world().now_us());
+        }
+    }
+
     fn unfold(&mut self, page: &mut Page) {
         if model::detail(page) == Detail::Steps {
             self.show(Detail::Nodes, page);

@@ -3,6 +3,8 @@
 use recraft_history::edit::{Edit, EditError};
 use recraft_search::explore::shrink::{Shortened, Shortening};
 use recraft_search::explore::{random_faults, seed_of};
+use recraft_telling::words::lists::all_of;
+use recraft_words::punctuation::two_sentences;
 use recraft_words::{t, tn};
 
 use crate::session::Session;
@@ -53,10 +55,16 @@ impl Session {
             return edit_error(error);
         }
         self.reach(violation_us);
-        tn!(
+        self.refresh_overview();
+        let needed = self.lanes_of_run().pins.iter().map(|named| &named.label);
+        let removal = tn!(
             count,
             "{count} pin is removed. The same check still fails.",
             "{count} pins are removed. The same check still fails."
-        )
+        );
+        if needed.len() == 0 {
+            return removal;
+        }
+        two_sentences(removal, t!("What remains: {pins}.", pins = all_of(needed)))
     }
 }
