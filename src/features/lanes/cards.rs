@@ -187,9 +187,13 @@ fn of_settings(page: &Page) -> Element {
         .id("lane-more")
         .on_click(press(&page.on, Msg::Open(Some(Dialog::Protocol))))
         .child(t!("Change any setting from the cursor on…"));
+    let mistakes = button("button quiet")
+        .id("lane-mistakes")
+        .on_click(press(&page.on, Msg::Open(Some(Dialog::Mistakes))))
+        .child(t!("Break a rule…"));
     frame(t!(in "lane": "Settings"), String::new(), page)
         .child(other_settings(&Alternative::ALL, page))
-        .child(div("row").child(others))
+        .child(div("row").child(others).child(mistakes))
 }
 
 /// The step that the open card explains. After an edit, this is no longer the one that was clicked.
