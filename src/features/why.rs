@@ -142,7 +142,6 @@ pub fn explain_crown(node: NodeId, page: &mut Page) {
     page.places.focus(WHY);
 }
 
-/// For example, "the split".
 pub fn request_name(request: &Pin) -> &'static str {
     match &request.command {
         Command::Split { .. } => t!("the split"),

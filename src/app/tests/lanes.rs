@@ -106,7 +106,8 @@ fn a_drag_is_shown_at_once_and_becomes_one_edit_that_survives_a_reload() {
     let at_us = target.expect("the run without the crash commits J").at_us;
     let near = lab.on_lane(NodeId(3), at_us).plus(pt(4.0, 0.0));
     lab.point(Phase::Move, near);
-    assert!(lab.text("lanes-note").contains("when J is committed: crash n3."), "{}", lab.text("lanes-note"));
+    let outcome = "For the split, with this seed and no later commands: some keys cannot be written.";
+    assert_eq!(lab.text("lanes-note"), format!("At 522.5 ms, when J is committed: crash n3. {outcome}"));
     assert_eq!((lab.session().run(), &lab.picture().axis), (original.clone(), &axis));
     let shown = (lab.session().shown_world().state_hash(), lab.text("now-what"));
 

@@ -46,7 +46,7 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
     let text = match landing {
         Some(landing) => landing,
         None if explains_map => {
-            t!("The outcome if the fault happens there, for this seed, if nobody repairs.").into()
+            t!("The outcome if the fault happens there, for this seed, without repairs.").into()
         }
         None if has_before => session.differences().first().cloned().unwrap_or_default(),
         None if session.awaits_pins() => {

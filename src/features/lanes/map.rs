@@ -301,7 +301,7 @@ fn legend(map: &FaultMap, page: &Page) -> Element {
 
 fn limits(map: &FaultMap, page: &Page) -> Element {
     let mut sentences = vec![
-        t!("This holds for this seed, if nobody repairs. Commands after the fault are left out.").to_owned(),
+        t!("This holds for this seed, without repairs. Commands after the fault are left out.").to_owned(),
     ];
     if map.has_old_violation {
         sentences.push(

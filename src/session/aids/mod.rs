@@ -1,7 +1,7 @@
 //! The aids that try other runs: Why?, the fault map, random faults and Shorten. Only a run with pins has them.
 //!
-//! Each one works in small pieces between the frames, so the page never waits for it. All results belong to one version of the
-//! run, and disappear with its next change.
+//! Their replays run in small pieces between the frames. Random faults and the diagnosis of a stuck cluster run at once, with a limit
+//! on their work. All results belong to one version of the run, and disappear with its next change.
 
 mod map;
 mod storm;
@@ -73,7 +73,10 @@ impl Session {
         self.drop_outdated_aids();
         self.follow_selected_item();
         let aids = &self.record.aids;
-        let (Some(subject), Some(_)) = (aids.subject, aids.version) else { return };
+        if aids.version.is_none() {
+            return;
+        }
+        let Some(subject) = aids.subject else { return };
         // An answer that changed while the run plays could not be read.
         let can_tell_more = !self.playback.is_moving()
             && aids.why.as_ref().is_some_and(|why| why.is_cut_before(self.lanes_of_run().end_us));
@@ -82,7 +85,9 @@ impl Session {
         }
         let mut why = self.why_of(subject);
         if let Some(why) = &mut why {
-            (0..STEPS_AT_ONCE).for_each(|_| why.advance());
+            for _ in 0..STEPS_AT_ONCE {
+                why.advance();
+            }
         }
         self.record.aids.why = why;
         self.record.aids.is_asked = true;
@@ -106,8 +111,12 @@ impl Session {
         while self.has_busy_aids() && has_time() {
             for _ in 0..BATCH {
                 let aids = &mut self.record.aids;
-                aids.why.iter_mut().for_each(Why::advance);
-                aids.map.iter_mut().for_each(Mapping::advance);
+                if let Some(why) = &mut aids.why {
+                    why.advance();
+                }
+                if let Some(mapping) = &mut aids.map {
+                    mapping.advance();
+                }
                 if let Some(shortened) = aids.shortening.as_mut().and_then(Shortening::advance) {
                     return Some(self.finish_shortening(shortened));
                 }

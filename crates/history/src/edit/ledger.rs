@@ -15,7 +15,7 @@ pub(super) struct Maker {
     pub index: usize,
 }
 
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub(super) struct Ledger {
     clusters: Table<ClusterId, Maker>,
     merges: Table<TxId, PinId>,

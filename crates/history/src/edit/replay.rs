@@ -12,7 +12,6 @@ use super::intent::Intent;
 use super::ledger::Ledger;
 use super::pin::{Made, Misfit, Pin, PinId};
 
-#[derive(Clone)]
 pub(super) struct Replay {
     pub world: World,
     /// The pins up to the present moment of the world.

@@ -7,7 +7,6 @@ use recraft_sim::world::World;
 use super::replay::Replay;
 use super::{Editor, Pin, PinId};
 
-#[derive(Clone)]
 pub struct Rerun {
     replay: Replay,
     /// All pins. Those that are left out are switched off.

@@ -1,7 +1,7 @@
 //! What becomes of one request if a fault happens at any node and at any moment.
 //!
 //! The *baseline* is the run without that fault. At each moment, a copy of it gets the fault as its last command, and plays until
-//! it has an [`Outcome`]. So nobody repairs anything, and the map holds only for this seed.
+//! it has an [`Outcome`]. So the map holds only for this seed, and without repairs.
 //!
 //! The map does not sample. The effect of a crash can change only when its victim handles something. That of a cut can also
 //! change when a message passes the middle of its link. So one copy stands for all moments up to the next such change.

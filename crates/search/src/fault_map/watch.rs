@@ -180,9 +180,8 @@ impl Watch {
 
     /// Whether the write is confirmed, although the leader's log proves that the leader does not have it.
     fn is_lost(&self, world: &World) -> bool {
-        let (Pending::Client(_, request), Some((cluster, committed))) = (&self.pending, self.origin) else {
-            return false;
-        };
+        let Pending::Client(_, request) = &self.pending else { return false };
+        let Some((cluster, committed)) = self.origin else { return false };
         let Some(leader) = writer(world, request.operation.key()) else { return false };
         let has_whole_log = leader.cluster() == Some(cluster) && leader.log().base().index <= committed;
         self.progress == Progress::Finished && has_whole_log && self.term_of_write(leader).is_none()
