@@ -70,20 +70,10 @@ fn programs(now: Settings, on: &Callback<Msg>) -> Html {
 pub fn mistakes(props: &Props) -> Html {
     let now = props.settings;
     let on = &props.on;
-    div("switches")
+    div("switches mistakes")
         .child(p("lead").child(t!(
             "Each switch breaks one rule of the protocol, from this moment of the run on. The safety checks show what goes wrong. You can also search for a run in which it happens."
         )))
-        .child((!now.mistakes.is_empty()).then(|| {
-            div("row")
-                .child(
-                    button("button primary")
-                        .id("find-broken")
-                        .on_click(press(on, Msg::Explorer(ExplorerMsg::Wrong)))
-                        .child(t!("Find a run that goes wrong")),
-                )
-                .child(back_to_plain(on))
-        }))
         .children(Kind::ALL.map(|asked| {
             let all = Mistake::ALL.into_iter().filter(|&mistake| subject(mistake) == asked);
             group(asked, all.map(|mistake| wrong(mistake, now, on)).collect())
@@ -99,7 +89,17 @@ pub fn mistakes(props: &Props) -> Html {
                     .child(el("small").child(rule_question(rule))),
             )
         })))
+        .child((!now.mistakes.is_empty()).then(|| footer(on)))
         .into()
+}
+
+/// It appears with the first mistake. Above the list, it would move the switches under the pointer.
+fn footer(on: &Callback<Msg>) -> Element {
+    let find = button("button primary")
+        .id("find-broken")
+        .on_click(press(on, Msg::Explorer(ExplorerMsg::Wrong)))
+        .child(t!("Find a run that goes wrong"));
+    div("row").child(find).child(back_to_plain(on))
 }
 
 fn back_to_plain(on: &Callback<Msg>) -> Html {
