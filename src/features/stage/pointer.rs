@@ -96,7 +96,14 @@ impl Stage {
             }
             Gesture::Select(target) => match key_at(&self.scene, pointer.at) {
                 Some(key) if page.session.draft().is_none() => self.motion.choose_key(key),
-                _ => select(self.detail_at(pointer.at, target, page).or(target), page),
+                _ => {
+                    let item = self.detail_at(pointer.at, target, page).or(target);
+                    // The card of a link has its own buttons to cut it.
+                    if matches!(item, Some(Target::Link(..))) {
+                        self.hand.cutting = false;
+                    }
+                    select(item, page);
+                }
             },
             Gesture::Border(border, by) => self.move_border(border, by, page),
             Gesture::Merge(one, other) => {
