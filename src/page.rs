@@ -31,7 +31,7 @@ use library::Library;
 use narrator::Narrator;
 use places::Places;
 
-pub use opening::lesson_closed;
+pub use opening::{lesson_closed, run_is_back};
 
 pub struct Page {
     /// The run of the activity on the stage. Only [`Page::open`] and [`Page::go_back`] replace it.

@@ -6,7 +6,7 @@ use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::Opening;
+use crate::activity::{Activity, Opening};
 use crate::keep;
 use crate::msg::{Dialog, Msg, RulesMsg, StageMsg, StartLogsMsg};
 use crate::session::branches::protocol_changes;
@@ -100,8 +100,14 @@ impl App {
         }
         let has_card = self.page.session.has_task() || self.page.session.has_lesson();
         if has_card && !self.is_in_puzzle() {
+            // A scenario that delivers each message by hand would rush through its remaining steps.
+            let stays_paused = matches!(self.page.activity(), Activity::Library(_))
+                && self.page.session.world().is_held()
+                && !self.page.playback().is_playing();
             self.page.take_run_to_sandbox();
-            self.page.let_time_run();
+            if !stays_paused {
+                self.page.let_time_run();
+            }
         } else if self.page.activities.own_run().is_some() {
             self.go_to_own_run();
         } else if self.page.is_first_screen() {

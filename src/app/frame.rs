@@ -93,7 +93,7 @@ impl App {
         let end_ms = browser::now_ms() + AIDS_MS;
         if let Some(result) = self.page.session.work_on_aids(|| browser::now_ms() < end_ms) {
             self.page.complain(result);
-            self.lanes.scroll_to_first_fault(&self.page);
+            self.lanes.scroll_to_first_cause(&self.page);
         }
         true
     }

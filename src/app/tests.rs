@@ -16,6 +16,7 @@ mod outline;
 mod points;
 mod sandbox;
 mod sharing;
+mod step_questions;
 mod tasks;
 mod time_travel;
 mod you;

@@ -1,6 +1,6 @@
 //! The buttons that play the same run with another setting from its beginning.
 
-use recraft_history::edit::Edit;
+use recraft_history::edit::{Edit, PinId};
 use recraft_protocol::settings::{Extensions, MembershipScheme, Settings};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_words::t;
@@ -39,13 +39,28 @@ pub fn other_settings(alternatives: &[Alternative], page: &Page) -> Element {
             }
         };
         let settings = Settings { extensions, ..first };
-        let name = protocol_changes(&first, &settings).pop()?;
-        let edit = Edit::Add(TimedCommand { at_us: 0, command: Command::SetSettings { settings } });
+        let mut name = protocol_changes(&first, &settings).pop()?;
+        let mut edit = Edit::Add(TimedCommand { at_us: 0, command: Command::SetSettings { settings } });
+        if matches!(alternative, Alternative::PreVote | Alternative::CheckQuorum)
+            && let Some(pin) = later_pin(&name, &page.session)
+        {
+            name = protocol_changes(&settings, &first).pop()?;
+            edit = Edit::Switch { pin, on: false };
+        }
         Some(button("button").id(id).on_click(act(&page.on, Action::Pin(PinAction::Edit(edit)))).child(name))
     };
     fragment()
         .child(el("h3").child(t!("Play the same run with")))
         .child(div("row").children(alternatives.iter().filter_map(offer)))
+}
+
+/// A pin after the beginning that makes exactly this change. The other run is then the one without it.
+fn later_pin(change: &str, session: &Session) -> Option<PinId> {
+    let mut later =
+        session.lanes_now().pins.iter().map(|named| &named.pin).filter(|pin| pin.works() && pin.at_us > 0);
+    let pin = later
+        .find(|pin| pin.settings_change().is_some_and(|(old, new)| protocol_changes(old, new) == [change]))?;
+    Some(pin.id)
 }
 
 /// Whether a command after the beginning chooses the method of membership changes. It would override the button.

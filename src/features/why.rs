@@ -7,13 +7,13 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::command::Command;
 use recraft_sim::steps::Phase;
+use recraft_sim::tracks::StepName;
 use recraft_telling::claims::Claim;
 use recraft_telling::diagnosis::Fault;
 use recraft_telling::why::{Answer, Finding, Question, Verdict};
 use recraft_telling::words::lists::duration;
 use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
-use yew::MouseEvent;
 
 use crate::activity::Activity;
 use crate::features::other_settings::{Alternative, changes_method_later, other_settings};
@@ -23,7 +23,7 @@ use crate::session::aids::{FaultKind, Subject, Why, can_be_mapped};
 use crate::session::{Action, LessonStep, PinAction, Selection};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, press};
+use crate::ui::press::{act, press, press_all};
 
 pub const WHY: &str = "why-question";
 /// A longer answer keeps its first and last lines, and folds those in between.
@@ -48,6 +48,7 @@ pub fn why(page: &Page) -> Option<Element> {
     let request = why.request().and_then(|id| session.pin(id)).map(|named| &named.pin);
     let has_method = request.is_some_and(|pin| matches!(pin.command, Command::ChangeMembers { .. }))
         && !changes_method_later(session);
+    let is_pre_vote = matches!(why.question(), Question::Step { step: StepName::RefusedPreVote, .. });
     let ends_epoch = matches!(answer.verdict, Verdict::Took { .. })
         && request.is_some_and(|pin| matches!(pin.command, Command::Split { .. } | Command::Merge { .. }));
     let scope = t!("This is the time until N is committed. A new cluster may still need data and a leader.");
@@ -59,6 +60,7 @@ pub fn why(page: &Page) -> Option<Element> {
                 .child(ends_epoch.then(|| p("dim small").child(scope)))
                 .child(request.and_then(|request| map_offer(request, page)))
                 .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
+                .child(is_pre_vote.then(|| other_settings(&[Alternative::PreVote], page)))
                 .child(variants(why, page)),
         ),
     )
@@ -95,12 +97,18 @@ fn way_to_sandbox(page: &Page) -> Option<Element> {
 }
 
 /// Carries out the advice at the cursor. `None` if the cluster is no longer in the state for which it was tried.
-fn repair_button(faults: &[Fault], cluster: ClusterId, tried_us: u64, page: &Page) -> Option<Element> {
+fn repair_button(
+    faults: &[Fault],
+    cluster: ClusterId,
+    step: StepName,
+    tried_us: u64,
+    page: &Page,
+) -> Option<Element> {
     let session = &page.session;
     let has_changed = session.history().last_command().is_some_and(|last| last.at_us > tried_us);
     if has_changed
         || session.world().now_us() < tried_us
-        || Phase::of(session.world(), cluster) != Phase::Stuck
+        || StepName::Phase(Phase::of(session.world(), cluster)) != step
     {
         return None;
     }
@@ -159,15 +167,20 @@ fn question(
     request: Option<&Pin>,
     names: &NodeNames,
 ) -> Option<String> {
-    if let Question::Stuck { cluster } = question {
-        return Some(t!(
-            "Why is {cluster} stuck at {at}?",
-            cluster,
-            at = duration(answer.lines.first()?.at_us)
-        ));
+    let end = duration(answer.end_us);
+    match *question {
+        Question::Step { cluster, step } => {
+            return Some(step_question(cluster, step, answer.lines.first()?.at_us, names));
+        }
+        Question::CatchUp { node, .. } if answer.verdict == Verdict::CaughtUp => {
+            return Some(t!("How does {node} catch up?", node = names.of(node)));
+        }
+        Question::CatchUp { node, .. } => {
+            return Some(t!("How far does {node} catch up by {end}?", node = names.of(node), end));
+        }
+        _ => {}
     }
     let request = request.map(request_name);
-    let end = duration(answer.end_us);
     Some(match &answer.verdict {
         Verdict::Took { .. } => {
             t!("Why does {request} take {time}?", request = request?, time = answer.verdict_words(names))
@@ -183,10 +196,27 @@ fn question(
         Verdict::Uncommitted { entry } => {
             t!("Why is entry {index} not committed by {end}?", index = entry.id.index, end)
         }
-        Verdict::Missing | Verdict::NoLeader | Verdict::OutageOf { .. } | Verdict::OngoingOutage => {
+        Verdict::Missing
+        | Verdict::Serves { .. }
+        | Verdict::CaughtUp
+        | Verdict::NoLeader
+        | Verdict::OutageOf { .. }
+        | Verdict::OngoingOutage => {
             return None;
         }
     })
+}
+
+fn step_question(cluster: ClusterId, step: StepName, at_us: u64, names: &NodeNames) -> String {
+    let at = duration(at_us);
+    match step {
+        StepName::Phase(Phase::Stuck) => t!("Why is {cluster} stuck at {at}?", cluster, at),
+        StepName::Phase(Phase::Stalled { leader }) => {
+            t!("Why is {leader} unable to commit at {at}?", leader = names.of(leader), at)
+        }
+        StepName::RefusedPreVote => t!("Why is the pre-vote refused?").into(),
+        _ => t!("What happens in {cluster} at {at}?", cluster, at),
+    }
 }
 
 /// The lines of a request say how long they last. The others say when they happen.
@@ -203,18 +233,18 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
             covered = folded.clone();
             text = t!("and {more} more", more = folded.len());
         }
-        if let (Question::Stuck { cluster }, Finding::Claim(Claim::Advice(faults))) =
+        if let (Question::Step { cluster, step }, Finding::Claim(Claim::Advice(faults))) =
             (question, &line.finding)
         {
             return el("li")
                 .child(p("why-line").id(format!("why-line-{index}")).child(text))
-                .child(repair_button(faults, *cluster, line.at_us, page));
+                .child(repair_button(faults, *cluster, *step, line.at_us, page));
         }
         let time = match question {
             Question::Request => {
                 Some(el("strong").child(format!("{} ms", waits_ms[covered].iter().sum::<u64>())))
             }
-            Question::Stuck { .. } => None,
+            Question::Step { .. } => None,
             _ => Some(el("time").child(duration(line.at_us))),
         };
         let go = button("why-line")
@@ -246,13 +276,12 @@ pub fn second_fault_button(request: &Pin, then: Option<Msg>, page: &Page) -> Opt
     let node = page.session.names().of(node);
     let name = if then.is_some() { t!("And with {node} down?", node) } else { t!("With {node} down", node) };
     let messages: Vec<Msg> = [Msg::Act(Action::Pin(PinAction::Edit(edit)))].into_iter().chain(then).collect();
-    let on = page.on.clone();
     Some(
         button("button")
             .id("map-down")
             .title(t!("Adds a crash at the moment of the request. A second fault shows more."))
             .truth("aria-pressed", is_down)
-            .on_click(move |_: MouseEvent| messages.iter().for_each(|msg| on.emit(msg.clone())))
+            .on_click(press_all(&page.on, messages))
             .child(name),
     )
 }
@@ -266,8 +295,15 @@ fn variants(why: &Why, page: &Page) -> Option<Element> {
         let name = if columns(&named.title) <= TITLE_COLUMNS_MAX { &named.title } else { &named.label };
         let verdict = match &variant.answer {
             None => "…".into(),
-            Some(Answer { verdict: Verdict::Leads { leader }, end_us, .. }) if *end_us == crowned_us => {
-                t!("{leader} leads at that time", leader = session.names().of(leader))
+            Some(Answer { verdict: Verdict::Serves { leader, cluster }, end_us, .. })
+                if *end_us == crowned_us =>
+            {
+                t!("{leader} leads {cluster} at that time", leader = session.names().of(leader), cluster)
+            }
+            Some(Answer { verdict: Verdict::Missing, .. })
+                if let Question::Entry { id, .. } = why.question() =>
+            {
+                t!("this entry does not appear at index {index}", index = id.index)
             }
             Some(answer) => answer.verdict_words(session.names()),
         };

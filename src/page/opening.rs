@@ -26,6 +26,11 @@ pub fn lesson_closed() -> &'static str {
     t!("You closed the lesson. Its run stays here. Your own run is kept as you left it.")
 }
 
+/// The notice after a reload. People who open a URL again can expect a new run.
+pub fn run_is_back() -> &'static str {
+    t!("Your own run is back, as you left it. It is paused.")
+}
+
 impl Page {
     /// Opens another activity. If it cannot begin, the page says why.
     pub fn open(&mut self, opening: Opening) {
@@ -160,12 +165,14 @@ impl Page {
         } else if closes_log {
             Some(t!("The log is closed. The run is as you left it."))
         } else {
-            Some(t!("Your own run is back, as you left it. It is paused."))
+            Some(run_is_back())
         };
-        if let Some(text) = says
-            && (!starts || self.activities.has_work(&self.session))
-        {
-            self.narrator = Narrator::saying(self.session.world().last_seq(), text);
+        if let Some(text) = says {
+            if !starts {
+                self.narrator = Narrator::saying(self.session.world().last_seq(), text);
+            } else if self.activities.has_work(&self.session) {
+                self.complain(text);
+            }
         }
         self.places.open(None);
         if !starts || self.session.has_lesson() {

@@ -20,6 +20,12 @@ pub fn press(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {
     Callback::from(move |_| on.emit(msg.clone()))
 }
 
+/// Sends these messages in their order when the button is pressed.
+pub fn press_all(on: &Callback<Msg>, messages: Vec<Msg>) -> Callback<MouseEvent> {
+    let on = on.clone();
+    Callback::from(move |_| messages.iter().for_each(|msg| on.emit(msg.clone())))
+}
+
 /// Sends this action to the session when the button is pressed.
 pub fn act(on: &Callback<Msg>, action: Action) -> Callback<MouseEvent> {
     press(on, Msg::Act(action))

@@ -169,6 +169,11 @@ pub enum Topic {
         from: NodeId,
         left: ClusterId,
     },
+    Notified {
+        node: NodeId,
+        by: NodeId,
+        left: ClusterId,
+    },
     RefusedPreVote {
         candidate: NodeId,
         voters: NodeSet,
@@ -405,6 +410,7 @@ pub enum Note {
     Conflict,
     MissedEntries,
     MissedEpoch,
+    HadBoundary,
     TermsRestart,
     TransferHoldsRequests,
     Held,

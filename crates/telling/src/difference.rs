@@ -56,6 +56,7 @@ fn safety(before: &Tracks, now: &Tracks, end_us: u64) -> Option<(Weight, String)
         (Some(at), None) => {
             t!("Now no safety check has failed by {end}. Before, one failed at {at}.", end, at)
         }
+        (Some(before), Some(at)) if before == at => t!("A safety check fails at {at} in both runs.", at),
         (Some(before), Some(now)) => {
             t!("A safety check fails in both runs: now at {now}, before at {before}.", now, before)
         }

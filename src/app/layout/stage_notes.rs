@@ -5,12 +5,13 @@ use yew::prelude::*;
 
 use crate::app::App;
 use crate::input::Intent;
-use crate::page::lesson_closed;
+use crate::msg::Msg;
+use crate::page::{lesson_closed, run_is_back};
 use crate::session::notes::note_removed;
 use crate::session::{Travel, question_counts};
 use crate::ui::element::button;
 use crate::ui::notice::{notice, way_home};
-use crate::ui::press::intend;
+use crate::ui::press::{intend, press};
 
 impl App {
     pub(super) fn stage_notes(&self) -> Option<Html> {
@@ -22,6 +23,16 @@ impl App {
         let on = &self.page.on;
         if text == lesson_closed() {
             return Some(way_home(on));
+        }
+        if text == run_is_back() {
+            let start = Msg::Start { preset: self.page.session.preset(), seed: None };
+            return Some(
+                button("button")
+                    .id("start-anew")
+                    .on_click(press(on, start))
+                    .child(t!(in "notice": "New run"))
+                    .into(),
+            );
         }
         if text == note_removed() && self.page.session.can_restore_note() {
             return Some(

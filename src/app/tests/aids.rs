@@ -28,7 +28,7 @@ impl Lab {
         self.wait();
     }
 
-    fn answer(&self) -> Vec<String> {
+    pub(super) fn answer(&self) -> Vec<String> {
         let lines =
             (0..).map(|index| self.text(&format!("why-line-{index}"))).take_while(|line| !line.is_empty());
         lines.map(|line| line.trim().to_owned()).collect()
@@ -233,7 +233,8 @@ fn random_faults_are_one_edit_and_shorten_keeps_the_failure() {
     lab.run("#random-faults");
     let long = lab.session().run();
     lab.run("#shorten");
-    let first = lab.session().lanes_now().pins.iter().find(|named| named.pin.command.disturbs()).unwrap();
+    let first =
+        lab.session().lanes_now().pins.iter().find(|named| named.pin.settings_change().is_none()).unwrap();
     assert!(
         lab.picture().time_in_view().contains(&first.pin.at_us) && lab.text("notice").contains(&first.label)
     );
@@ -317,4 +318,16 @@ fn a_click_on_the_map_of_a_request_offers_that_fault() {
     assert!(!lab.has_regions() && lab.start_of("Stuck") >= 1_100_000);
     lab.run("#map-show");
     assert!(lab.text("map-other").contains("second fault, after “crash n5”"));
+    lab.run("#map-alone");
+    assert!(lab.has_regions() && lab.text("map-other").is_empty());
+    assert_eq!(lab.session().run().commands.len(), 1);
+}
+
+#[test]
+fn a_click_on_the_lane_of_the_notes_adds_one_there() {
+    let mut lab = Lab::slow_write();
+    lab.write_note(800_000, "Stuck");
+    lab.click_on(Lane::Notes, 1_500_000);
+    let [_, second] = lab.session().notes() else { panic!("no second note") };
+    assert!(second.at_us > 1_400_000 && lab.app.lanes.selected == Some(LaneItem::Note(second.id)));
 }

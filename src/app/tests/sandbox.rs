@@ -40,3 +40,26 @@ fn a_lecture_does_not_get_the_run_behind_a_lesson_that_is_loading() {
     let [item] = lab.app.lectures.items() else { panic!("the lecture must have one item") };
     assert!(item.address().unwrap().contains("lesson=02-leader-election"));
 }
+
+#[test]
+fn a_reload_says_that_the_run_is_back_and_offers_a_new_one_without_losing_it() {
+    let mut lab = Lab::open("?preset=three");
+    lab.run("reload");
+    assert_eq!(lab.text("notice"), "", "a run without commands needs no notice");
+    lab.play_for_ms(1_000);
+    lab.run("#offer-fault reload");
+    let run = lab.session().run();
+    assert!(lab.text("notice").starts_with("Your own run is back"));
+    lab.run("#start-anew");
+    assert_eq!(lab.session().run().commands, []);
+    assert!(lab.app.page.activities.runs().any(|kept| kept.run.history().run() == run));
+}
+
+#[test]
+fn a_scenario_with_held_messages_stays_at_its_moment_in_the_sandbox() {
+    let mut lab = Lab::open("?scenario=figure-8&step=5");
+    let now_us = lab.session().world().now_us();
+    lab.run("#sandbox-button");
+    assert!(lab.session().has_pins() && !lab.session().playback().is_moving());
+    assert_eq!(lab.session().world().now_us(), now_us);
+}

@@ -159,7 +159,7 @@ fn additions(lane: Lane, page: &Page) -> Element {
     let inspect = |item| more(Msg::Act(Action::Select(Some(item))));
     match lane {
         Lane::Node(node) if session.world().server(node).is_some() => fragment()
-            .child(el("h3").child(t!("Add a fault")))
+            .child(el("h3").child(t!("Add a fault or a repair")))
             .child(faults(node).child(inspect(Selection::Node(node))).child(crown_button(node, page))),
         Lane::Cluster(cluster) if let Some(view) = session.world().cluster(cluster) => {
             let Some(leader) = view.leader else {

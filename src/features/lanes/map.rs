@@ -20,7 +20,7 @@ use crate::page::Page;
 use crate::session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
 use crate::session::{PinAction, Session};
 use crate::ui::element::{Element, SLOT, button, div, el, fragment, p, section, span};
-use crate::ui::press::press;
+use crate::ui::press::{press, press_all};
 use crate::ui::words::milliseconds;
 
 pub(super) const MAP: &str = "map-question";
@@ -213,7 +213,7 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
             p("dim").child(t!("There is no map, because the request or the fault does not work here."))
         }
         Some(map) => fragment()
-            .child(other_fault(map, choice, session))
+            .child(other_fault(map, choice, page))
             .child(legend(map, page))
             .child(limits(map, page))
             .child(list(map, choice, page)),
@@ -273,20 +273,32 @@ fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Ele
 }
 
 /// Names the first fault of the run that lies within the map. From there on, the map shows the effect of both faults.
-fn other_fault(map: &FaultMap, choice: MapChoice, session: &Session) -> Option<Element> {
-    let MapChoice::Request(..) = choice else { return None };
+fn other_fault(map: &FaultMap, choice: MapChoice, page: &Page) -> Option<Element> {
+    let MapChoice::Request(request, kind) = choice else { return None };
+    let session = &page.session;
     let start_us = session.mapped_request()?.at_us;
+    // That crash has its own button, and the question names it.
+    let down = session.second_fault(session.mapped_request()?).map(|(_, edit)| edit);
     let end_us =
         map.rows.iter().filter_map(|(_, regions)| regions.last()).map(|region| region.time.end).max()?;
     let other = session.lanes_of_run().pins.iter().find(|named| {
-        named.pin.works() && has_map(&named.pin) && (start_us + 1..end_us).contains(&named.pin.at_us)
+        named.pin.works()
+            && has_map(&named.pin)
+            && (start_us..end_us).contains(&named.pin.at_us)
+            && down != Some(Edit::Switch { pin: named.pin.id, on: false })
     })?;
     let text = t!(
         "From {at} on, this is a second fault, after “{command}”.",
         at = duration(other.pin.at_us),
         command = other.title
     );
-    Some(p("small").id("map-other").child(text))
+    let switch_off = LanesMsg::Edit(PinAction::Edit(Edit::Switch { pin: other.pin.id, on: false }));
+    let messages = vec![Msg::Lanes(switch_off), Msg::Lanes(LanesMsg::Map(request, Some(kind)))];
+    let alone = button("button")
+        .id("map-alone")
+        .on_click(press_all(&page.on, messages))
+        .child(t!("Switch the first fault off"));
+    Some(div("row").child(p("small").id("map-other").child(text)).child(alone))
 }
 
 fn legend(map: &FaultMap, page: &Page) -> Element {

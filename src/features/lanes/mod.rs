@@ -139,14 +139,7 @@ impl Lanes {
                 page.let_time_run();
                 page.places.focus(view::SLIDER);
             }
-            LanesMsg::AddNote => match page.session.add_note() {
-                Ok(id) => {
-                    self.unfold(page);
-                    self.select(Some(LaneItem::Note(id)), page);
-                    page.places.focus(notes::TEXT);
-                }
-                Err(why_not) => page.complain(why_not),
-            },
+            LanesMsg::AddNote => self.add_note(page),
             LanesMsg::WriteNote(id, text) => page.session.write_note(id, text),
             LanesMsg::MoveNote(id, us) => {
                 page.session.move_note(id, us);
@@ -188,11 +181,24 @@ impl Lanes {
         }
     }
 
-    /// Shows a shortened run from where it goes wrong, although the cursor is at the failed check.
-    pub fn scroll_to_first_fault(&mut self, page: &Page) {
-        if let Some(first) = page.session.lanes_now().pins.iter().find(|named| named.pin.command.disturbs()) {
+    /// Shows a shortened run from its first fault or request, although the cursor is at the failed check.
+    pub fn scroll_to_first_cause(&mut self, page: &Page) {
+        if let Some(first) =
+            page.session.lanes_now().pins.iter().find(|named| named.pin.settings_change().is_none())
+        {
             self.window = Window { at_us: first.pin.at_us, share: map::START_SHARE };
             self.scrolled_at_us = Some(page.session.world().now_us());
+        }
+    }
+
+    fn add_note(&mut self, page: &mut Page) {
+        match page.session.add_note() {
+            Ok(id) => {
+                self.unfold(page);
+                self.select(Some(LaneItem::Note(id)), page);
+                page.places.focus(notes::TEXT);
+            }
+            Err(why_not) => page.complain(why_not),
         }
     }
 

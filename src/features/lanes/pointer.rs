@@ -6,6 +6,7 @@
 //! | drag anything else | move through time |
 //! | click a pin, a lane, a step, a request or a crown | open its card |
 //! | click the map | move the selected fault there, or offer to add one |
+//! | click the lane of the notes | add a note there |
 //! | click Before | unfold its lanes, or fold them |
 //! | swipe up or down | open, scroll or fold the lanes |
 
@@ -207,6 +208,9 @@ impl Lanes {
             let at_us = self.time_of_click(at).max(region.from_us + 1).min(region.until_us - 1);
             return self.click_on_map(node, at_us, page);
         }
+        if lane == Some(Lane::Notes) {
+            return self.add_note(page);
+        }
         if is_editable(page) {
             let item = match (self.picture.bar_at(at), lane) {
                 (Some(bar), _) if bar.fill.is_step() => Some(LaneItem::Step(bar.clone())),
@@ -223,7 +227,7 @@ impl Lanes {
                         .rfind(is_its_pin)
                         .map(|named| LaneItem::Pin(named.pin.id))
                 }
-                (_, None | Some(Lane::Steps | Lane::Notes)) => None,
+                (_, None | Some(Lane::Steps)) => None,
                 (_, Some(lane)) => Some(LaneItem::Lane(lane)),
             };
             self.select(item, page);

@@ -5,7 +5,7 @@ use recraft_protocol::log::Payload;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_sim::event::What;
-use recraft_sim::steps::Phase;
+use recraft_sim::steps::{Phase, Reconfiguration, StepKind};
 use recraft_sim::tracks::{Span, Status, StepName, Tracks};
 use recraft_sim::world::World;
 use recraft_telling::why::Question;
@@ -95,7 +95,7 @@ impl KnownRun<'_> {
             return None;
         }
         let start = Start { question: Question::Request, at_us: pin.at_us, pin: Some(pin.id) };
-        Some(Case { other: start.clone(), own: start, until_us: self.end_us })
+        Some(Case { other: Some(start.clone()), own: start, until_us: self.end_us })
     }
 
     fn crown(&self, node: NodeId, us: u64) -> Option<Case> {
@@ -113,7 +113,7 @@ impl KnownRun<'_> {
         let own = Start::at(led_until_us.min(bid_us).saturating_sub(1), Question::Crown { node, at_us });
         Some(Case {
             own,
-            other: Start::at(at_us, Question::Leader { key: self.key_of(cluster)? }),
+            other: Some(Start::at(at_us, Question::Leader { key: self.key_of(cluster)? })),
             until_us: self.end_us,
         })
     }
@@ -126,39 +126,58 @@ impl KnownRun<'_> {
                 || world.committed_up_to(cluster) >= id.index
         });
         let start = Start::at(before_us, Question::Entry { cluster, id, may_be_lost });
-        Case { other: start.clone(), own: start, until_us: self.end_us }
+        Case { other: Some(start.clone()), own: start, until_us: self.end_us }
     }
 
+    /// Each step has a question. If it leads to nothing that can be followed, the card says what the cluster waits for.
     fn step(&self, cluster: ClusterId, us: u64) -> Option<Case> {
         let steps = self.tracks.steps(cluster, &(0..self.end_us + 1));
         let step = steps.iter().find(|step| (step.from_us..step.until_us).contains(&us))?;
-        match step.value {
-            StepName::Overwrite => Some(self.entry(cluster, self.overwritten(cluster, step.from_us)?)),
-            StepName::Phase(Phase::Stuck) => self.stuck(cluster, step, us),
+        let case = match step.value {
+            StepName::Overwrite => self.overwritten(cluster, step.from_us).map(|id| self.entry(cluster, id)),
+            StepName::CatchUp | StepName::Snapshot | StepName::Pull | StepName::Notice => {
+                self.catch_up(cluster, step.from_us)
+            }
             StepName::Phase(Phase::Leading { leader }) => self.crown(leader, us),
-            StepName::Phase(Phase::Reconfiguring { .. }) => {
+            // A change of the learners is no request, and must not get the answer of an earlier one.
+            StepName::Phase(Phase::Reconfiguring { step, .. }) if step != Reconfiguration::Members => {
                 self.request(|pin| pin.at_us <= us && pin.command.reconfigured_clusters().contains(&cluster))
             }
-            StepName::Phase(
-                Phase::Leaderless | Phase::Stalled { .. } | Phase::PreVote | Phase::Election { .. },
-            )
+            StepName::Phase(Phase::Leaderless | Phase::PreVote | Phase::Election { .. })
             | StepName::SplitVote => {
                 let later = self.tracks.phases(cluster, &(us..self.end_us + 1));
                 later.iter().find_map(|span| self.crown(span.value.working_leader()?, span.from_us))
             }
-            _ => None,
-        }
+            StepName::Phase(_) | StepName::RefusedPreVote => None,
+        };
+        case.or_else(|| self.state(cluster, step, us))
     }
 
-    /// A command within the step can change what the cluster lacks, so the question begins at the latest one.
-    fn stuck(&self, cluster: ClusterId, step: &Span<StepName>, us: u64) -> Option<Case> {
+    fn state(&self, cluster: ClusterId, step: &Span<StepName>, us: u64) -> Option<Case> {
+        let question = Question::Step { cluster, step: step.value };
+        if !matches!(step.value, StepName::Phase(Phase::Stuck | Phase::Stalled { .. })) {
+            return Some(Case { own: Start::at(us, question), other: None, until_us: us });
+        }
+        // A command within an outage can change what the cluster lacks, so the question begins at the latest one.
         let commands = self.editor.pins().iter().filter(|pin| pin.works() && pin.at_us <= us);
         let at_us = commands.map(|pin| pin.at_us).fold(step.from_us, u64::max);
         Some(Case {
-            own: Start::at(at_us, Question::Stuck { cluster }),
-            other: Start::at(at_us, Question::Outage { key: self.key_of(cluster)? }),
+            own: Start::at(at_us, question),
+            other: Some(Start::at(at_us, Question::Outage { key: self.key_of(cluster)? })),
             until_us: (step.until_us - 1).min(at_us + STUCK_US_MAX),
         })
+    }
+
+    fn catch_up(&self, cluster: ClusterId, at_us: u64) -> Option<Case> {
+        let mut rerun = self.editor.rerun(&[], at_us);
+        while rerun.step(at_us).is_some() {}
+        let node = rerun.world().steps().iter().rev().find_map(|step| match &step.kind {
+            StepKind::News(news) if step.cluster == cluster => news.laggard(),
+            _ => None,
+        })?;
+        // Only the replay shows when the lag began.
+        let own = Start::at(0, Question::CatchUp { node, at_us });
+        Some(Case { own, other: None, until_us: self.end_us })
     }
 
     /// The entry that a node deletes at this time. Of several, it is the first one with any content.

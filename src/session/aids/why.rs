@@ -11,8 +11,8 @@ const VARIANTS_MAX: usize = 5;
 
 pub(super) struct Case {
     pub own: Start,
-    /// What the runs without a pin are asked.
-    pub other: Start,
+    /// What the runs without a pin are asked. `None` if they cannot be compared.
+    pub other: Option<Start>,
     pub until_us: u64,
 }
 
@@ -96,20 +96,23 @@ impl Why {
             self.variants = self.recent_pins(&answer);
             self.answer = Some(answer);
         }
-        self.probe = self.variants.iter().find(|variant| variant.answer.is_none()).map(|variant| {
+        self.probe = self.variants.iter().find(|variant| variant.answer.is_none()).and_then(|variant| {
             let without: Vec<PinId> =
                 twin_of(variant.pin, self.editor.pins()).into_iter().chain([variant.pin]).collect();
-            let mut start = self.case.other.clone();
+            let mut start = self.case.other.clone()?;
             // Without the pin, the entry can be appended earlier.
             if matches!(start.question, Question::Entry { .. }) {
                 start.at_us = self.editor.rerun(&without, start.at_us).world().now_us();
             }
-            Probe::new(&self.editor, &without, start)
+            Some(Probe::new(&self.editor, &without, start))
         });
     }
 
     /// The latest pins that can have had an effect. Repairs are left out, and a link that is cut in both directions counts once.
     fn recent_pins(&self, answer: &Answer) -> Vec<Variant> {
+        if self.case.other.is_none() {
+            return Vec::new();
+        }
         let last_us = match answer.verdict {
             Verdict::Committed { at_us, .. } => at_us,
             Verdict::OutageOf { .. } | Verdict::OngoingOutage => self.case.own.at_us,

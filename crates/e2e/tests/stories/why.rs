@@ -221,7 +221,7 @@ fn find_a_membership_change(page: &Page) -> Outcome {
     page.find("#outline[data-playing=false]")?;
     let now = clock(page)?;
     let steps: String = page.script("return document.getElementById('outline-lanes').textContent;")?;
-    assert!(steps.contains("Members"), "{steps}");
+    assert!(steps.contains("Grow"), "{steps}");
     page.find("#go")?.choose("Previous reconfiguration")?;
     wait_for_clock(page, "the membership change", |there| there < now)?;
     page.find("#head").map(drop)

@@ -150,6 +150,8 @@ impl Part<'_> {
 
     fn steps(&self, cluster: ClusterId, level: usize) -> Vec<Bar> {
         let names = self.source.names;
+        // The latest working leader, if it was in the middle of a reconfiguration.
+        let mut reconfigurer = None;
         let bar = |Span { from_us, until_us, value: step }| {
             let fill = match step {
                 StepName::Phase(Phase::Stuck) => Fill::StuckStep,
@@ -158,6 +160,17 @@ impl Part<'_> {
             };
             let mut labels = vec![step_name(step, names)];
             labels.extend(short_step_name(step, names));
+            match step {
+                StepName::Phase(Phase::Reconfiguring { leader, .. }) => {
+                    if reconfigurer.is_some_and(|earlier| earlier != leader) {
+                        let takeover = t!("{leader} takes over", leader = names.of(leader));
+                        labels.splice(0..0, [with_colon(&takeover, &labels[0]), takeover]);
+                    }
+                    reconfigurer = Some(leader);
+                }
+                StepName::Phase(Phase::Leading { .. }) => reconfigurer = None,
+                _ => {}
+            }
             Bar {
                 from_us,
                 until_us,

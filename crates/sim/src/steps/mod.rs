@@ -73,6 +73,12 @@ pub enum News {
         from: NodeId,
         left: ClusterId,
     },
+    /// A node has crossed an epoch boundary late. It had the last entry, and needed only the notice of its commit.
+    Notified {
+        node: NodeId,
+        by: NodeId,
+        left: ClusterId,
+    },
     /// These voters have refused a pre-vote, because a leader was alive.
     RefusedPreVote {
         candidate: NodeId,
@@ -93,6 +99,18 @@ pub enum News {
     Completion {
         step: Reconfiguration,
     },
+}
+
+impl News {
+    /// The node that has caught up with something. Of several, it is the one with the lowest number.
+    #[must_use]
+    pub fn laggard(&self) -> Option<NodeId> {
+        match self {
+            Self::CatchUp { nodes } | Self::Snapshot { nodes } => nodes.first(),
+            Self::Pulled { node, .. } | Self::Notified { node, .. } => Some(*node),
+            _ => None,
+        }
+    }
 }
 
 /// The response of a leader to one of the user's clients.

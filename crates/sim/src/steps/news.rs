@@ -70,14 +70,9 @@ impl Steps {
                 Some(News::Snapshot { nodes: nodes() })
             }
             Observation::TransferGivenUp { to, .. } => Some(News::TransferFailed { leader: node, to: *to }),
-            Observation::PullStarted { .. } => {
-                // Right after the end of an epoch, a notice usually arrives before the answer.
-                let ended_us = world.lineage().get(cluster)?.ended_us?;
-                if world.now_us() - ended_us > world.settings().timing.retry_us {
-                    Some(News::Pull { node })
-                } else {
-                    None
-                }
+            Observation::PullStarted { .. } if is_late(world, cluster) => Some(News::Pull { node }),
+            Observation::EpochEntered { left, how: Crossing::Notified(by), .. } if is_late(world, *left) => {
+                Some(News::Notified { node, by: *by, left: *left })
             }
             Observation::EpochEntered { left, how: Crossing::Pulled(from), .. } => {
                 self.absent.remove(node);
@@ -142,6 +137,12 @@ fn joined(earlier: &News, later: &News) -> Option<News> {
         (News::Pull { .. } | News::Challenge { .. }, _) if earlier == later => Some(later.clone()),
         _ => None,
     }
+}
+
+/// Whether the notices of the end of this cluster should have arrived by now. Before that, a lagging node is no news.
+fn is_late(world: &World, cluster: ClusterId) -> bool {
+    let ended_us = world.lineage().get(cluster).and_then(|record| record.ended_us);
+    ended_us.is_some_and(|us| world.now_us() - us > world.settings().timing.retry_us)
 }
 
 /// The requests of a load are too many to be news.

@@ -1,6 +1,6 @@
 //! The phase of a cluster: what it is doing at present.
 
-use recraft_protocol::config::{ConfigEntry, Stage};
+use recraft_protocol::config::{ConfigEntry, MembershipStep, Stage};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId, NodeSet};
 
@@ -46,7 +46,11 @@ pub enum Phase {
 /// A step of a membership change, a split or a merge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reconfiguration {
-    /// An entry changes the members, the quorum or the learners.
+    /// An entry changes the members or the quorum.
+    Membership(MembershipStep),
+    /// An entry starts joint consensus.
+    Joint,
+    /// An entry changes the learners, or a snapshot has replaced the entry of a membership change.
     Members,
     /// A split's `C_joint`.
     SplitPlan,
@@ -144,11 +148,14 @@ impl Phase {
         let is_committed = index <= world.committed_up_to(cluster);
         let step = match node.configuration().stage {
             Stage::Stable if is_committed => return Some(Self::Leading { leader }),
-            Stage::Stable => match node.log().get(index).and_then(|entry| entry.config()) {
-                Some(ConfigEntry::MergeAbort { .. }) => Reconfiguration::Abort,
-                _ => Reconfiguration::Members,
-            },
-            Stage::Changing { .. } | Stage::Joint { .. } => Reconfiguration::Members,
+            Stage::Stable | Stage::Changing { .. } => {
+                match node.log().get(index).and_then(|entry| entry.config()) {
+                    Some(ConfigEntry::MergeAbort { .. }) => Reconfiguration::Abort,
+                    Some(ConfigEntry::Membership { step, .. }) => Reconfiguration::Membership(*step),
+                    _ => Reconfiguration::Members,
+                }
+            }
+            Stage::Joint { .. } => Reconfiguration::Joint,
             Stage::SplitEntering(_) => Reconfiguration::SplitPlan,
             Stage::SplitLeaving(_) => Reconfiguration::SplitEnd,
             Stage::MergePrepared(_) if is_committed => Reconfiguration::Promised,

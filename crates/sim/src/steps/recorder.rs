@@ -70,7 +70,11 @@ impl Steps {
         self.begin(cluster, StepKind::Phase(phase), world.now_us());
         if let Some(Phase::Reconfiguring {
             leader,
-            step: step @ (Reconfiguration::Members | Reconfiguration::Abort),
+            step:
+                step @ (Reconfiguration::Membership(_)
+                | Reconfiguration::Joint
+                | Reconfiguration::Members
+                | Reconfiguration::Abort),
             ..
         }) = before
             && phase == (Phase::Leading { leader })

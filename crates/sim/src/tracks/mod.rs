@@ -36,6 +36,7 @@ pub enum StepName {
     CatchUp,
     Snapshot,
     Pull,
+    Notice,
     SplitVote,
     RefusedPreVote,
 }
@@ -294,6 +295,7 @@ const fn name_of(news: &News) -> Option<StepName> {
         News::CatchUp { .. } => Some(StepName::CatchUp),
         News::Snapshot { .. } => Some(StepName::Snapshot),
         News::Pulled { .. } => Some(StepName::Pull),
+        News::Notified { .. } => Some(StepName::Notice),
         News::SplitVote => Some(StepName::SplitVote),
         News::RefusedPreVote { .. } => Some(StepName::RefusedPreVote),
         News::Request { .. }

@@ -50,6 +50,9 @@ impl Cluster<'_> {
             News::Pulled { node, from, left } => {
                 with_note(Topic::Pulled { node, from, left }, Note::MissedEpoch)
             }
+            News::Notified { node, by, left } => {
+                with_note(Topic::Notified { node, by, left }, Note::HadBoundary)
+            }
             News::RefusedPreVote { candidate, voters } => {
                 let Role::PreCandidate { votes } = self.node(candidate)?.role() else { return None };
                 if !votes.intersection(&voters).is_empty() {

@@ -231,7 +231,7 @@ pub(super) struct NextLeader(pub(super) String);
 impl Observer for NextLeader {
     fn observe(&mut self, _: &[&What], world: &World) -> Option<Verdict> {
         let cluster = world.lineage().live().find(|record| record.ranges.contains(&self.0))?.cluster;
-        Some(Verdict::Leads { leader: Phase::under_leader(world, cluster)?.working_leader()? })
+        Some(Verdict::Serves { leader: Phase::under_leader(world, cluster)?.working_leader()?, cluster })
     }
 
     fn verdict_at_end(&self, _: &World) -> Verdict {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use recraft_protocol::log::Entry;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::node::Node;
-use recraft_protocol::observation::Observation;
+use recraft_protocol::observation::{CommitEvidence, Observation};
 use recraft_protocol::types::{ClusterId, EpochTerm, LogId, NodeId, NodeSet};
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
@@ -79,7 +79,7 @@ impl Life {
             self.add(Finding::Holders { nodes: self.holders.clone() }, world);
         }
         match committer {
-            Some(node) => self.note_commit(node, world),
+            Some(node) => self.note_commit(Finding::Commits { node }, world),
             // The external manager takes the longest log of a stopped cluster as committed.
             None if world.checks().committed_entry(self.cluster, self.id.index) == Some(self.id) => {
                 self.committed_us = Some(world.now_us());
@@ -89,12 +89,12 @@ impl Life {
         }
     }
 
-    fn note_commit(&mut self, node: NodeId, world: &World) {
+    fn note_commit(&mut self, finding: Finding, world: &World) {
         if self.committed_us.is_none() {
             self.committed_us = Some(world.now_us());
             self.is_overwritten = false;
             self.leader = None;
-            self.add(Finding::Commits { node }, world);
+            self.add(finding, world);
         }
     }
 
@@ -170,12 +170,18 @@ impl Life {
                 self.note_overwrite(node, events, world);
             }
             // The node may compact the entry in the same step, so its log would not show the commit.
-            Observation::Committed { index: commit, .. }
+            Observation::Committed { index: commit, how }
                 if *commit >= index
                     && self.holders.contains(node)
                     && world.checks().committed_entry(self.cluster, index) == Some(self.id) =>
             {
-                self.note_commit(node, world);
+                let finding = match how.clone() {
+                    CommitEvidence::Counted { holders, quorum } if !world.changes_commit_quorum() => {
+                        Finding::Counts { leader: node, holders, quorum }
+                    }
+                    _ => Finding::Commits { node },
+                };
+                self.note_commit(finding, world);
             }
             Observation::BecameLeader { at, .. }
                 if self.committed_us.is_some()

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use recraft_protocol::log::Entry;
 use recraft_protocol::message::VoteRefusal;
+use recraft_protocol::observation::Crossing;
 use recraft_protocol::quorum::Quorum;
-use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId, NodeSet};
+use recraft_protocol::types::{ClientId, ClusterId, Epoch, EpochTerm, Index, NodeId, NodeSet};
 use recraft_sim::flight::Loss;
 use recraft_sim::steps::Phase;
 
@@ -77,6 +78,13 @@ pub enum Finding {
         leader: NodeId,
         at: EpochTerm,
     },
+    /// The leader counts these nodes, and commits the entry.
+    Counts {
+        leader: NodeId,
+        holders: NodeSet,
+        quorum: Quorum,
+    },
+    /// The commit index of a node covers the entry, without such a count.
     Commits {
         node: NodeId,
     },
@@ -84,6 +92,10 @@ pub enum Finding {
     Overwritten {
         nodes: NodeSet,
         leader: Option<NodeId>,
+    },
+    Recovery {
+        node: NodeId,
+        step: Recovery,
     },
     /// What the headline would say at this moment.
     Topic(Topic),
@@ -117,6 +129,61 @@ pub enum Wait {
     Response,
 }
 
+/// A step on the way of a node that lags behind and catches up.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Recovery {
+    Down,
+    Paused,
+    Running,
+    /// Its links to these nodes are cut, in at least one direction.
+    Cut {
+        others: NodeSet,
+    },
+    /// None of its links is cut.
+    Connected,
+    /// It is in no cluster.
+    Spare,
+    MissedEntries {
+        cluster: ClusterId,
+    },
+    /// It is still in a cluster that has ended.
+    MissedEnd {
+        cluster: ClusterId,
+    },
+    /// It asks for votes or pre-votes.
+    Bid {
+        is_pre_vote: bool,
+    },
+    /// It has heard of this epoch, and asks for the end of its own.
+    Pull {
+        from: NodeId,
+        epoch: Epoch,
+    },
+    Entrance {
+        cluster: ClusterId,
+        how: Crossing,
+    },
+    Snapshot {
+        from: NodeId,
+        last: Index,
+    },
+    /// It has the snapshots of all clusters of a merge.
+    MergedData,
+    Deletion {
+        first: Index,
+        last: Index,
+    },
+    Entries {
+        from: NodeId,
+        first: Index,
+        last: Index,
+    },
+    /// It has all committed entries of a cluster that has not ended.
+    UpToDate {
+        cluster: ClusterId,
+    },
+}
+
 /// Why a node starts an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trigger {
@@ -143,7 +210,13 @@ pub enum Verdict {
     Leads {
         leader: NodeId,
     },
+    /// This leader has a quorum, and its cluster has the key in question.
+    Serves {
+        leader: NodeId,
+        cluster: ClusterId,
+    },
     NoLeader,
+    CaughtUp,
     Committed {
         entry: Arc<Entry>,
         at_us: u64,

@@ -1,24 +1,26 @@
-//! Answers "why?" about a request, a crown, an entry or a stuck cluster.
+//! Answers "why?" about a request, a crown, an entry, a lagging node or a step.
 //!
 //! An [`Inquiry`] follows a replay of the run, and notes what it sees as [`Finding`]s. Like all [claims](crate::claims), they
 //! are data, and `tests/telling/claims` checks each kind in random runs. The same inquiry in a run without one command gives
 //! another [`Verdict`], which shows what this command has changed.
 
+mod catch_up;
 mod change;
 mod crown;
 mod entry;
 mod findings;
 mod request;
-mod stuck;
+mod step;
 
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_sim::event::What;
 use recraft_sim::progress::Pending;
 use recraft_sim::steps::phase::is_in_later_term;
+use recraft_sim::tracks::StepName;
 use recraft_sim::world::World;
 
-pub use findings::{Finding, Trigger, Verdict, Wait};
+pub use findings::{Finding, Recovery, Trigger, Verdict, Wait};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Question {
@@ -30,8 +32,10 @@ pub enum Question {
     Leader { key: String },
     /// What becomes of an entry? Ask before it exists. The answer ends with its commit, unless it `may_be_lost`.
     Entry { cluster: ClusterId, id: LogId, may_be_lost: bool },
-    /// What does this cluster lack now, and what frees it?
-    Stuck { cluster: ClusterId },
+    /// How does this node catch up? Ask before it lags. The answer ends when it is up to date, but not before this time.
+    CatchUp { node: NodeId, at_us: u64 },
+    /// What does this cluster lack in its present step? If it is stuck, what frees it?
+    Step { cluster: ClusterId, step: StepName },
     /// For how long has the cluster with this key no leader with a quorum?
     Outage { key: String },
 }
@@ -83,8 +87,9 @@ impl Inquiry {
             Question::Entry { cluster, id, may_be_lost } => {
                 Box::new(entry::Life::new(cluster, id, may_be_lost, world))
             }
-            Question::Stuck { cluster } => Box::new(stuck::Outage::explained(cluster, world)?),
-            Question::Outage { ref key } => Box::new(stuck::Outage::of_key(key)),
+            Question::CatchUp { node, at_us } => Box::new(catch_up::Laggard::new(node, at_us)),
+            Question::Step { cluster, step } => Box::new(step::Outage::explained(cluster, step, world)?),
+            Question::Outage { ref key } => Box::new(step::Outage::of_key(key)),
         };
         Some(Self { observer, seq: world.last_seq() })
     }

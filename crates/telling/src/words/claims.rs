@@ -296,6 +296,7 @@ impl Note {
             Self::MissedEpoch => {
                 t!("A node that hears of a later epoch pulls the entries that ended its own.")
             }
+            Self::HadBoundary => t!("It already had N, so this notice was enough to enter the next epoch."),
             Self::TermsRestart => t!("Terms restart at 0."),
             Self::TransferHoldsRequests => t!("New requests wait until the transfer has ended."),
             Self::Repetition => t!("The request has arrived again, so this is another entry for it."),

@@ -1,5 +1,6 @@
 //! The names of the steps, as a row of steps shows them.
 
+use recraft_protocol::config::MembershipStep;
 use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_sim::tracks::StepName;
 use recraft_words::{NodeNames, t};
@@ -11,6 +12,7 @@ pub fn step_name(step: StepName, names: &NodeNames) -> String {
         StepName::CatchUp => t!(in "step": "Catch-up"),
         StepName::Snapshot => t!(in "step": "Snapshot"),
         StepName::Pull => t!(in "step": "Pull"),
+        StepName::Notice => t!(in "step": "Late notice"),
         StepName::SplitVote => t!(in "step": "Split vote"),
         StepName::RefusedPreVote => t!(in "step": "Pre-vote refused"),
     };
@@ -29,6 +31,11 @@ fn phase_name(phase: Phase, names: &NodeNames) -> String {
         Phase::Transfer { .. } => t!(in "step": "Transfer"),
         Phase::Ended => t!(in "step": "Ended"),
         Phase::Reconfiguring { step, .. } => match step {
+            Reconfiguration::Membership(MembershipStep::AddAndResize) => t!(in "step": "Grow"),
+            Reconfiguration::Membership(MembershipStep::RemoveAndResize) => t!(in "step": "Shrink"),
+            Reconfiguration::Membership(MembershipStep::ResizeQuorum) => t!(in "step": "Resize quorum"),
+            Reconfiguration::Membership(MembershipStep::LeaveJoint) => t!(in "step": "End joint"),
+            Reconfiguration::Joint => t!(in "step": "Joint"),
             Reconfiguration::Members => t!(in "step": "Members"),
             Reconfiguration::SplitPlan => t!(in "step": "Plan (J)"),
             Reconfiguration::SplitEnd => t!(in "step": "End (N)"),
@@ -56,7 +63,10 @@ const fn letter(step: StepName) -> Option<&'static str> {
         Reconfiguration::Promise => Some("P"),
         Reconfiguration::SplitEnd | Reconfiguration::Decision => Some("N"),
         Reconfiguration::Abort => Some("A"),
-        Reconfiguration::Members | Reconfiguration::Promised => None,
+        Reconfiguration::Membership(_)
+        | Reconfiguration::Joint
+        | Reconfiguration::Members
+        | Reconfiguration::Promised => None,
     }
 }
 

@@ -152,6 +152,12 @@ impl Topic {
                     from = names.of(from)
                 )
             }
+            Self::Notified { node, by, left } => t!(
+                "{node} has learned from {other} that {cluster} has ended",
+                node = names.of(node),
+                other = names.of(by),
+                cluster = left
+            ),
             Self::RefusedPreVote { candidate, voters } => tn!(
                 voters.len(),
                 "{nodes} has refused a pre-vote for {node}",
@@ -179,7 +185,8 @@ impl Topic {
             | Self::Split { .. }
             | Self::Merged { .. }
             | Self::Pull { .. }
-            | Self::Pulled { .. } => true,
+            | Self::Pulled { .. }
+            | Self::Notified { .. } => true,
             _ => false,
         }
     }

@@ -1,5 +1,6 @@
 //! The words for the answers to "why?".
 
+use recraft_protocol::observation::Crossing;
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId, NodeSet};
 use recraft_sim::flight::Loss;
@@ -8,12 +9,12 @@ use recraft_sim::tracks::StepName;
 use recraft_words::punctuation::{two_sentences, with_colon, with_full_stop};
 use recraft_words::{NodeNames, t, tn};
 
-use super::advice::every_one;
-use super::lists::{duration, quorum, sentence, time};
+use super::advice::{down, every_one, paused};
+use super::lists::{duration, entries, quorum, sentence, time};
 use super::refusals::vote_refusal;
 use super::steps::step_name;
 use crate::claims::Claim;
-use crate::why::{Answer, Finding, Trigger, Verdict, Wait};
+use crate::why::{Answer, Finding, Recovery, Trigger, Verdict, Wait};
 
 impl Finding {
     #[must_use]
@@ -73,7 +74,13 @@ impl Finding {
                 leader = names.of(leader),
                 term = time(*at)
             ),
-            Self::Commits { node } => t!("{node} commits the entry.", node = names.of(node)),
+            Self::Counts { leader, holders, quorum: need } => t!(
+                "{leader} needs {quorum}. It counts {holders}, and commits the entry.",
+                leader = names.of(leader),
+                quorum = quorum(need, names),
+                holders = list(holders)
+            ),
+            Self::Commits { node } => t!("{node} treats the entry as committed.", node = names.of(node)),
             Self::Overwritten { nodes, leader: Some(leader) } => t!(
                 "{leader} overwrites the entry on {nodes}.",
                 leader = names.of(leader),
@@ -82,6 +89,7 @@ impl Finding {
             Self::Overwritten { nodes, leader: None } => {
                 t!("The entry is overwritten on {nodes}.", nodes = list(nodes))
             }
+            Self::Recovery { node, step } => recovery(*node, step, names),
             Self::Topic(topic) => sentence(&topic.words(names), names),
             Self::Claim(advice @ Claim::Advice(_)) => {
                 two_sentences(advice.words(names), t!("This has worked in a replay."))
@@ -140,6 +148,70 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
     }
 }
 
+fn recovery(id: NodeId, step: &Recovery, names: &NodeNames) -> String {
+    let node = names.of(id);
+    match step {
+        Recovery::Down => down(&NodeSet::from_iter([id]), names),
+        Recovery::Paused => paused(&NodeSet::from_iter([id]), names),
+        Recovery::Cut { others } => t!(
+            "{leader} cannot exchange messages with {nodes}.",
+            leader = node,
+            nodes = every_one(others, names)
+        ),
+        Recovery::Running => t!("{node} runs again.", node),
+        Recovery::Connected => t!("No link of {node} is cut any more.", node),
+        Recovery::Spare => t!("{node} is not in any cluster.", node),
+        Recovery::MissedEntries { cluster } => {
+            t!("{node} lacks a committed entry of {cluster}.", node, cluster)
+        }
+        Recovery::MissedEnd { cluster } => {
+            t!("{cluster} has ended, but {node} is still in it.", cluster, node)
+        }
+        Recovery::Bid { is_pre_vote: false } => t!("{node} asks for votes.", node),
+        Recovery::Bid { is_pre_vote: true } => t!("{node} asks for pre-votes.", node),
+        Recovery::Pull { from, epoch } => t!(
+            "{node} hears of epoch {epoch}. It needs the last entries of its own epoch, and asks {other} first.",
+            node,
+            epoch,
+            other = names.of(from)
+        ),
+        Recovery::Entrance { cluster, how: Crossing::Pulled(from) } => t!(
+            "{node} has pulled everything up to N from {other}, and enters {cluster}.",
+            node,
+            other = names.of(from),
+            cluster
+        ),
+        Recovery::Entrance { cluster, how: Crossing::Notified(by) | Crossing::Told(by) } => t!(
+            "{node} has N, and learns from {other} that it is committed. That is enough to enter {cluster}.",
+            node,
+            other = names.of(by),
+            cluster
+        ),
+        Recovery::Entrance { cluster, how: Crossing::Counted } => {
+            t!("{node} commits N, and enters {cluster}.", node, cluster)
+        }
+        Recovery::Snapshot { from, last } => t!(
+            "{node} gets a snapshot from {other}, with the data up to entry {last}.",
+            node,
+            other = names.of(from),
+            last
+        ),
+        Recovery::MergedData => t!("{node} has collected the data of the old clusters.", node),
+        Recovery::Deletion { first, last } => {
+            t!("{node} deletes {entries} from its log.", node, entries = entries(*first, *last))
+        }
+        Recovery::Entries { from, first, last } => t!(
+            "{node} has received {entries} from {other}.",
+            node,
+            entries = entries(*first, *last),
+            other = names.of(from)
+        ),
+        Recovery::UpToDate { cluster } => {
+            t!("{node} is up to date with everything that {cluster} has committed.", node, cluster)
+        }
+    }
+}
+
 fn phase_words(cluster: ClusterId, phase: Phase, need: Option<&Quorum>, names: &NodeNames) -> String {
     let step = step_name(StepName::Phase(phase), names);
     match (phase, need) {
@@ -189,6 +261,10 @@ impl Answer {
             Verdict::Unfinished => t!("not finished by {end}", end),
             Verdict::Missing => t!(in "outcome": "does not exist").into(),
             Verdict::Leads { leader } => t!("{leader} leads from {end}", leader = names.of(leader), end),
+            Verdict::Serves { leader, cluster } => {
+                t!("{leader} leads {cluster} from {end}", leader = names.of(leader), cluster, end)
+            }
+            Verdict::CaughtUp => t!("up to date at {end}", end),
             Verdict::NoLeader => t!("no leader by {end}", end),
             Verdict::Committed { at_us, .. } => t!("committed at {at}", at = duration(at_us)),
             Verdict::Overwritten { .. } => t!(in "outcome": "overwritten").into(),

@@ -130,7 +130,11 @@ pub fn entry_card(card: &EntryCard, props: &super::Props) -> Html {
                 .child(fact(t!("In the log of"), held(None)))
                 .child(fact(
                     t!("Committed"),
-                    fragment().around(&t!("according to {nodes}", nodes = SLOT), held(Some(true))),
+                    if card.held.iter().any(|(_, knows)| *knows) {
+                        fragment().around(&t!("according to {nodes}", nodes = SLOT), held(Some(true)))
+                    } else {
+                        span("dim").child(t!("not as far as these nodes know"))
+                    },
                 )),
         )
         .child((!card.others.is_empty()).then(|| {

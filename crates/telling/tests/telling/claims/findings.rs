@@ -3,7 +3,7 @@
 use recraft_protocol::io::{ClientResult, Timer};
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Operation;
-use recraft_protocol::node::Role;
+use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::{Leadership, Observation};
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
@@ -12,7 +12,9 @@ use recraft_sim::flight::{Endpoint, Loss};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
-use recraft_sim::steps::Phase;
+use recraft_sim::stage::StagedEntry;
+use recraft_sim::steps::{News, Phase, Step, StepKind};
+use recraft_sim::tracks::StepName;
 use recraft_sim::world::World;
 use recraft_telling::claims::Claim;
 use recraft_telling::why::{Answer, Finding, Inquiry, Line, Question, Trigger, Verdict, Wait};
@@ -25,12 +27,14 @@ const QUESTIONS: usize = 3;
 const FOLLOWED_US: u64 = 1_500_000;
 const CLIENT: ClientId = ClientId(50);
 
-/// What the explorer does not do: a run that starts with a leader.
+/// What the explorer does not do: a run that starts with a leader and a committed entry.
 pub(super) fn staged() -> Vec<Run> {
     let mut run = Run::new(Setup::one_cluster(3, 1));
     for node in [1, 2, 3].map(NodeId) {
         let stage = run.setup.stage.or_default(node);
         stage.term = 1;
+        stage.log = vec![StagedEntry { term: 1, operation: None }];
+        stage.commit = 1;
         stage.vote = Some(NodeId(1));
         stage.leads = node == NodeId(1);
     }
@@ -72,26 +76,26 @@ struct Case<'a> {
 }
 
 /// The possible questions of a run, by their kind.
-fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 6] {
-    let [mut crowns, mut entries, mut doomed, mut changes, mut writes, mut outages] =
-        [const { Vec::new() }; 6];
+fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
+    let [mut crowns, mut entries, mut doomed, mut changes, mut writes, mut outages, mut laggards, mut steps] =
+        [const { Vec::new() }; 8];
     let mut playback = Playback { world: World::new(run.setup.clone()), commands: &run.commands };
     let first = playback.clone();
     let case = |start: &Playback<'a>, cluster, question| Case { start: start.clone(), cluster, question };
     if !run.setup.stage.is_empty() {
         crowns.push(case(&first, ClusterId(1), Question::Crown { node: NodeId(1), at_us: 0 }));
-        entries.push(case(
-            &first,
-            ClusterId(1),
-            Question::Entry {
-                cluster: ClusterId(1),
-                id: LogId { at: EpochTerm::new(0, 7), index: 7 },
-                may_be_lost: false,
-            },
-        ));
+        for (term, index) in [(1, 1), (7, 7)] {
+            let id = LogId { at: EpochTerm::new(0, term), index };
+            entries.push(case(
+                &first,
+                ClusterId(1),
+                Question::Entry { cluster: ClusterId(1), id, may_be_lost: false },
+            ));
+        }
     }
     let mut recent = first.clone();
     let mut seq = 0;
+    let mut step_count = 0;
     while playback.step(run.last_command_us().min(6_000_000)) {
         let world = &playback.world;
         let has_command = world.events_since(seq).any(|event| matches!(event.what, What::Commanded { .. }));
@@ -120,6 +124,16 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 6] {
             }
         }
         seq = world.last_seq();
+        for step in world.steps().iter().rev().take((world.steps().count() - step_count) as usize) {
+            match question_of(step) {
+                Some(question @ Question::CatchUp { .. }) => {
+                    laggards.push(case(&first, step.cluster, question));
+                }
+                Some(question) => steps.push(case(&playback, step.cluster, question)),
+                None => {}
+            }
+        }
+        step_count = world.steps().count();
         if has_command {
             recent = playback.clone();
             let record = world.lineage().live().last().unwrap();
@@ -135,12 +149,30 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 6] {
                 .unwrap();
             writes.push(write);
             if Phase::of(world, record.cluster) == Phase::Stuck {
-                outages.push(case(&playback, record.cluster, Question::Stuck { cluster: record.cluster }));
+                outages.push(case(
+                    &playback,
+                    record.cluster,
+                    Question::Step { cluster: record.cluster, step: StepName::Phase(Phase::Stuck) },
+                ));
                 outages.push(case(&playback, record.cluster, Question::Leader { key: key.into() }));
             }
         }
     }
-    [crowns, entries, doomed, changes, writes, outages]
+    [crowns, entries, doomed, changes, writes, outages, laggards, steps]
+}
+
+fn question_of(step: &Step) -> Option<Question> {
+    let Step { cluster, at_us, .. } = *step;
+    match step.kind {
+        StepKind::Phase(phase @ (Phase::Stalled { .. } | Phase::Transfer { .. })) => {
+            Some(Question::Step { cluster, step: StepName::Phase(phase) })
+        }
+        StepKind::Phase(_) => None,
+        StepKind::News(News::RefusedPreVote { .. }) => {
+            Some(Question::Step { cluster, step: StepName::RefusedPreVote })
+        }
+        StepKind::News(ref news) => Some(Question::CatchUp { node: news.laggard()?, at_us }),
+    }
 }
 
 impl Audit {
@@ -154,10 +186,10 @@ impl Audit {
     fn inquire(&mut self, case: &Case) {
         let mut playback = case.start.clone();
         let Some(mut inquiry) = Inquiry::new(&case.question, &playback.world) else { return };
-        let until_us = if let Question::Crown { at_us, .. } = case.question {
-            at_us
-        } else {
-            playback.world.now_us() + FOLLOWED_US
+        let until_us = match case.question {
+            Question::Crown { at_us, .. } => at_us,
+            Question::CatchUp { at_us, .. } => at_us + FOLLOWED_US,
+            _ => playback.world.now_us() + FOLLOWED_US,
         };
         let answer = loop {
             if let Some(answer) = inquiry.follow(&playback.world) {
@@ -181,6 +213,9 @@ impl Audit {
             self.note_finding(kind("Finding", &line.finding), is_true, &evidence);
             match &line.finding {
                 Finding::Attempts { wait, .. } => self.note_finding(kind("Wait", wait), is_true, &evidence),
+                Finding::Recovery { step, .. } => {
+                    self.note_finding(kind("Recovery", step), is_true, &evidence);
+                }
                 Finding::Candidate { trigger, .. } => {
                     self.note_finding(kind("Trigger", trigger), is_true, &evidence);
                 }
@@ -261,7 +296,11 @@ impl Evidence<'_> {
         if !lines.is_sorted_by_key(|line| line.at_us) {
             return false;
         }
+        if let Question::CatchUp { node, at_us } = self.case.question {
+            return at_us <= *end_us && witness.is_up_to_date(node) == (*verdict == Verdict::CaughtUp);
+        }
         match verdict {
+            Verdict::CaughtUp => false,
             Verdict::Took { us } => {
                 start.now_us() + us == *end_us
                     && self.answer.waits_ms().iter().sum::<u64>() == us / 1_000
@@ -279,6 +318,9 @@ impl Evidence<'_> {
                 _ => false,
             },
             Verdict::Leads { leader } => witness.node(*leader).is_leader(),
+            Verdict::Serves { leader, cluster } => {
+                witness.about(*cluster).leads(*leader) && witness.has_quorum(*leader)
+            }
             Verdict::NoLeader | Verdict::OngoingOutage => {
                 witness.leader().is_none_or(|leader| !self.end.can_commit(leader.id()))
             }
@@ -335,6 +377,9 @@ impl Evidence<'_> {
             (Finding::LeaderCrashes { leader }, _) => {
                 witness.leads(*leader)
                     && self.events(at_us, at_us).any(|what| *what == What::Crashed { node: *leader })
+            }
+            (Finding::Recovery { node, step }, _) => {
+                witness.confirms_recovery(*node, step, self.reports(*node, at_us))
             }
             (_, Question::Crown { node, .. }) => self.confirms_election(line, *node, &witness),
             (_, Question::Entry { id, .. }) => self.confirms_entry(line, *id, &witness),
@@ -413,10 +458,24 @@ impl Evidence<'_> {
             Finding::LeadsWithout { leader, at } => {
                 leads_in(*leader, *at) && !witness.node(*leader).log().holds(id)
             }
-            Finding::Commits { node } => self.reports(*node, line.at_us).any(|report| match report {
-                Observation::Committed { index, .. } => *index >= id.index && witness.is_committed(id),
-                _ => false,
-            }),
+            Finding::Counts { leader, holders, quorum } => {
+                let is_commit = |report: &Observation| matches!(report, Observation::Committed { index, .. } if *index >= id.index);
+                // A leader can append N and commit it alone in one step. Then only its new cluster shows that quorum.
+                let ends_epoch = self
+                    .reports(*leader, line.at_us)
+                    .any(|report| matches!(report, Observation::EpochEntered { .. }));
+                let is_its_quorum = witness.node(*leader).commit_quorum() == *quorum;
+                let leads = witness.leads(*leader) || (ends_epoch && witness.node(*leader).is_leader());
+                let has_it = |node: &Node| {
+                    node.log().holds(id) || node.log().base() > id || node.at().epoch > id.at.epoch
+                };
+                leads
+                    && is_its_quorum
+                    && quorum.is_met_by(holders)
+                    && witness.all(holders, has_it)
+                    && self.reports(*leader, line.at_us).any(is_commit)
+            }
+            Finding::Commits { node } => witness.node(*node).commit() >= id.index && witness.is_committed(id),
             Finding::Overwritten { nodes, leader } => {
                 witness.all(nodes, |node| !node.log().holds(id) || node.cluster() != Some(witness.cluster))
                     && leader.is_none_or(|leader| witness.node(leader).at() > id.at)

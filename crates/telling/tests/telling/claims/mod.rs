@@ -6,6 +6,7 @@
 mod detours;
 mod findings;
 mod forecasts;
+mod recovery;
 mod sentences;
 mod topics;
 mod witness;
@@ -226,7 +227,7 @@ fn all_kinds() -> Vec<String> {
     let mut kinds = Vec::new();
     let source =
         concat!(include_str!("../../../src/claims.rs"), include_str!("../../../src/why/findings.rs"));
-    for name in ["Topic", "Claim", "Note", "Finding", "Wait", "Trigger", "Verdict"] {
+    for name in ["Topic", "Claim", "Note", "Finding", "Wait", "Recovery", "Trigger", "Verdict"] {
         let lines = source.lines().skip_while(|line| *line != format!("pub enum {name} {{"));
         let variants = lines
             .take_while(|line| *line != "}")

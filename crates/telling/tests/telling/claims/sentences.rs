@@ -274,6 +274,7 @@ impl Witness<'_> {
             Note::Conflict => matches!(topic, Topic::Overwrite { .. }) && world.changed_rules().is_none(),
             Note::MissedEntries => matches!(topic, Topic::CatchUp { .. }),
             Note::MissedEpoch => matches!(topic, Topic::Pull { .. } | Topic::Pulled { .. }),
+            Note::HadBoundary => matches!(topic, Topic::Notified { .. }),
             Note::TermsRestart => matches!(topic, Topic::Split { .. }),
             Note::TransferHoldsRequests => matches!(topic, Topic::Transfer { .. }),
             Note::Repetition => {

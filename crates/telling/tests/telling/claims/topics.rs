@@ -150,6 +150,10 @@ impl Witness<'_> {
                 O::EpochEntered { left: own, how, .. } => *own == left && *how == Crossing::Pulled(from),
                 _ => false,
             }),
+            Topic::Notified { node, by, left } => self.has_reported(node, |report| match report {
+                O::EpochEntered { left: own, how, .. } => *own == left && *how == Crossing::Notified(by),
+                _ => false,
+            }),
             Topic::RefusedPreVote { candidate, voters } => {
                 let is_refusal = |report: &O| match report {
                     O::VoteRefused { to, reason: VoteRefusal::LeaderAlive { .. } } => *to == candidate,

@@ -1,12 +1,14 @@
-//! Says what a stuck cluster lacks, and measures for how long it has no working leader.
+//! Says what a cluster lacks in a step, and measures for how long it has no working leader.
 
 use recraft_protocol::types::ClusterId;
 use recraft_sim::event::What;
-use recraft_sim::steps::Phase;
+use recraft_sim::steps::{News, Phase, StepKind};
+use recraft_sim::tracks::StepName;
 use recraft_sim::world::World;
 
 use super::{Finding, Line, Observer, Verdict};
 use crate::account::Account;
+use crate::claims::Claim;
 use crate::diagnosis::Diagnosis;
 
 #[derive(Default)]
@@ -25,9 +27,14 @@ impl Outage {
         Self { key: key.into(), ..Self::default() }
     }
 
-    pub(super) fn explained(cluster: ClusterId, world: &World) -> Option<Self> {
+    pub(super) fn explained(cluster: ClusterId, step: StepName, world: &World) -> Option<Self> {
         let key = &world.lineage().get(cluster)?.ranges.ranges().first()?.start;
-        let account = Account::diagnosed(world, cluster, &Diagnosis::of(world));
+        let mut account = Account::diagnosed(world, cluster, &Diagnosis::of(world));
+        if step == StepName::RefusedPreVote
+            && let Some(refusal) = refused_pre_vote(cluster, world)
+        {
+            account = refusal;
+        }
         let findings =
             [Finding::Topic(account.topic)].into_iter().chain(account.claims.into_iter().map(Finding::Claim));
         Some(Self {
@@ -65,4 +72,18 @@ impl Observer for Outage {
     fn lines(&self) -> Vec<Line> {
         self.lines.clone()
     }
+}
+
+/// The latest refusal of a pre-vote, and the cut links that can have led to it.
+fn refused_pre_vote(cluster: ClusterId, world: &World) -> Option<Account> {
+    let news = world.steps().iter().rev().find_map(|step| match &step.kind {
+        StepKind::News(news @ News::RefusedPreVote { .. }) if step.cluster == cluster => Some(news),
+        _ => None,
+    })?;
+    let mut account = Account::of_news(world, cluster, news)?;
+    let others = Account::of(world, cluster).claims;
+    account.claims.extend(
+        others.into_iter().filter(|claim| matches!(claim, Claim::CutLinks(_) | Claim::OutOfReach { .. })),
+    );
+    Some(account)
 }
