@@ -67,6 +67,8 @@ pub enum PinAction {
     },
     /// Remove a pin together with its repair.
     Remove(PinId),
+    /// Make the run that the map of a request shows for this node at the cursor.
+    TryFault(NodeId),
     RandomFaults,
     /// Remove the pins that a failed check does not need, or stop looking for them.
     Shorten,

@@ -54,7 +54,7 @@ impl Session {
         }
         let at_us = self.world().now_us();
         let edits = [first, second].map(|command| Edit::Add(TimedCommand { at_us, command }));
-        self.complaint = self.edit_run(&Edit::Both(Box::new(edits)), None).err().map(edit_error);
+        self.complaint = self.edit_run(&Edit::All(edits.into()), None).err().map(edit_error);
         self.catch_up_with_cursor();
     }
 

@@ -317,10 +317,34 @@ fn a_click_on_the_map_of_a_request_offers_that_fault() {
     assert_eq!(lab.session().run().commands[1].command, Command::Crash { node: NodeId(5) });
     assert!(!lab.has_regions() && lab.start_of("Stuck") >= 1_100_000);
     lab.run("#map-show");
-    assert!(lab.text("map-other").contains("second fault, after “crash n5”"));
-    lab.run("#map-alone");
-    assert!(lab.has_regions() && lab.text("map-other").is_empty());
-    assert_eq!(lab.session().run().commands.len(), 1);
+    assert!(lab.text("map-other").contains("leaves out “crash n5”"));
+}
+
+#[test]
+fn a_fault_from_the_map_gives_the_run_that_the_map_has_promised() {
+    for kind in ["#map-crash", "#map-cut"] {
+        let mut lab = Lab::led("five");
+        lab.run(&format!("#offer-split #pin-0 #map-show {kind}"));
+        let alone = lab.session().fault_map().unwrap().rows.clone();
+        lab.play_for_ms(30);
+        lab.run("Escape #offer-cut");
+        lab.command(Command::Crash { node: NodeId(2) });
+        let own = lab.session().run();
+        // One moment is before the user's faults, and one after them.
+        for at_us in [1_010_000, 1_040_000] {
+            lab.run(&format!("#pin-0 #map-show {kind}"));
+            assert_eq!(lab.session().fault_map().unwrap().rows, alone);
+            lab.send(Msg::Lanes(LanesMsg::Aim(Some(NodeId(2)), at_us)));
+            assert!(lab.text("map-place").ends_with(": completed."));
+            lab.run("#map-add");
+            let run = lab.session().run();
+            assert_eq!(run.commands.iter().map(|timed| timed.at_us).collect::<Vec<_>>(), [1_000_000, at_us]);
+            let end = run.play(3_000_000);
+            assert_eq!(end.everyone().iter().filter(|node| end.can_commit(*node)).count(), 2);
+            lab.run("Undo");
+            assert_eq!(lab.session().run(), own);
+        }
+    }
 }
 
 #[test]

@@ -51,7 +51,7 @@ fn assert_in_order(text: &str, parts: &[&str]) {
 #[test]
 fn a_node_that_missed_a_split_has_one_story_from_its_crash_to_its_last_entry() {
     let mut lab = Lab::missed_split(1, Command::Crash { node: N2 }, Command::Restart { node: N2 });
-    let story = lab.ask_about("Pull");
+    let story = lab.ask_about("Pulled");
     assert_in_order(
         &story,
         &[
@@ -163,7 +163,7 @@ fn each_step_of_random_runs_has_a_question_with_an_answer() {
             }
         }
     }
-    for name in ["Pull", "Catch-up", "Snapshot", "Data exchange", "Grow", "Overwrite", "Stuck"] {
+    for name in ["Pulled", "Catch-up", "Snapshot", "Data exchange", "Grow", "Overwrite", "Stuck"] {
         assert!(seen.contains(name), "{name} is not in {seen:?}");
     }
 }

@@ -116,7 +116,7 @@ fn aids(page: &Page) -> Element {
     let share = || {
         aid("share-notes", Icon::Share, t!("Share"), t!("Share with notes…"), Msg::Open(Some(Dialog::Share)))
     };
-    fragment().child(note).child((!session.notes().is_empty()).then(share)).child(faults.once())
+    fragment().child((!session.notes().is_empty()).then(share)).child(note).child(faults.once())
 }
 
 fn landing(lanes: &Lanes, page: &Page) -> Option<String> {

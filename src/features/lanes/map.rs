@@ -5,13 +5,13 @@ use std::ops::Range;
 use recraft_history::edit::{Edit, Pin, PinId};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
-use recraft_scene::lanes::{Bar, Detail, Fill, Lane, PinKey, Row, Shade, Sign, Window};
+use recraft_scene::lanes::{Bar, Detail, Fill, Lane, PinKey, PinState, Row, Shade, Sign, Window};
 use recraft_scene::palette::{Ink, rgb};
 use recraft_search::fault_map::{Fault, FaultMap, Outcome, Region};
-use recraft_sim::command::TimedCommand;
+
 use recraft_telling::words::lists::duration;
 use recraft_words::punctuation::paragraph;
-use recraft_words::t;
+use recraft_words::{t, tn};
 
 use super::{Lanes, go_to};
 use crate::features::why::{WHY, request_name, second_fault_button};
@@ -20,7 +20,7 @@ use crate::page::Page;
 use crate::session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
 use crate::session::{PinAction, Session};
 use crate::ui::element::{Element, SLOT, button, div, el, fragment, p, section, span};
-use crate::ui::press::{press, press_all};
+use crate::ui::press::press;
 use crate::ui::words::milliseconds;
 
 pub(super) const MAP: &str = "map-question";
@@ -85,6 +85,11 @@ impl Lanes {
 pub(super) fn add_regions<'a>(rows: impl Iterator<Item = &'a mut Row>, session: &Session, time: &Range<u64>) {
     let Some(map) = session.fault_map() else { return };
     for row in rows.filter(|row| !row.is_before) {
+        for mark in &mut row.pins {
+            if matches!(mark.id, PinKey::Command(id) if session.left_out_of_map().contains(&id)) {
+                mark.state = PinState::Off;
+            }
+        }
         let is_here = |fault: &Fault| match (fault.node(), session.map_choice()) {
             (Some(node), _) => row.lane == Lane::Node(node),
             (None, Some(MapChoice::Fault { pin, .. })) => {
@@ -213,7 +218,7 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
             p("dim").child(t!("There is no map, because the request or the fault does not work here."))
         }
         Some(map) => fragment()
-            .child(other_fault(map, choice, page))
+            .child(left_out(session))
             .child(legend(map, page))
             .child(limits(map, page))
             .child(list(map, choice, page)),
@@ -241,20 +246,30 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
 fn offer_at_cursor(node: NodeId, page: &Page) -> Option<Element> {
     let session = &page.session;
     let at_us = session.world().now_us();
-    let (fault, regions) = session.fault_map()?.rows.iter().find(|(fault, _)| fault.node() == Some(node))?;
+    let (_, regions) = session.fault_map()?.rows.iter().find(|(fault, _)| fault.node() == Some(node))?;
     let outcome = look(regions.iter().find(|region| region.time.contains(&at_us))?.outcome).name;
-    let edit = Edit::Add(TimedCommand { at_us, command: fault.commands(session.world())?.pop()? });
+    let replaced = session.replaced_by_fault().len();
+    let effect = tn!(
+        replaced,
+        "This switches {count} other pin off. Undo takes it back.",
+        "This switches {count} other pins off. Undo takes it back."
+    );
     let add = button("button primary")
         .id("map-add")
-        .on_click(press(&page.on, Msg::Lanes(LanesMsg::Edit(PinAction::Edit(edit)))))
-        .child(t!("Add this fault"));
+        .on_click(press(&page.on, Msg::Lanes(LanesMsg::Edit(PinAction::TryFault(node)))))
+        .child(t!("Try this fault"));
     let sentence = t!(
         "{node} at {at} ms: {outcome}.",
         node = session.names().of(node),
         at = milliseconds(at_us),
         outcome
     );
-    Some(div("row").child(span("grow").id("map-place").role("status").child(sentence)).child(add))
+    Some(
+        div("row")
+            .child(span("grow").id("map-place").role("status").child(sentence))
+            .child(add)
+            .child((replaced > 0).then(|| p("dim small").child(effect))),
+    )
 }
 
 fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Element {
@@ -272,33 +287,12 @@ fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Ele
         .child(second_fault_button(request, None, page))
 }
 
-/// Names the first fault of the run that lies within the map. From there on, the map shows the effect of both faults.
-fn other_fault(map: &FaultMap, choice: MapChoice, page: &Page) -> Option<Element> {
-    let MapChoice::Request(request, kind) = choice else { return None };
-    let session = &page.session;
-    let start_us = session.mapped_request()?.at_us;
-    // That crash has its own button, and the question names it.
-    let down = session.second_fault(session.mapped_request()?).map(|(_, edit)| edit);
-    let end_us =
-        map.rows.iter().filter_map(|(_, regions)| regions.last()).map(|region| region.time.end).max()?;
-    let other = session.lanes_of_run().pins.iter().find(|named| {
-        named.pin.works()
-            && has_map(&named.pin)
-            && (start_us..end_us).contains(&named.pin.at_us)
-            && down != Some(Edit::Switch { pin: named.pin.id, on: false })
-    })?;
-    let text = t!(
-        "From {at} on, this is a second fault, after “{command}”.",
-        at = duration(other.pin.at_us),
-        command = other.title
-    );
-    let switch_off = LanesMsg::Edit(PinAction::Edit(Edit::Switch { pin: other.pin.id, on: false }));
-    let messages = vec![Msg::Lanes(switch_off), Msg::Lanes(LanesMsg::Map(request, Some(kind)))];
-    let alone = button("button")
-        .id("map-alone")
-        .on_click(press_all(&page.on, messages))
-        .child(t!("Switch the first fault off"));
-    Some(div("row").child(p("small").id("map-other").child(text)).child(alone))
+/// Says that the map of a request is without the faults that follow it.
+fn left_out(session: &Session) -> Option<Element> {
+    let first = session.pin(*session.left_out_of_map().first()?)?;
+    let text =
+        t!("This map leaves out “{command}”, and any later crash, cut or pause.", command = first.title);
+    Some(p("small").id("map-other").child(text))
 }
 
 fn legend(map: &FaultMap, page: &Page) -> Element {

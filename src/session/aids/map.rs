@@ -2,8 +2,9 @@
 
 use std::cmp::Reverse;
 
-use recraft_history::edit::{Edit, Pin, PinId};
+use recraft_history::edit::{Edit, EditError, Pin, PinId};
 use recraft_protocol::machine::Operation;
+use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::lanes::NODES_MAX;
 use recraft_search::fault_map::{Fault, FaultMap, Plan, Survey};
@@ -25,7 +26,7 @@ pub enum FaultKind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MapChoice {
-    /// One more fault during this request.
+    /// One fault during this request, in place of those that the run has from then on.
     Request(PinId, FaultKind),
     /// This fault at other nodes and moments. Without a request, the nearest one counts.
     Fault { pin: PinId, request: Option<PinId> },
@@ -35,6 +36,8 @@ pub(super) struct Mapping {
     choice: MapChoice,
     /// `None` if the run has no request.
     request: Option<PinId>,
+    /// The faults that the map of a request leaves out, with their repairs.
+    left_out: Vec<PinId>,
     survey: Option<Survey>,
     map: Option<FaultMap>,
 }
@@ -77,13 +80,73 @@ impl Session {
     fn mapping(&self, choice: MapChoice) -> Option<Mapping> {
         self.version()?;
         let editor = self.history.editor().ok()?;
-        let plan = plan(choice, editor.pins(), self.lanes_of_run().tracks);
+        let left_out = match choice {
+            MapChoice::Request(id, _) => self.later_faults(id, editor.pins()),
+            MapChoice::Fault { .. } => Vec::new(),
+        };
+        let plan = plan(choice, editor.pins(), &left_out, self.lanes_of_run().tracks);
         Some(Mapping {
             choice,
             request: plan.as_ref().map(|plan| plan.request),
+            left_out,
             survey: plan.map(|plan| Survey::new(&editor, plan)),
             map: None,
         })
+    }
+
+    /// With these faults, the early part of a map would show one fault, and the rest two. Only the crash of "With n3 down" stays.
+    fn later_faults(&self, request: PinId, pins: &[Pin]) -> Vec<PinId> {
+        let mut later = pins.iter().skip_while(|pin| pin.id != request);
+        let down = later.next().and_then(|request| self.second_fault(request)).map(|(_, edit)| edit);
+        let is_left_out = |pin: &&Pin| {
+            let is_fault = has_map(pin) || matches!(pin.command, Command::Pause { .. });
+            is_fault && pin.is_on && down != Some(Edit::Switch { pin: pin.id, on: false })
+        };
+        let faults: SmallSet<PinId> = later.filter(is_left_out).map(|pin| pin.id).collect();
+        let belongs =
+            |pin: &&Pin| faults.contains(&pin.id) || pin.fault().is_some_and(|fault| faults.contains(&fault));
+        pins.iter().filter(belongs).map(|pin| pin.id).collect()
+    }
+
+    /// The pins that no replay of a request's map has, in order of time.
+    pub fn left_out_of_map(&self) -> &[PinId] {
+        self.record.aids.map.as_ref().map_or(&[], |mapping| &mapping.left_out)
+    }
+
+    /// The pins that the replay for a fault at the cursor does not have.
+    pub fn replaced_by_fault(&self) -> Vec<PinId> {
+        let is_replaced = |pin: &&Pin| {
+            pin.is_on && (pin.at_us > self.world().now_us() || self.left_out_of_map().contains(&pin.id))
+        };
+        self.lanes_of_run()
+            .pins
+            .iter()
+            .map(|named| &named.pin)
+            .filter(is_replaced)
+            .map(|pin| pin.id)
+            .collect()
+    }
+
+    /// Adds a fault of the map at the cursor, and switches off what its replay did not have. So the run ends as the map says.
+    pub(in crate::session) fn try_fault(&mut self, node: NodeId) -> Result<(), EditError> {
+        let Some(MapChoice::Request(_, kind)) = self.map_choice() else { return Ok(()) };
+        let at_us = self.world().now_us();
+        let switches: Vec<Edit> =
+            self.replaced_by_fault().into_iter().map(|pin| Edit::Switch { pin, on: false }).collect();
+        let has_switches = !switches.is_empty();
+        self.history.edit(&Edit::All(switches))?;
+        // The command for a cut depends on the partition that is left now.
+        let command = match kind {
+            FaultKind::Crash => Command::Crash { node },
+            FaultKind::CutOff => self.world().isolation(node),
+        };
+        let addition = Edit::Add(TimedCommand { at_us, command });
+        if has_switches {
+            self.history.amend(&addition)?;
+        } else {
+            self.history.edit(&addition)?;
+        }
+        Ok(())
     }
 
     pub fn map_choice(&self) -> Option<MapChoice> {
@@ -132,7 +195,7 @@ impl Session {
     }
 }
 
-fn plan(choice: MapChoice, pins: &[Pin], tracks: &Tracks) -> Option<Plan> {
+fn plan(choice: MapChoice, pins: &[Pin], left_out: &[PinId], tracks: &Tracks) -> Option<Plan> {
     let find = |id| pins.iter().find(|pin| pin.id == id);
     let (fault, request) = match choice {
         MapChoice::Fault { pin, request } => (find(pin)?, request),
@@ -141,7 +204,7 @@ fn plan(choice: MapChoice, pins: &[Pin], tracks: &Tracks) -> Option<Plan> {
             return Some(Plan {
                 request: id,
                 faults: faults(kind, request, None, tracks),
-                without: Vec::new(),
+                without: left_out.to_vec(),
                 time: request.at_us..request.at_us,
             });
         }

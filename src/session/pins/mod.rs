@@ -73,6 +73,7 @@ impl Session {
             PinAction::Remove(pin) => self.history.editor().and_then(|editor| {
                 self.edit_run(&Edit::Remove(twins::with_repairs(pin, editor.pins())), None)
             }),
+            PinAction::TryFault(node) => self.try_fault(node),
             PinAction::RandomFaults => self.add_random_faults(),
             PinAction::Shorten => self.toggle_shortening(),
             PinAction::Edit(ref edit) => self.edit_run(edit, None),

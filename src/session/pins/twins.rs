@@ -19,7 +19,7 @@ pub(super) fn with_twin(edit: &Edit, pins: &[Pin]) -> Edit {
         && let Some(twin) = twin_of(*pin, pins)
     {
         *pin = twin;
-        return Edit::Both(Box::new([edit.clone(), second]));
+        return Edit::All(vec![edit.clone(), second]);
     }
     second
 }

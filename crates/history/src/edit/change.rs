@@ -24,8 +24,8 @@ pub enum Edit {
     /// Add commands, which must be in order of time. Each one gets its meaning in the run that has those before it.
     AddAll(Vec<TimedCommand>),
     Remove(Vec<PinId>),
-    /// Two edits as one. The first one counts as the edited pin.
-    Both(Box<[Self; 2]>),
+    /// Several edits as one. The first one counts as the edited pin.
+    All(Vec<Self>),
 }
 
 /// Why an edit is not possible.

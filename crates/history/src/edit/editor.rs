@@ -69,7 +69,7 @@ impl Editor {
             Edit::Move { pin, .. } | Edit::Switch { pin, .. } => *pin,
             Edit::Add(_) | Edit::AddAll(_) => self.next_id,
             Edit::Remove(pins) => pins.first().copied().unwrap_or(self.next_id),
-            Edit::Both(edits) => self.edited_pin(&edits[0]),
+            Edit::All(edits) => edits.first().map_or(self.next_id, |first| self.edited_pin(first)),
         }
     }
 
@@ -143,10 +143,7 @@ impl Editor {
             Edit::Add(timed) => self.add(std::slice::from_ref(timed), pins)?,
             Edit::AddAll(commands) => self.add(commands, pins)?,
             Edit::Remove(removed) => pins.retain(|pin| !removed.contains(&pin.id)),
-            Edit::Both(edits) => {
-                self.apply(&edits[0], pins)?;
-                self.apply(&edits[1], pins)?;
-            }
+            Edit::All(edits) => edits.iter().try_for_each(|edit| self.apply(edit, pins))?,
         }
         Ok(())
     }

@@ -11,7 +11,7 @@ pub fn step_name(step: StepName, names: &NodeNames) -> String {
         StepName::Overwrite => t!(in "step": "Overwrite"),
         StepName::CatchUp => t!(in "step": "Catch-up"),
         StepName::Snapshot => t!(in "step": "Snapshot"),
-        StepName::Pull => t!(in "step": "Pull"),
+        StepName::Pull => t!(in "step": "Pulled"),
         StepName::Notice => t!(in "step": "Late notice"),
         StepName::SplitVote => t!(in "step": "Split vote"),
         StepName::RefusedPreVote => t!(in "step": "Pre-vote refused"),
