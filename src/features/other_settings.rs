@@ -1,6 +1,6 @@
 //! The buttons that play the same run with another setting from its beginning.
 
-use recraft_history::edit::{Edit, PinId};
+use recraft_history::edit::Edit;
 use recraft_protocol::settings::{Extensions, MembershipScheme, Settings};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_words::t;
@@ -23,44 +23,66 @@ impl Alternative {
     pub const ALL: [Self; 4] = [Self::PreVote, Self::CheckQuorum, Self::Joint, Self::ReCraft];
 }
 
-/// Pre-Vote and CheckQuorum are toggled. The method that the run already has gets no button.
+/// The method that the run already has gets no button.
 pub fn other_settings(alternatives: &[Alternative], page: &Page) -> Element {
-    let first = first_settings(&page.session);
-    let now = first.extensions;
+    let session = &page.session;
     let offer = |alternative: &Alternative| {
-        let (id, extensions) = match alternative {
-            Alternative::PreVote => ("with-pre-vote", Extensions { pre_vote: !now.pre_vote, ..now }),
-            Alternative::CheckQuorum => {
-                ("with-check-quorum", Extensions { check_quorum: !now.check_quorum, ..now })
+        let (id, (name, edit)) = match alternative {
+            Alternative::PreVote => {
+                ("with-pre-vote", toggled(|all, pre_vote| Extensions { pre_vote, ..all }, session)?)
             }
-            Alternative::Joint => ("with-joint", Extensions { membership: MembershipScheme::Joint, ..now }),
-            Alternative::ReCraft => {
-                ("with-recraft", Extensions { membership: MembershipScheme::ReCraft, ..now })
-            }
+            Alternative::CheckQuorum => (
+                "with-check-quorum",
+                toggled(|all, check_quorum| Extensions { check_quorum, ..all }, session)?,
+            ),
+            Alternative::Joint => ("with-joint", with_method(MembershipScheme::Joint, session)?),
+            Alternative::ReCraft => ("with-recraft", with_method(MembershipScheme::ReCraft, session)?),
         };
-        let settings = Settings { extensions, ..first };
-        let mut name = protocol_changes(&first, &settings).pop()?;
-        let mut edit = Edit::Add(TimedCommand { at_us: 0, command: Command::SetSettings { settings } });
-        if matches!(alternative, Alternative::PreVote | Alternative::CheckQuorum)
-            && let Some(pin) = later_pin(&name, &page.session)
-        {
-            name = protocol_changes(&settings, &first).pop()?;
-            edit = Edit::Switch { pin, on: false };
-        }
         Some(button("button").id(id).on_click(act(&page.on, Action::Pin(PinAction::Edit(edit)))).child(name))
     };
-    fragment()
-        .child(el("h3").child(t!("Play the same run with")))
-        .child(div("row").children(alternatives.iter().filter_map(offer)))
+    let buttons: Vec<Element> = alternatives.iter().filter_map(offer).collect();
+    if buttons.is_empty() {
+        return fragment();
+    }
+    fragment().child(el("h3").child(t!("Play the same run with"))).child(div("row").children(buttons))
 }
 
-/// A pin after the beginning that makes exactly this change. The other run is then the one without it.
-fn later_pin(change: &str, session: &Session) -> Option<PinId> {
-    let mut later =
-        session.lanes_now().pins.iter().map(|named| &named.pin).filter(|pin| pin.works() && pin.at_us > 0);
-    let pin = later
-        .find(|pin| pin.settings_change().is_some_and(|(old, new)| protocol_changes(old, new) == [change]))?;
-    Some(pin.id)
+/// Switches an extension off for the whole run, or on if the run never has it. Returns the name of this change, and its edit.
+/// `None` if a later pin changes it together with another setting, which would be lost.
+fn toggled(set: fn(Extensions, bool) -> Extensions, session: &Session) -> Option<(String, Edit)> {
+    let with =
+        |settings: &Settings, is_on| Settings { extensions: set(settings.extensions, is_on), ..*settings };
+    let has = |settings: &Settings| with(settings, true) == *settings;
+    let mut edits = Vec::new();
+    for pin in
+        session.lanes_now().pins.iter().map(|named| &named.pin).filter(|pin| pin.works() && pin.at_us > 0)
+    {
+        if let Some((old, new)) = pin.settings_change()
+            && has(old) != has(new)
+        {
+            if with(old, has(new)) != *new {
+                return None;
+            }
+            edits.push(Edit::Switch { pin: pin.id, on: false });
+        }
+    }
+    let first = first_settings(session);
+    let is_wanted = !has(&first) && edits.is_empty();
+    if has(&first) != is_wanted {
+        edits.insert(0, from_beginning(with(&first, is_wanted)));
+    }
+    let name = protocol_changes(&with(&first, !is_wanted), &with(&first, is_wanted)).pop()?;
+    Some((name, Edit::All(edits)))
+}
+
+fn with_method(membership: MembershipScheme, session: &Session) -> Option<(String, Edit)> {
+    let first = first_settings(session);
+    let settings = Settings { extensions: Extensions { membership, ..first.extensions }, ..first };
+    Some((protocol_changes(&first, &settings).pop()?, from_beginning(settings)))
+}
+
+const fn from_beginning(settings: Settings) -> Edit {
+    Edit::Add(TimedCommand { at_us: 0, command: Command::SetSettings { settings } })
 }
 
 /// Whether a command after the beginning chooses the method of membership changes. It would override the button.
