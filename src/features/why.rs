@@ -20,7 +20,7 @@ use crate::features::other_settings::{Alternative, changes_method_later, other_s
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
 use crate::session::aids::{FaultKind, Subject, Why, can_be_mapped};
-use crate::session::{Action, LessonStep, PinAction, Selection};
+use crate::session::{Action, LessonStep, PinAction, Selection, Session};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, press, press_all};
@@ -52,7 +52,7 @@ pub fn why(page: &Page) -> Option<Element> {
     let ends_epoch = matches!(answer.verdict, Verdict::Took { .. })
         && request.is_some_and(|pin| matches!(pin.command, Command::Split { .. } | Command::Merge { .. }));
     let scope = t!("This is the time until N is committed. A new cluster may still need data and a leader.");
-    let question = question(why.question(), answer, request, session.names())?;
+    let question = question(why.question(), answer, request, session)?;
     Some(
         frame.child(heading.child(question)).child(
             fragment()
@@ -66,7 +66,7 @@ pub fn why(page: &Page) -> Option<Element> {
     )
 }
 
-/// The button that closes the captions of a scenario, so that the card can answer. `None` if a question is open or may be graded.
+/// The button that closes the captions of a scenario, so that the card can answer. `None` if a question may be graded.
 fn way_to_sandbox(page: &Page) -> Option<Element> {
     let session = &page.session;
     let has_question = match session.selection()? {
@@ -84,7 +84,7 @@ fn way_to_sandbox(page: &Page) -> Option<Element> {
         .beats
         .iter()
         .all(|beat| matches!(beat.says, Says::Caption { your_move: None, .. }));
-    let is_free = only_tells || (matches!(page.activity(), Activity::Library(_)) && !card.asks());
+    let is_free = only_tells || matches!(page.activity(), Activity::Library(_));
     if !is_free || session.is_puzzle() || session.origin.task.is_some() || !page.activity().is_scenario() {
         return None;
     }
@@ -165,8 +165,9 @@ fn question(
     question: &Question,
     answer: &Answer,
     request: Option<&Pin>,
-    names: &NodeNames,
+    session: &Session,
 ) -> Option<String> {
+    let names = session.names();
     let end = duration(answer.end_us);
     match *question {
         Question::Step { cluster, step } => {
@@ -189,6 +190,9 @@ fn question(
         Verdict::Aborted => t!("Why is the merge aborted?").into(),
         Verdict::Dropped => t!("Why does the cluster drop {request}?", request = request?),
         Verdict::Leads { leader } => t!("Why does {node} become leader?", node = names.of(leader)),
+        Verdict::Committed { entry, at_us } if session.world().now_us() < *at_us => {
+            t!("Entry {index} is not committed yet. What must still happen?", index = entry.id.index)
+        }
         Verdict::Committed { entry, at_us } => {
             t!("Why is entry {index} committed at {at}?", index = entry.id.index, at = duration(*at_us))
         }
@@ -225,6 +229,7 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
     let half = LINES_MAX / 2;
     let folded = if count > LINES_MAX + 1 { half..count - half } else { 0..0 };
     let waits_ms = answer.waits_ms();
+    let first_to_come = answer.lines.partition_point(|line| line.at_us <= page.session.world().now_us());
     let item = |index: usize| {
         let line = &answer.lines[index];
         let mut covered = index..index + 1;
@@ -239,6 +244,9 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
             return el("li")
                 .child(p("why-line").id(format!("why-line-{index}")).child(text))
                 .child(repair_button(faults, *cluster, *step, line.at_us, page));
+        }
+        if matches!(question, Question::Entry { .. }) && index == first_to_come {
+            text = t!("Still to come: {line}", line = text);
         }
         let time = match question {
             Question::Request => {

@@ -300,7 +300,7 @@ fn a_click_on_the_map_moves_the_selected_fault_and_its_card_says_when_it_is_betw
 
 #[test]
 fn the_card_of_an_entry_leads_out_of_a_scenario_to_its_answer() {
-    let mut lab = Lab::open("?scenario=figure-8&step=3");
+    let mut lab = Lab::open("?scenario=figure-8&step=4");
     let id = lab.session().world().server(NodeId(1)).unwrap().node_or_disk().log().get(2).unwrap().id;
     lab.send(Msg::Act(Action::Select(Some(Selection::Entry(ClusterId(1), id)))));
     lab.run("#why-in-sandbox");
@@ -354,4 +354,41 @@ fn a_click_on_the_lane_of_the_notes_adds_one_there() {
     lab.click_on(Lane::Notes, 1_500_000);
     let [_, second] = lab.session().notes() else { panic!("no second note") };
     assert!(second.at_us > 1_400_000 && lab.app.lanes.selected == Some(LaneItem::Note(second.id)));
+}
+
+#[test]
+fn a_fault_from_the_map_stops_the_load_and_replaces_a_lost_disk() {
+    let mut lab = Lab::led("five");
+    lab.command(Command::Load { clients: 2, pause_us: 30_000 });
+    lab.run("#offer-split");
+    lab.play_for_ms(10);
+    lab.command(Command::LoseDisk { node: NodeId(3) });
+    lab.run("#pin-1 #map-show");
+    lab.send(Msg::Lanes(LanesMsg::Aim(Some(NodeId(2)), 1_020_000)));
+    lab.run("#map-add");
+    let later: Vec<_> =
+        lab.session().run().commands.into_iter().skip(2).map(|timed| (timed.at_us, timed.command)).collect();
+    assert_eq!(
+        later,
+        [
+            (1_000_000, Command::Load { clients: 0, pause_us: 30_000 }),
+            (1_020_000, Command::Crash { node: NodeId(2) })
+        ]
+    );
+}
+
+#[test]
+fn the_card_of_an_entry_does_not_call_it_committed_before_it_is() {
+    let mut lab = Lab::led("five");
+    lab.run("#offer-split");
+    let id = lab.session().world().server(lab.leader()).unwrap().node_or_disk().log().last();
+    lab.send(Msg::Act(Action::Select(Some(Selection::Entry(ClusterId(1), id)))));
+    assert_eq!(lab.text("why-question"), "Entry 2 is not committed yet. What must still happen?");
+    assert!(
+        lab.answer()[1].contains("Still to come") && lab.answer()[2].contains("needs 3 of 5"),
+        "{:?}",
+        lab.answer()
+    );
+    lab.run("#why-line-2");
+    assert!(lab.text("why-question").starts_with("Why is entry 2 committed at"));
 }

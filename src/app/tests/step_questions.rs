@@ -91,6 +91,20 @@ fn the_cut_of_another_node_does_not_hide_a_restart() {
 }
 
 #[test]
+fn a_cut_is_told_even_if_it_ends_before_the_commit() {
+    let mut lab = Lab::led("five");
+    lab.command(lab.session().world().isolation(N2));
+    lab.run("#offer-split");
+    lab.play_for_ms(15);
+    lab.command(Command::Heal);
+    lab.play_for_ms(100);
+    assert_in_order(
+        &lab.ask_about("Catch-up"),
+        &["n2 cannot exchange messages", "No link of n2", "lacks a committed entry"],
+    );
+}
+
+#[test]
 fn the_step_in_which_a_new_leader_continues_a_split_names_it() {
     let mut lab = Lab::led("five");
     lab.run("#offer-split");
@@ -109,8 +123,11 @@ fn the_step_in_which_a_new_leader_continues_a_split_names_it() {
 fn a_setting_from_the_middle_of_a_run_can_be_taken_back() {
     let mut lab = Lab::led("five");
     let mut settings = *lab.session().world().settings();
-    settings.extensions.pre_vote = true;
-    lab.command(Command::SetSettings { settings });
+    for is_on in [true, false, true] {
+        settings.extensions.pre_vote = is_on;
+        lab.command(Command::SetSettings { settings });
+        lab.play_for_ms(100);
+    }
     lab.run("#offer-cut #lane-settings");
     assert_eq!(lab.text("with-pre-vote"), "Pre-Vote off");
     lab.run("#with-pre-vote");

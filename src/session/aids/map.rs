@@ -8,7 +8,7 @@ use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::lanes::NODES_MAX;
 use recraft_search::fault_map::{Fault, FaultMap, Plan, Survey};
-use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::command::{Command, CommandKind, TimedCommand};
 use recraft_sim::tracks::{NodeState, Status, Tracks};
 
 use crate::session::Session;
@@ -36,7 +36,7 @@ pub(super) struct Mapping {
     choice: MapChoice,
     /// `None` if the run has no request.
     request: Option<PinId>,
-    /// The faults that the map of a request leaves out, with their repairs.
+    /// The faults and loads that the map of a request leaves out, with their repairs.
     left_out: Vec<PinId>,
     survey: Option<Survey>,
     map: Option<FaultMap>,
@@ -99,8 +99,17 @@ impl Session {
         let mut later = pins.iter().skip_while(|pin| pin.id != request);
         let down = later.next().and_then(|request| self.second_fault(request)).map(|(_, edit)| edit);
         let is_left_out = |pin: &&Pin| {
-            let is_fault = has_map(pin) || matches!(pin.command, Command::Pause { .. });
-            is_fault && pin.is_on && down != Some(Edit::Switch { pin: pin.id, on: false })
+            let is_fault = pin.command.kind() == CommandKind::Fault && pin.cuts_off() != Some(false);
+            // A run that is on hold cannot continue without these.
+            let is_progress = matches!(
+                pin.command,
+                Command::Deliver { .. } | Command::Arrive { .. } | Command::FireTimer { .. }
+            );
+            let is_load = matches!(pin.command, Command::Load { .. });
+            (is_fault || is_load)
+                && !is_progress
+                && pin.is_on
+                && down != Some(Edit::Switch { pin: pin.id, on: false })
         };
         let faults: SmallSet<PinId> = later.filter(is_left_out).map(|pin| pin.id).collect();
         let belongs =
@@ -131,17 +140,23 @@ impl Session {
     pub(in crate::session) fn try_fault(&mut self, node: NodeId) -> Result<(), EditError> {
         let Some(MapChoice::Request(_, kind)) = self.map_choice() else { return Ok(()) };
         let at_us = self.world().now_us();
-        let switches: Vec<Edit> =
+        let mut edits: Vec<Edit> =
             self.replaced_by_fault().into_iter().map(|pin| Edit::Switch { pin, on: false }).collect();
-        let has_switches = !switches.is_empty();
-        self.history.edit(&Edit::All(switches))?;
+        if self.fault_map().is_some_and(|map| map.stops_load)
+            && let Some(request) = self.mapped_request()
+        {
+            let command = Command::Load { clients: 0, pause_us: self.world().load().pause_us };
+            edits.push(Edit::Add(TimedCommand { at_us: request.at_us, command }));
+        }
+        let has_edits = !edits.is_empty();
+        self.history.edit(&Edit::All(edits))?;
         // The command for a cut depends on the partition that is left now.
         let command = match kind {
             FaultKind::Crash => Command::Crash { node },
             FaultKind::CutOff => self.world().isolation(node),
         };
         let addition = Edit::Add(TimedCommand { at_us, command });
-        if has_switches {
+        if has_edits {
             self.history.amend(&addition)?;
         } else {
             self.history.edit(&addition)?;

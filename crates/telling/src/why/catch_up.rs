@@ -5,6 +5,7 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
+use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
 
 use super::{Finding, Line, Observer, Recovery, Verdict};
@@ -116,7 +117,13 @@ impl Observer for Laggard {
         } else if node.exchange().is_some() {
             return None;
         } else if at_us < self.step_us {
-            self.start_again();
+            // The entries that a node has missed can be committed after its repair.
+            let is_repaired = matches!(self.steps.last(), Some((_, Recovery::Running | Recovery::Connected)));
+            let has_everything =
+                latest_leader(world, cluster).is_some_and(|leader| leader.log().last() == node.log().last());
+            if has_everything || !is_repaired {
+                self.start_again();
+            }
             return None;
         } else {
             self.steps.push((at_us, Recovery::UpToDate { cluster }));

@@ -160,7 +160,7 @@ fn recovery(id: NodeId, step: &Recovery, names: &NodeNames) -> String {
         ),
         Recovery::Running => t!("{node} runs again.", node),
         Recovery::Connected => t!("No link of {node} is cut any more.", node),
-        Recovery::Spare => t!("{node} is not in any cluster.", node),
+        Recovery::Spare => t!("{node} knows of no cluster that it belongs to.", node),
         Recovery::MissedEntries { cluster } => {
             t!("{node} lacks a committed entry of {cluster}.", node, cluster)
         }
