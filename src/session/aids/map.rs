@@ -94,7 +94,8 @@ impl Session {
         })
     }
 
-    /// With these faults, the early part of a map would show one fault, and the rest two. Only the crash of "With n3 down" stays.
+    /// The faults and loads after a request, with their repairs, but without the crash of "With n3 down".
+    /// If a map had them, its early part would show one fault, and the rest two.
     fn later_faults(&self, request: PinId, pins: &[Pin]) -> Vec<PinId> {
         let mut later = pins.iter().skip_while(|pin| pin.id != request);
         let down = later.next().and_then(|request| self.second_fault(request)).map(|(_, edit)| edit);
