@@ -79,7 +79,7 @@ fn a_search_can_be_stopped_and_a_scenario_opened_instead() {
             Ok(words.contains("per second"))
         })?;
         page.find("#stop-search")?.click()?;
-        assert_eq!(page.find("#search-state")?.text()?, "Stopped.");
+        page.wait_until("the search to stop", || Ok(page.find("#search-state")?.text()? == "Stopped."))?;
 
         page.find("#preset")?.choose("More scenarios…")?;
         page.find("#story-figure-8")?.click()?;
