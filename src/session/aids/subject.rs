@@ -172,7 +172,7 @@ impl KnownRun<'_> {
         let mut rerun = self.editor.rerun(&[], at_us);
         while rerun.step(at_us).is_some() {}
         let node = rerun.world().steps().iter().rev().find_map(|step| match &step.kind {
-            StepKind::News(news) if step.cluster == cluster => news.laggard(),
+            StepKind::News(news) if step.cluster == cluster => news.lagging_node(),
             _ => None,
         })?;
         // Only the replay shows when the lag began.

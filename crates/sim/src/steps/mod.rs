@@ -104,7 +104,7 @@ pub enum News {
 impl News {
     /// The node that has caught up with something. Of several, it is the one with the lowest number.
     #[must_use]
-    pub fn laggard(&self) -> Option<NodeId> {
+    pub fn lagging_node(&self) -> Option<NodeId> {
         match self {
             Self::CatchUp { nodes } | Self::Snapshot { nodes } => nodes.first(),
             Self::Pulled { node, .. } | Self::Notified { node, .. } => Some(*node),

@@ -10,7 +10,7 @@ use recraft_sim::world::World;
 
 use super::{Finding, Line, Observer, Recovery, Verdict};
 
-pub(super) struct Laggard {
+pub(super) struct LaggingNode {
     node: NodeId,
     /// The time of the step in question. A lag that ends earlier is another one.
     step_us: u64,
@@ -19,7 +19,7 @@ pub(super) struct Laggard {
     steps: Vec<(u64, Recovery)>,
 }
 
-impl Laggard {
+impl LaggingNode {
     pub(super) const fn new(node: NodeId, step_us: u64) -> Self {
         Self {
             node,
@@ -88,7 +88,7 @@ impl Laggard {
     }
 }
 
-impl Observer for Laggard {
+impl Observer for LaggingNode {
     fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
         let node = world.server(self.node)?.node_or_disk();
         let at_us = world.now_us();

@@ -87,7 +87,7 @@ impl Inquiry {
             Question::Entry { cluster, id, may_be_lost } => {
                 Box::new(entry::Life::new(cluster, id, may_be_lost, world))
             }
-            Question::CatchUp { node, at_us } => Box::new(catch_up::Laggard::new(node, at_us)),
+            Question::CatchUp { node, at_us } => Box::new(catch_up::LaggingNode::new(node, at_us)),
             Question::Step { cluster, step } => Box::new(step::Outage::explained(cluster, step, world)?),
             Question::Outage { ref key } => Box::new(step::Outage::of_key(key)),
         };

@@ -77,7 +77,7 @@ struct Case<'a> {
 
 /// The possible questions of a run, by their kind.
 fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
-    let [mut crowns, mut entries, mut doomed, mut changes, mut writes, mut outages, mut laggards, mut steps] =
+    let [mut crowns, mut entries, mut doomed, mut changes, mut writes, mut outages, mut lags, mut steps] =
         [const { Vec::new() }; 8];
     let mut playback = Playback { world: World::new(run.setup.clone()), commands: &run.commands };
     let first = playback.clone();
@@ -127,7 +127,7 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
         for step in world.steps().iter().rev().take((world.steps().count() - step_count) as usize) {
             match question_of(step) {
                 Some(question @ Question::CatchUp { .. }) => {
-                    laggards.push(case(&first, step.cluster, question));
+                    lags.push(case(&first, step.cluster, question));
                 }
                 Some(question) => steps.push(case(&playback, step.cluster, question)),
                 None => {}
@@ -158,7 +158,7 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
             }
         }
     }
-    [crowns, entries, doomed, changes, writes, outages, laggards, steps]
+    [crowns, entries, doomed, changes, writes, outages, lags, steps]
 }
 
 fn question_of(step: &Step) -> Option<Question> {
@@ -171,7 +171,7 @@ fn question_of(step: &Step) -> Option<Question> {
         StepKind::News(News::RefusedPreVote { .. }) => {
             Some(Question::Step { cluster, step: StepName::RefusedPreVote })
         }
-        StepKind::News(ref news) => Some(Question::CatchUp { node: news.laggard()?, at_us }),
+        StepKind::News(ref news) => Some(Question::CatchUp { node: news.lagging_node()?, at_us }),
     }
 }
 
