@@ -5,7 +5,11 @@
 //! first one follows again. A list usually has one or two items. So it takes only a few steps to add, move or remove
 //! something. This matters, because each message of a leader moves an election timer. `BinaryHeap` cannot move an item.
 //!
+//! In a storm of messages, a list would have thousands of items. An item that needs a long search goes to a sorted map instead.
+//!
 //! The result is the same as with one sorted list.
+
+use std::collections::BTreeMap;
 
 use recraft_protocol::io::Timer;
 use recraft_protocol::types::{ClientId, NodeId};
@@ -16,6 +20,8 @@ use crate::flight::FlightId;
 const SPAN_BITS: u32 = 11;
 /// With so many lists, one turn of the wheel is longer than the usual election timeout.
 const LISTS: usize = 256;
+/// So many items of a list are compared with a new one, at most.
+const LONGEST_SEARCH: usize = 16;
 /// The number of no slot.
 const NONE: u32 = u32::MAX;
 
@@ -41,6 +47,7 @@ pub(crate) enum Happening {
 pub(crate) struct Ticket {
     pub(crate) due_us: u64,
     order: u64,
+    /// `NONE` for an item of the overflow.
     slot: u32,
 }
 
@@ -62,14 +69,23 @@ pub(crate) struct Queue {
     lists: [u32; LISTS],
     /// The first free slot. Its `after` is the next free one.
     free: u32,
-    /// The slot of what happens next.
+    /// The earliest slot of all lists.
     next: u32,
+    /// The items that are in no list, by their time and their order.
+    overflow: BTreeMap<(u64, u64), Happening>,
     queued: u64,
 }
 
 impl Default for Queue {
     fn default() -> Self {
-        Self { slots: Vec::new(), lists: [NONE; LISTS], free: NONE, next: NONE, queued: 0 }
+        Self {
+            slots: Vec::new(),
+            lists: [NONE; LISTS],
+            free: NONE,
+            next: NONE,
+            overflow: BTreeMap::new(),
+            queued: 0,
+        }
     }
 }
 
@@ -85,61 +101,83 @@ impl Queue {
     pub(crate) fn push(&mut self, due_us: u64, happening: Happening) -> Ticket {
         self.queued += 1;
         let slot = self.free.min(self.slots.len() as u32);
-        let (before, after) = self.link(slot, due_us);
+        let Some((before, after)) = self.link(slot, due_us) else {
+            self.overflow.insert((due_us, self.queued), happening);
+            return Ticket { due_us, order: self.queued, slot: NONE };
+        };
         let filled = Slot { due_us, order: self.queued, happening, before, after };
         match self.slots.get_mut(slot as usize) {
             Some(free) => (self.free, *free) = (free.after, filled),
             None => self.slots.push(filled),
         }
-        if self.next_us().is_none_or(|next_us| due_us < next_us) {
+        if self.slots.get(self.next as usize).is_none_or(|next| due_us < next.due_us) {
             self.next = slot;
         }
         Ticket { due_us, order: self.queued, slot }
     }
 
-    /// Makes room for a slot in its list, after everything that is not due later. Returns its neighbours.
-    fn link(&mut self, slot: u32, due_us: u64) -> (u32, u32) {
+    /// Makes room for a slot in its list, after everything that is not due later. Returns its neighbours, or `None` if the
+    /// search is too long.
+    fn link(&mut self, slot: u32, due_us: u64) -> Option<(u32, u32)> {
         let first = &mut self.lists[list(span(due_us))];
         let slots = &mut self.slots[..];
         let Some(&Slot { due_us: first_us, mut before, .. }) = slots.get(*first as usize) else {
             *first = slot;
-            return (slot, slot);
+            return Some((slot, slot));
         };
         if due_us < first_us {
             *first = slot;
         } else {
             // From the end, because many messages can have the same time.
+            let mut compared = 1;
             while slots[before as usize].due_us > due_us {
+                if compared == LONGEST_SEARCH {
+                    return None;
+                }
+                compared += 1;
                 before = slots[before as usize].before;
             }
         }
         let after = std::mem::replace(&mut slots[before as usize].after, slot);
         slots[after as usize].before = slot;
-        (before, after)
+        Some((before, after))
     }
 
     /// Removes something from the queue, if it is still there.
     pub(crate) fn cancel(&mut self, ticket: Option<Ticket>) {
-        if let Some(ticket) = ticket
-            && self.slots[ticket.slot as usize].order == ticket.order
-        {
+        let Some(ticket) = ticket else { return };
+        if ticket.slot == NONE {
+            self.overflow.remove(&(ticket.due_us, ticket.order));
+        } else if self.slots[ticket.slot as usize].order == ticket.order {
             self.remove(ticket.slot);
         }
     }
 
     pub(crate) fn next_us(&self) -> Option<u64> {
-        self.slots.get(self.next as usize).map(|slot| slot.due_us)
+        self.earliest().map(|(ticket, _)| ticket.due_us)
     }
 
     pub(crate) fn peek(&self) -> Option<Happening> {
-        self.slots.get(self.next as usize).map(|slot| slot.happening)
+        self.earliest().map(|(_, happening)| happening)
     }
 
     /// Removes and returns what happens next.
     pub(crate) fn pop(&mut self) -> Option<(u64, Happening)> {
-        let Slot { due_us, happening, .. } = *self.slots.get(self.next as usize)?;
-        self.remove(self.next);
-        Some((due_us, happening))
+        let (ticket, happening) = self.earliest()?;
+        self.cancel(Some(ticket));
+        Some((ticket.due_us, happening))
+    }
+
+    /// The earliest item of the lists and the overflow.
+    fn earliest(&self) -> Option<(Ticket, Happening)> {
+        let listed = self.slots.get(self.next as usize);
+        if let Some((&(due_us, order), &happening)) = self.overflow.first_key_value()
+            && listed.is_none_or(|slot| (due_us, order) < (slot.due_us, slot.order))
+        {
+            return Some((Ticket { due_us, order, slot: NONE }, happening));
+        }
+        let &Slot { due_us, order, happening, .. } = listed?;
+        Some((Ticket { due_us, order, slot: self.next }, happening))
     }
 
     fn remove(&mut self, slot: u32) {
@@ -177,8 +215,6 @@ impl Queue {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
-
     use super::*;
     use crate::rng::Rng;
 
@@ -199,6 +235,21 @@ mod tests {
         assert_eq!(order, [(10, flight(3)), (10, flight(4)), (20, flight(1))]);
     }
 
+    #[test]
+    fn items_with_the_same_time_keep_their_order_between_the_lists_and_the_overflow() {
+        let mut queue = Queue::default();
+        queue.push(10, flight(1));
+        let later: Vec<Ticket> = (0..LONGEST_SEARCH).map(|_| queue.push(20, Happening::Manager)).collect();
+        queue.push(10, flight(2));
+        for ticket in later {
+            queue.cancel(Some(ticket));
+        }
+        queue.push(10, flight(3));
+        assert_eq!(queue.overflow.len(), 1);
+        let order: Vec<_> = std::iter::from_fn(|| queue.pop()).collect();
+        assert_eq!(order, [(10, flight(1)), (10, flight(2)), (10, flight(3))]);
+    }
+
     #[derive(Default)]
     struct Plain {
         waiting: BTreeMap<(u64, u64), Happening>,
@@ -214,19 +265,35 @@ mod tests {
 
     #[test]
     fn the_queue_behaves_like_a_sorted_map() {
+        compare_with_sorted_map(
+            |id, rng| {
+                // The times are close, near or far ahead, and sometimes in the past.
+                let ahead_us = [1, 500, 50_000, 500_000, 50_000_000][rng.below(5) as usize];
+                id / 4 * 100 + rng.below(ahead_us)
+            },
+            0,
+        );
+    }
+
+    #[test]
+    fn a_storm_of_messages_keeps_its_order_without_long_lists() {
+        let queue = compare_with_sorted_map(|id, rng| id / 50 + rng.below(200), 5_000);
+        assert!(queue.slots.len() < 2_500, "{} items were in lists", queue.slots.len());
+    }
+
+    /// Adds `first_items` items, and then adds, cancels and removes items at random.
+    fn compare_with_sorted_map(draw_due_us: impl Fn(u64, &mut Rng) -> u64, first_items: u64) -> Queue {
         let (mut rng, mut queue, mut plain) = (Rng::new(5), Queue::default(), Plain::default());
         let mut tickets: Vec<Ticket> = Vec::new();
         for id in 1..20_000 {
-            // The times are close, near or far ahead, and sometimes in the past.
-            let ahead_us = [1, 500, 50_000, 500_000, 50_000_000][rng.below(5) as usize];
-            let due_us = id / 4 * 100 + rng.below(ahead_us);
+            let due_us = draw_due_us(id, &mut rng);
             let some = rng.below(tickets.len().max(1) as u64) as usize;
             match (rng.below(6), tickets.get(some).copied()) {
-                (0 | 1, Some(ticket)) => {
+                (0 | 1, Some(ticket)) if id > first_items => {
                     queue.cancel(Some(ticket));
                     plain.waiting.remove(&(ticket.due_us, ticket.order));
                 }
-                (2 | 3, _) => {
+                (2 | 3, _) if id > first_items => {
                     let first = plain.waiting.pop_first();
                     assert_eq!(queue.pop(), first.map(|((due_us, _), happening)| (due_us, happening)));
                 }
@@ -242,5 +309,6 @@ mod tests {
                 assert!(std::iter::from_fn(|| rest.pop()).eq(waiting) && queue.queued == plain.queued);
             }
         }
+        queue
     }
 }
