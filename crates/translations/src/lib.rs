@@ -53,20 +53,22 @@ pub fn languages(template: &Catalogue) -> Result<Vec<Language>, Error> {
     for name in translated_languages()? {
         let file = Catalogue::open(&message_file(&name))?;
         let rule = file.plural_rule().unwrap_or(Rule::NotOne);
-        let said =
-            |english: &Message| match file.get(english.name()).filter(|message| message.is_translated()) {
-                Some(known) => Message { translations: known.translations.clone(), ..english.clone() },
-                None => {
-                    // The language may have more plural forms than English, so the last form is repeated.
-                    let mut other = english.clone();
-                    if english.plural.is_some()
-                        && let Some(last) = english.translations.last().cloned()
-                    {
-                        other.translations.resize(rule.forms(), last);
-                    }
-                    other
+        let by_name = file.by_name();
+        let said = |english: &Message| match by_name.get(&english.name()) {
+            Some(known) if known.is_translated() => {
+                Message { translations: known.translations.clone(), ..english.clone() }
+            }
+            _ => {
+                // The language may have more plural forms than English, so the last form is repeated.
+                let mut other = english.clone();
+                if english.plural.is_some()
+                    && let Some(last) = english.translations.last().cloned()
+                {
+                    other.translations.resize(rule.forms(), last);
                 }
-            };
+                other
+            }
+        };
         languages.push(Language {
             own_name: file.field("X-Language-Name").unwrap_or(&name).to_owned(),
             rule,

@@ -3,6 +3,7 @@
 //! This project has its own small reader and writer. It keeps the lines as they are, so that a changed word
 //! changes only one line in a diff. `polib` breaks long lines, and drops header fields that it does not know.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use recraft_words::table::Rule;
@@ -66,8 +67,9 @@ impl Catalogue {
         values.next().map(str::trim)
     }
 
-    pub fn get(&self, name: (Option<&str>, &str)) -> Option<&Message> {
-        self.messages.iter().find(|message| message.name() == name)
+    /// The messages by their [names](Message::name). If a name occurs twice, the first message counts.
+    pub fn by_name(&self) -> BTreeMap<(Option<&str>, &str), &Message> {
+        self.messages.iter().rev().map(|message| (message.name(), message)).collect()
     }
 
     /// The plural rule of the language, from the header that the tools of gettext also use.
@@ -237,7 +239,7 @@ mod tests {
     fn reading_and_writing_a_file_does_not_change_it() {
         let file = Catalogue::read(TEXT, "es.po").unwrap();
         assert_eq!((file.field("Language"), file.messages.len()), (Some("es"), 2));
-        let split = file.get((Some("button"), "Split")).unwrap();
+        let split = file.by_name()[&(Some("button"), "Split")];
         assert_eq!(
             (split.translations[0].as_str(), split.flags[0].as_str(), split.places.len()),
             ("Dividir", "fuzzy", 2)

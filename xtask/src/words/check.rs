@@ -43,9 +43,10 @@ pub fn translation(file: &Catalogue, template: &Catalogue) -> Findings {
         found.wrong.push("the header has no Plural-Forms that the lab knows: see words/README.md".to_owned());
         return found;
     };
+    let translations = file.by_name();
     for message in &template.messages {
         let id = &message.id;
-        match file.get(message.name()) {
+        match translations.get(&message.name()) {
             None => found.missing.push(format!("“{id}” is new: run `cargo xtask words`")),
             Some(translated) if !translated.is_translated() => {
                 found.missing.push(format!("“{id}” is not translated"));
@@ -56,7 +57,8 @@ pub fn translation(file: &Catalogue, template: &Catalogue) -> Findings {
             Some(translated) => found.wrong.extend(one(message, translated, rule)),
         }
     }
-    let unused = file.messages.iter().filter(|message| template.get(message.name()).is_none());
+    let used = template.by_name();
+    let unused = file.messages.iter().filter(|message| !used.contains_key(&message.name()));
     found
         .missing
         .extend(unused.map(|message| format!("“{}” is no longer used: run `cargo xtask words`", message.id)));

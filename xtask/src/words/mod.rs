@@ -22,13 +22,14 @@ use crate::project;
 pub fn words() -> Outcome {
     let template = template()?;
     write(TEMPLATE, &template)?;
+    let used = template.by_name();
     for language in translated_languages()? {
         let path = message_file(&language);
         let old = Catalogue::open(&path)?;
-        let messages: Vec<Message> = template.messages.iter().map(|message| renewed(message, &old)).collect();
+        let messages = renewed(&template, &old);
         let missing = messages.iter().filter(|message| !message.is_translated()).count();
         let gone: Vec<_> =
-            old.messages.iter().filter(|message| template.get(message.name()).is_none()).collect();
+            old.messages.iter().filter(|message| !used.contains_key(&message.name())).collect();
         println!(
             "{path}: {} messages, {missing} to translate, {} no longer said",
             messages.len(),
@@ -40,20 +41,25 @@ pub fn words() -> Outcome {
     Ok(())
 }
 
-/// The message from the template, with its old translation if there is one.
-fn renewed(message: &Message, old: &Catalogue) -> Message {
-    let known = old.get(message.name()).filter(|known| known.plural == message.plural);
-    let mut renewed = message.clone();
-    if message.plural.is_some()
-        && let Some(rule) = old.plural_rule()
-    {
-        renewed.translations = vec![String::new(); rule.forms()];
+/// The messages of the template, each with its old translation if there is one.
+fn renewed(template: &Catalogue, old: &Catalogue) -> Vec<Message> {
+    let old_messages = old.by_name();
+    let mut messages = template.messages.clone();
+    for message in &mut messages {
+        if message.plural.is_some()
+            && let Some(rule) = old.plural_rule()
+        {
+            message.translations = vec![String::new(); rule.forms()];
+        }
+        if let Some(known) = old_messages.get(&message.name())
+            && known.plural == message.plural
+        {
+            let known = (*known).clone();
+            message.translations = known.translations;
+            message.flags.extend(known.flags.into_iter().filter(|flag| flag == "fuzzy"));
+        }
     }
-    if let Some(known) = known {
-        renewed.translations.clone_from(&known.translations);
-        renewed.flags.extend(known.flags.iter().filter(|flag| *flag == "fuzzy").cloned());
-    }
-    renewed
+    messages
 }
 
 /// Checks the message files. Missing translations are only listed, because the page shows these texts in
