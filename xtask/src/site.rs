@@ -23,6 +23,8 @@ pub const ISOLATION: [&str; 2] =
 const HTML: &str = "text/html; charset=utf-8";
 /// The name of [`Site::first_script`] in the pages.
 const FIRST_SCRIPT: &str = "first-script.js";
+/// Switches the offline cache off. It would report an error, because a page with the first script has another hash.
+const NO_SERVICE_WORKER: &str = "delete Navigator.prototype.serviceWorker;";
 
 /// The settings of the server.
 #[derive(Clone, Debug)]
@@ -32,7 +34,7 @@ pub struct Site {
     pub under: String,
     /// Additional headers of all responses.
     pub headers: Vec<String>,
-    /// A script that runs before the scripts of each page.
+    /// A script that runs before the scripts of each page. With it, the site has no offline cache.
     pub first_script: Option<&'static str>,
     /// While this is set, the server does not respond, as if there were no network.
     pub down: Arc<AtomicBool>,
@@ -118,7 +120,8 @@ impl Site {
         if let Some(script) = self.first_script
             && path == FIRST_SCRIPT
         {
-            return Reply { status: 200, kind: kind(Path::new(path)), body: script.into() };
+            let body = format!("{NO_SERVICE_WORKER}\n{script}").into();
+            return Reply { status: 200, kind: kind(Path::new(path)), body };
         }
         match self.file(path).and_then(|file| Some((self.read(&file)?, kind(&file)))) {
             Some((body, kind)) if kind == HTML && self.first_script.is_some() => {
