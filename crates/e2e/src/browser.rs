@@ -30,10 +30,11 @@ const ENDS_WITHIN: Duration = Duration::from_secs(10);
 /// the program with all its children, and deletes its profile.
 const UNTIL_CLOSED: &str = r#"profile=$1; shift; "$@" & cat; trap "" TERM; kill 0; wait; rm -rf "$profile""#;
 
-/// Starts Firefox without a start page, extensions or background requests.
+/// Starts Firefox without a start page, spare processes, extensions or background requests.
 const FIREFOX_PREFERENCES: &str = r#"
 user_pref("browser.startup.page", 0);
 user_pref("browser.newtabpage.enabled", false);
+user_pref("dom.ipc.processPrelaunch.enabled", false);
 user_pref("extensions.enabledScopes", 0);
 user_pref("extensions.webextensions.remote", false);
 user_pref("app.normandy.enabled", false);
@@ -47,11 +48,21 @@ user_pref("services.settings.server", "data:,#remote-settings-dummy/v1");
 /// The browsers that no test uses at the moment.
 static IDLE: Mutex<Vec<RunningBrowser>> = Mutex::new(Vec::new());
 
-/// What the user has chosen for the whole system. A browser gets this when it starts.
+/// When Chromium optimises a function of the page's program.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Optimisation {
+    /// As for visitors. Benchmarks need this.
+    Usual,
+    /// Only after the function has run for much longer. Most tests end before the work pays off.
+    Late,
+}
+
+/// The settings that a browser gets when it starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Preferences {
     pub(crate) scheme: Scheme,
     pub(crate) reduced_motion: bool,
+    pub(crate) optimisation: Optimisation,
 }
 
 /// A browser with a connection to it. Dropping it stops the browser.
@@ -64,8 +75,9 @@ pub(crate) struct RunningBrowser {
 
 impl RunningBrowser {
     /// An idle browser with these preferences, or else a new one.
-    pub(crate) fn take(browser: Browser, look: &Look) -> Outcome<Self> {
-        let preferences = Preferences { scheme: look.scheme, reduced_motion: look.reduced_motion };
+    pub(crate) fn take(browser: Browser, look: &Look, optimisation: Optimisation) -> Outcome<Self> {
+        let preferences =
+            Preferences { scheme: look.scheme, reduced_motion: look.reduced_motion, optimisation };
         let mut idle = IDLE.lock().unwrap_or_else(PoisonError::into_inner);
         let fits = |running: &Self| running.browser == browser && running.preferences == preferences;
         if let Some(place) = idle.iter().position(fits) {

@@ -8,7 +8,7 @@ use xtask::failure::Outcome;
 use xtask::setup::{Browser, installed_browser, installed_chromium_driver};
 
 use crate::bidi::Socket;
-use crate::browser::Preferences;
+use crate::browser::{Optimisation, Preferences};
 use crate::look::Scheme;
 
 /// Starts Chromium without a screen, a GPU or background requests. These arguments also work in a container.
@@ -35,6 +35,9 @@ pub(crate) fn driver(port: u16, profile: &Path, preferences: Preferences) -> Out
     arguments.push(format!("--blink-settings=preferredColorScheme={scheme}"));
     if preferences.reduced_motion {
         arguments.push("--force-prefers-reduced-motion".to_owned());
+    }
+    if preferences.optimisation == Optimisation::Late {
+        arguments.push("--js-flags=--wasm-tiering-budget=400000000".to_owned());
     }
     let options = json!({ "binary": installed_browser(Browser::Chromium)?, "args": arguments });
     let capabilities = json!({ "alwaysMatch": { "browserName": "chrome", "goog:chromeOptions": options } });

@@ -13,7 +13,7 @@ use xtask::failure::{Failure, OrFail, Outcome};
 use xtask::setup::Browser;
 use xtask::site::{ISOLATION, Running, Site};
 
-use crate::browser::RunningBrowser;
+use crate::browser::{Optimisation, RunningBrowser};
 use crate::connection::Connection;
 use crate::console::{Level, Report};
 use crate::controls;
@@ -53,16 +53,21 @@ impl Page {
 
     /// Opens a blank window in a browser. Does not open the page yet.
     pub fn start(browser: Browser, look: &Look) -> Outcome<Self> {
-        Self::start_in(&tested_page(), browser, look)
+        Self::start_in(&tested_page(), browser, look, Optimisation::Usual)
     }
 
     /// The same for the page in another folder.
-    pub fn start_in(folder: &Path, browser: Browser, look: &Look) -> Outcome<Self> {
+    pub(crate) fn start_in(
+        folder: &Path,
+        browser: Browser,
+        look: &Look,
+        optimisation: Optimisation,
+    ) -> Outcome<Self> {
         let headers = ISOLATION.map(str::to_owned).to_vec();
         let first_script = (browser == Browser::WebKit).then_some(webkit::WATCH);
         let site = Site { under: UNDER.to_owned(), headers, first_script, ..Site::new(folder) };
         let served = site.start(0)?;
-        let running = RunningBrowser::take(browser, look)?;
+        let running = RunningBrowser::take(browser, look, optimisation)?;
         let connection = running.connection();
         let user_context = connection.command("browser.createUserContext", &json!({}))?;
         let user_context = text(&user_context["userContext"]);

@@ -12,7 +12,7 @@ use xtask::page::Form;
 use xtask::project;
 use xtask::setup::Browser;
 
-use crate::browser::results_folder;
+use crate::browser::{Optimisation, results_folder};
 use crate::look::Look;
 use crate::page::Page;
 
@@ -74,7 +74,7 @@ fn play_once(
     look: &Look,
     story: &impl Fn(&Page) -> Outcome,
 ) -> Result<(), End> {
-    let page = Page::start_in(folder, browser, look).map_err(End::BrowserHangs)?;
+    let page = Page::start_in(folder, browser, look, Optimisation::Late).map_err(End::BrowserHangs)?;
     let told = catch_unwind(AssertUnwindSafe(|| {
         story(&page).and_then(|()| page.expect_no_trouble()).and_then(|()| page.note_used_controls())
     }));
@@ -137,9 +137,9 @@ pub fn copy_of_the_page(name: &str) -> Outcome<PathBuf> {
 }
 
 /// Copies the built page, and adds two artificial languages for tests: `en-XA`, and `ar-XB`, which is written
-/// from right to left.
+/// from right to left. Each call replaces the copy, so tests must share one call.
 pub fn page_in_test_languages() -> Outcome<PathBuf> {
-    let folder = copy_of_the_page(&format!("test-languages-{}", name_of_the_test()))?;
+    let folder = copy_of_the_page("test-languages")?;
     xtask::words::add_for_tests(&folder)?;
     xtask::offline::add(&folder)?;
     Ok(folder)

@@ -1,6 +1,9 @@
 //! The page in other languages: Spanish, Chinese, and two artificial ones, which show texts that do not come from a
 //! message file.
 
+use std::path::PathBuf;
+use std::sync::LazyLock;
+
 use recraft_e2e::{
     Look, Outcome, Page, Size, in_each_browser, in_each_browser_on, key, page_in_test_languages,
 };
@@ -79,8 +82,9 @@ fn expect_no_plain_word(page: &Page, place: &str) -> Outcome {
 
 /// Runs a test on the page with the two artificial languages.
 fn in_test_languages(look: &Look, story: impl Fn(&Page) -> Outcome) {
-    let folder = page_in_test_languages().expect("a copy of the page");
-    in_each_browser_on(&folder, look, story);
+    static FOLDER: LazyLock<PathBuf> =
+        LazyLock::new(|| page_in_test_languages().expect("a copy of the page"));
+    in_each_browser_on(&FOLDER, look, story);
 }
 
 /// Plays until the cluster has a leader, and pauses. Returns the leader.
@@ -206,7 +210,7 @@ fn all_errors_in_links_and_files_come_from_message_files() {
             wait_for(page, ".notice p")?;
             expect_no_plain_word(page, query)?;
         }
-        let file = std::path::PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("w1");
+        let file = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("w1");
         // The page quotes the first line, so it must not contain a word.
         for text in ["{", "1 2 3", "recraft scenario 1\nnodes 3\ncrush n1"] {
             page.open("lang=en-XA&preset=three")?;
