@@ -1,6 +1,7 @@
 //! Why?, the fault map, notes, random faults and Shorten on the whole page.
 
 use recraft_history::lesson::Says;
+use recraft_protocol::io::Timer;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_scene::geometry::pt;
@@ -391,4 +392,28 @@ fn the_card_of_an_entry_does_not_call_it_committed_before_it_is() {
     );
     lab.run("#why-line-2");
     assert!(lab.text("why-question").starts_with("Why is entry 2 committed at"));
+}
+
+#[test]
+fn a_map_keeps_steps_by_hand_only_if_it_keeps_their_hold() {
+    let step = Command::FireTimer { node: NodeId(2), timer: Timer::Election };
+    let left_out = |lab: &Lab| -> Vec<Command> {
+        let session = lab.session();
+        assert!(session.mapped_request().is_some());
+        session.left_out_of_map().iter().map(|&id| session.pin(id).unwrap().pin.command.clone()).collect()
+    };
+    let mut held_later = Lab::led("five");
+    held_later.run("#offer-split");
+    let split = held_later.session().run().commands[0].command.clone();
+    held_later.command(Command::Hold);
+    held_later.command(step.clone());
+    held_later.run("#pin-0 #map-show");
+    assert_eq!(left_out(&held_later), [Command::Hold, step.clone()]);
+
+    let mut held_before = Lab::led("five");
+    held_before.command(Command::Hold);
+    held_before.command(split);
+    held_before.command(step);
+    held_before.run("#pin-1 #map-show");
+    assert_eq!(left_out(&held_before), []);
 }

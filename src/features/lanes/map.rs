@@ -290,7 +290,7 @@ fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Ele
 /// Says that the map of a request is without the faults that follow it.
 fn left_out(session: &Session) -> Option<Element> {
     let first = session.pin(*session.left_out_of_map().first()?)?;
-    let text = t!("This map leaves out “{command}”, and any later fault.", command = first.title);
+    let text = t!("This map leaves out “{command}”, and any later fault or load.", command = first.title);
     Some(p("small").id("map-other").child(text))
 }
 

@@ -99,13 +99,15 @@ impl Session {
     fn later_faults(&self, request: PinId, pins: &[Pin]) -> Vec<PinId> {
         let mut later = pins.iter().skip_while(|pin| pin.id != request);
         let down = later.next().and_then(|request| self.second_fault(request)).map(|(_, edit)| edit);
+        let is_on_hold = is_on_hold_at(request, pins);
         let is_left_out = |pin: &&Pin| {
             let is_fault = pin.command.kind() == CommandKind::Fault && pin.cuts_off() != Some(false);
-            // A run that is on hold cannot continue without these.
-            let is_progress = matches!(
-                pin.command,
-                Command::Deliver { .. } | Command::Arrive { .. } | Command::FireTimer { .. }
-            );
+            // A run that is on hold cannot continue without these. A later hold is left out together with them.
+            let is_progress = is_on_hold
+                && matches!(
+                    pin.command,
+                    Command::Deliver { .. } | Command::Arrive { .. } | Command::FireTimer { .. }
+                );
             let is_load = matches!(pin.command, Command::Load { .. });
             (is_fault || is_load)
                 && !is_progress
@@ -209,6 +211,19 @@ impl Session {
         };
         Some((node, edit))
     }
+}
+
+/// Whether the run or a message was put on hold before a request, and was not released.
+fn is_on_hold_at(request: PinId, pins: &[Pin]) -> bool {
+    let mut is_on_hold = false;
+    for pin in pins.iter().take_while(|pin| pin.id != request).filter(|pin| pin.works()) {
+        match pin.command {
+            Command::Hold | Command::Catch { .. } => is_on_hold = true,
+            Command::Release => is_on_hold = false,
+            _ => {}
+        }
+    }
+    is_on_hold
 }
 
 fn plan(choice: MapChoice, pins: &[Pin], left_out: &[PinId], tracks: &Tracks) -> Option<Plan> {
