@@ -1,5 +1,7 @@
 //! The top of a card: one question, the lines of its answer, and the same run without each recent pin.
 
+use std::ops::Range;
+
 use recraft_history::edit::{Edit, Pin};
 use recraft_history::lesson::Says;
 use recraft_protocol::machine::Operation;
@@ -229,7 +231,8 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
     let half = LINES_MAX / 2;
     let folded = if count > LINES_MAX + 1 { half..count - half } else { 0..0 };
     let waits_ms = answer.waits_ms();
-    let first_to_come = answer.lines.partition_point(|line| line.at_us <= page.session.world().now_us());
+    let past = answer.lines.partition_point(|line| line.at_us <= page.session.world().now_us());
+    let first_to_come = first_drawn_from(past, &folded);
     let item = |index: usize| {
         let line = &answer.lines[index];
         let mut covered = index..index + 1;
@@ -262,7 +265,12 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
         el("li")
             .child(go.child(time).child(" ").child(span("grow").child(text)).child(Icon::Following.draw()))
     };
-    el("ol").children((0..count).filter(|index| *index == folded.start || !folded.contains(index)).map(item))
+    el("ol").children((0..count).filter(|&index| first_drawn_from(index, &folded) == index).map(item))
+}
+
+/// The first line that is drawn, from this one on. The first of the folded lines stands for all of them.
+fn first_drawn_from(index: usize, folded: &Range<usize>) -> usize {
+    if index > folded.start && index < folded.end { folded.end } else { index }
 }
 
 fn map_offer(request: &Pin, page: &Page) -> Option<Element> {
@@ -340,4 +348,15 @@ fn variants(why: &Why, page: &Page) -> Option<Element> {
             .child(el("ul").children(items))
             .child(hint),
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_mark_of_a_hidden_line_goes_to_the_line_after_the_fold() {
+        assert_eq!([5, 6, 7, 8, 9, 10].map(|index| first_drawn_from(index, &(6..9))), [5, 6, 9, 9, 9, 10]);
+        assert_eq!(first_drawn_from(3, &(0..0)), 3);
+    }
 }
