@@ -146,7 +146,9 @@ fn is_current(form: Form, stamp: &Path, sources: &Sources) -> bool {
 
 fn built_with(form: Form) -> String {
     match form {
-        Form::Release => format!("{:?} for {:?}", setup::optimiser(), preview::lab()),
+        Form::Release => {
+            format!("{:?}, npm: {}, for {:?}", setup::optimiser(), setup::has_npm(), preview::lab())
+        }
         Form::Quick => "nothing else".to_owned(),
     }
 }
