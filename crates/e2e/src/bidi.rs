@@ -128,8 +128,7 @@ impl Listener {
         loop {
             match self.commands.try_recv() {
                 Ok(pending) => {
-                    self.pending.insert(pending.id, pending.answer);
-                    if self.socket.send(Message::text(pending.text)).is_err() {
+                    if !self.send(pending) {
                         return false;
                     }
                 }
@@ -139,7 +138,22 @@ impl Listener {
         }
     }
 
-    /// Returns `false` when the browser has closed the connection.
+    /// Returns `false` when the connection has failed.
+    fn send(&mut self, pending: Pending) -> bool {
+        self.pending.insert(pending.id, pending.answer);
+        self.socket.send(Message::text(pending.text)).is_ok()
+    }
+
+    /// Sleeps until the next command, unless a response is missing. So an idle browser costs no time here. Its reports wait
+    /// in the socket. Returns `false` when the connection has failed or is no longer needed.
+    fn rest(&mut self) -> bool {
+        if !self.pending.is_empty() {
+            return true;
+        }
+        self.commands.recv().is_ok_and(|pending| self.send(pending))
+    }
+
+    /// Returns `false` when the connection is closed or is no longer needed.
     fn read_next_message(&mut self) -> bool {
         match self.socket.read() {
             Ok(Message::Text(text)) => {
@@ -150,7 +164,7 @@ impl Listener {
             }
             Ok(message) => !message.is_close(),
             Err(tungstenite::Error::Io(error)) => {
-                matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut)
+                matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut) && self.rest()
             }
             Err(_) => false,
         }

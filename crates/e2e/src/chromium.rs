@@ -37,6 +37,7 @@ pub(crate) fn driver(port: u16, profile: &Path, preferences: Preferences) -> Out
         arguments.push("--force-prefers-reduced-motion".to_owned());
     }
     if preferences.optimisation == Optimisation::Late {
+        // The budget is about the number of bytes of code that a function runs before it is optimised.
         arguments.push("--js-flags=--wasm-tiering-budget=400000000".to_owned());
     }
     let options = json!({ "binary": installed_browser(Browser::Chromium)?, "args": arguments });
