@@ -20,7 +20,7 @@ use crate::flight::FlightId;
 const SPAN_BITS: u32 = 11;
 /// With so many lists, one turn of the wheel is longer than the usual election timeout.
 const LISTS: usize = 256;
-/// So many items of a list are compared with a new one, at most.
+/// The search in a list gives up after this many items.
 const LONGEST_SEARCH: usize = 16;
 /// The number of no slot.
 const NONE: u32 = u32::MAX;
