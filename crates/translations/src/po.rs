@@ -69,7 +69,11 @@ impl Catalogue {
 
     /// The messages by their [names](Message::name). If a name occurs twice, the first message counts.
     pub fn by_name(&self) -> BTreeMap<(Option<&str>, &str), &Message> {
-        self.messages.iter().rev().map(|message| (message.name(), message)).collect()
+        let mut by_name = BTreeMap::new();
+        for message in &self.messages {
+            by_name.entry(message.name()).or_insert(message);
+        }
+        by_name
     }
 
     /// The plural rule of the language, from the header that the tools of gettext also use.
