@@ -220,6 +220,7 @@ impl Session {
         }
         self.show_beat_at_cursor();
         self.follow_moves();
+        self.show_flashback();
         self.report_position();
     }
 

@@ -40,6 +40,7 @@ impl Session {
             self.playback.pause();
             self.history.seek(beat);
             self.catch_up_with_cursor();
+            self.show_flashback();
             self.continue_replay();
             return true;
         }

@@ -100,7 +100,7 @@ pub fn scene(report: &Report, at: Moment, style: Style) -> Scene {
 /// The stage at a caption or a question, with the marks that it names.
 fn scene_of_beat(report: &Report, place: usize, style: Style) -> Scene {
     let lesson = lesson_of(report);
-    let world = report.run.world_at(lesson.script.beats[place].at);
+    let world = lesson.script.world_at(place);
     // The picture has no caption that would explain why something steps back.
     Staging::of_beat(&lesson, place, lesson.script.cue_at(place).unlit()).still(&world, &style.view())
 }

@@ -42,7 +42,9 @@ pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption
     let script = &lesson.script;
     let mut said = Vec::new();
     for (place, (beat, cue)) in script.beats.iter().zip(script.cues()).enumerate() {
+        // The caption of a flashback is about another state than that of the run.
         if let Says::Caption { text, .. } = &beat.says
+            && beat.flashback().is_none()
             && (from_us..=to_us).contains(&beat.at.at_us)
         {
             said.push(Caption {

@@ -103,7 +103,7 @@ impl Film {
             Self { stage, start: Scene::default(), colours, reels: String::new(), stops: Vec::new() };
         for place in story.places() {
             // Few readers go back before the start, so all others need not load the ways there.
-            let has_way = kind == Reels::Ways && place > story.start;
+            let has_way = kind == Reels::Ways && place > story.start && story.has_way_to(place);
             let reel = if has_way { renderer.go_on_to(place) } else { renderer.jump_to(place) };
             film.reels += &format!("<g>{}</g>", reel.animation.body_once(&mut film.colours));
             if film.reels.len() > BYTES_MAX {

@@ -1,6 +1,6 @@
 //! The first captions of a story, as a film for the lab's own page. `assets/story-film.js` plays it while the program loads.
 
-use recraft_history::lesson::{Beat, Says, Spot, YourMove};
+use recraft_history::lesson::{Beat, Says, Spot};
 use recraft_script::lesson::pages_before;
 use recraft_script::library::Entry;
 
@@ -56,7 +56,7 @@ fn last_place(beats: &[Beat]) -> Option<usize> {
 fn is_simple(beat: &Beat) -> bool {
     let Says::Caption { see, .. } = &beat.says else { return false };
     let has_links = see.len() > usize::from(beat.side_road().is_some());
-    if has_links || beat.your_move() == Some(&YourMove::Challenge) {
+    if has_links || beat.is_challenge() {
         return false;
     }
     match beat.presses() {

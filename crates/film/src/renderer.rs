@@ -65,7 +65,13 @@ impl<'a> FilmRenderer<'a> {
     /// Only the picture at a place, without the way to it.
     pub(crate) fn jump_to(&mut self, place: usize) -> Reel {
         let mut reel = self.empty_reel();
-        self.play_to(self.story.lesson.script.moment_of(place));
+        let script = &self.story.lesson.script;
+        if self.story.has_way_to(place) {
+            self.play_to(script.moment_of(place));
+        } else {
+            self.world = script.world_at(place);
+            self.done = script.moment_of(place).given;
+        }
         self.motion = Motion::new();
         reel.push(self.standing_at(place));
         reel

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use recraft_history::lesson::{Beat, Layout, Lesson, Press, Says, YourMove, with_node_names};
+use recraft_history::lesson::{Beat, Layout, Lesson, Press, Says, with_node_names};
 use recraft_scene::view::{Sees, You};
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
@@ -110,6 +110,11 @@ impl Story {
         self.lesson.script.beats.get(place)
     }
 
+    /// Whether the run plays from the picture before this place to its own. A flashback has a run of its own.
+    pub(crate) fn has_way_to(&self, place: usize) -> bool {
+        (place.saturating_sub(1)..=place).all(|place| self.beat(place).and_then(Beat::flashback).is_none())
+    }
+
     /// The places of the film. It reaches from the start to the nearest place that needs the program, in both directions.
     pub(crate) fn places(&self) -> RangeInclusive<usize> {
         let first = (0..=self.start).rev().find(|place| self.needs_program(*place)).unwrap_or(0);
@@ -137,7 +142,7 @@ impl Story {
         };
         let is_node = self.lesson.script.you_at(place).is_some();
         let is_caption = matches!(beat.says, Says::Caption { .. });
-        if is_node || !is_caption || beat.your_move() == Some(&YourMove::Challenge) {
+        if is_node || !is_caption || beat.is_challenge() {
             Some(Need::Here)
         } else if beat.side_road().is_some() {
             Some(Need::Next)

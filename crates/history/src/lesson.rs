@@ -18,12 +18,13 @@ use std::fmt;
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
+use recraft_sim::world::World;
 
 use crate::Moment;
 
 pub use cue::{Cue, Kind, Kinds, Marks, MoveCue};
 pub use emphasis::Emphasis;
-pub use moves::{Press, Spot, Verb, YourMove};
+pub use moves::{Flashback, Press, Spot, Verb, YourMove};
 pub use names::{
     Phrase, Piece, Sign, link_targets, named_by_link, nodes_by_name, pieces, read_links, with_node_names,
 };
@@ -164,6 +165,15 @@ impl Script {
         self.beats.get(place).map_or(self.end, |beat| beat.at)
     }
 
+    /// The state that a beat shows. This plays the run from its start.
+    #[must_use]
+    pub fn world_at(&self, place: usize) -> World {
+        match self.beats.get(place).and_then(Beat::flashback) {
+            Some(flashback) => flashback.world(&self.run),
+            None => self.run.world_at(self.moment_of(place)),
+        }
+    }
+
     /// The command with which the run goes on after this beat, if there is one before the next beat.
     #[must_use]
     pub fn next_command(&self, place: usize) -> Option<&Command> {
@@ -200,6 +210,17 @@ impl Beat {
     #[must_use]
     pub const fn your_move(&self) -> Option<&YourMove> {
         if let Says::Caption { your_move, .. } = &self.says { your_move.as_ref() } else { None }
+    }
+
+    #[must_use]
+    pub const fn is_challenge(&self) -> bool {
+        matches!(self.your_move(), Some(YourMove::Challenge | YourMove::Flashback(_)))
+    }
+
+    /// `None` unless it is a challenge that starts from an earlier state.
+    #[must_use]
+    pub const fn flashback(&self) -> Option<&Flashback> {
+        if let Some(YourMove::Flashback(flashback)) = self.your_move() { Some(flashback) } else { None }
     }
 
     /// The presses of a guided move. Their outcome is in the script, so a film or an animation can show them.

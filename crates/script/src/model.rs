@@ -18,4 +18,4 @@ pub(crate) use nodes::{IT, RIGHT, WRONG};
 pub use orders::{Handling, Link, Order, Place, Which};
 pub use scenario::{OBSERVED_MAX, Observed, Present, RealProgram, Scenario};
 pub use steps::{Instruction, Quantity, Step};
-pub use telling::{Caption, ChallengeLines, Choice, Move, Question, Shown};
+pub use telling::{Caption, ChallengeLines, Choice, FlashbackLines, Move, Question, Shown};

@@ -3,6 +3,7 @@
 
 mod by_hand;
 mod choosing;
+mod flashback;
 pub mod harm;
 mod measuring;
 mod moves;
@@ -376,7 +377,7 @@ impl<'a> Player<'a> {
         Ok(())
     }
 
-    fn say(&mut self, line: usize, caption: &Caption) -> Result<(), String> {
+    fn say(&mut self, line: usize, caption: &'a Caption) -> Result<(), String> {
         let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
         let mut showing = showing.collect::<Result<Vec<_>, _>>()?;
         // Even a picture with all marks has large terms and the quorum only if its caption asks for them.
@@ -394,7 +395,10 @@ impl<'a> Player<'a> {
             None => None,
             Some(Move::Challenge(lines)) => {
                 moves::show_targets(&lines.task, &mut showing);
-                Some(YourMove::Challenge)
+                match &lines.flashback {
+                    Some(flashback) => Some(YourMove::Flashback(self.go_back(flashback)?.0)),
+                    None => Some(YourMove::Challenge),
+                }
             }
             Some(Move::Guided) => {
                 self.open_move = Some(OpenMove { caption: self.told.len(), kind: None });

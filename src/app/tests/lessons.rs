@@ -55,7 +55,16 @@ fn next_and_back_visit_every_beat_with_the_same_states() {
         let mut hashes = Vec::new();
         for (place, beat) in script.beats.iter().enumerate() {
             assert_eq!(card(&session).place, place, "{}", lesson.name);
-            assert_eq!(session.history().moment(), beat.at, "{} beat {place}", lesson.name);
+            if beat.flashback().is_some() {
+                assert_eq!(
+                    session.world().full_hash(),
+                    script.world_at(place).full_hash(),
+                    "{}",
+                    lesson.name
+                );
+            } else {
+                assert_eq!(session.history().moment(), beat.at, "{} beat {place}", lesson.name);
+            }
             hashes.push(session.world().full_hash());
             session.refresh();
             let listed = session.feed().last_seq();

@@ -235,6 +235,10 @@ impl<'a> OnStage<'a> {
         }
         address.add("step", step(lesson, place));
         let script = &lesson.script;
+        // The moments of a flashback would open an earlier step.
+        if script.beats.get(place).is_some_and(|beat| beat.flashback().is_some()) {
+            return;
+        }
         let now = self.session.history().moment();
         if now != script.beats.get(place).map_or(script.end, |beat| beat.at) {
             address.add("us", now.at_us);

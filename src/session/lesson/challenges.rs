@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Lesson, YourMove};
+use recraft_history::lesson::Lesson;
 use recraft_protocol::table::Table;
 use recraft_script::moves::Challenge;
 
@@ -13,19 +13,17 @@ pub struct Challenges(Rc<Table<usize, Rc<Challenge>>>);
 impl Challenges {
     pub fn of(lesson: &Lesson) -> Self {
         let script = &lesson.script;
-        let is_challenge = |place: &usize| script.beats[*place].your_move() == Some(&YourMove::Challenge);
+        let is_challenge = |place: &usize| script.beats[*place].is_challenge();
         let places: Vec<usize> = (0..script.beats.len()).filter(is_challenge).collect();
         if places.is_empty() {
             return Self::default();
         }
         let mut unplaced = Challenge::all_of_text(&lesson.text, script.run.setup.edition);
-        // A challenge of another run would judge what the reader does not see.
-        unplaced.retain(|challenge| script.run.commands.starts_with(&challenge.run().commands));
         let mut placed = Table::new();
         for place in places {
-            if let Some(found) =
-                unplaced.iter().position(|challenge| challenge.begins() == script.beats[place].at)
-            {
+            // A challenge of another run would judge what the reader does not see.
+            let fits = |challenge: &Challenge| challenge.belongs_to(&script.run, script.beats[place].at);
+            if let Some(found) = unplaced.iter().position(fits) {
                 placed.insert(place, Rc::new(unplaced.remove(found)));
             }
         }

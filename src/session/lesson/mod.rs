@@ -147,6 +147,12 @@ impl LessonPlayer {
 impl Session {
     /// Starts a lesson at this beat.
     pub fn play_lesson(&mut self, lesson: Rc<Lesson>, place: usize) {
+        self.load_script(lesson, place);
+        self.show_flashback();
+    }
+
+    /// Opens the run of a lesson, at the moment of this beat.
+    fn load_script(&mut self, lesson: Rc<Lesson>, place: usize) {
         self.load(lesson.script.run.clone(), 0);
         self.playback.speed = Speed::default();
         // The whole run is played first. So every later change starts a branch, and the script stays as it
@@ -275,7 +281,7 @@ impl Session {
     /// Opens the run of a lesson again, with everything that the reader has done in it.
     pub(super) fn resume(&mut self, mut player: LessonPlayer) {
         let speed = self.playback.speed;
-        self.reopen(|session| session.play_lesson(player.lesson.clone(), player.reading.place));
+        self.reopen(|session| session.load_script(player.lesson.clone(), player.reading.place));
         self.playback.speed = speed;
         player.reading.branch = self.history.branch().id();
         player.reported = None;

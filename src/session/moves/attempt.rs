@@ -163,7 +163,7 @@ impl Session {
                 self.moves.attempt.is_solution = true;
                 self.run_to_end();
             }
-            MoveStep::WatchAgain if self.is_in_attempt() => {
+            MoveStep::WatchAgain if self.has_begun_attempt() => {
                 self.go_back(challenge.begins());
                 self.run_to_end();
             }
@@ -257,7 +257,7 @@ impl Session {
         if self.playback.is_moving() {
             return self.playback.pause();
         }
-        if !self.is_in_attempt() {
+        if !self.has_begun_attempt() {
             self.replay(challenge, Vec::new(), challenge.begins().at_us);
         } else if self.ending().is_some() && challenge.is_toy() {
             // A toy has no end, so Play shows some more of its rest.
@@ -287,7 +287,7 @@ impl Session {
     fn replay(&mut self, challenge: &Challenge, actions: Vec<TimedCommand>, at_us: u64) {
         let AttemptRun { commands, outlook } = challenge.play(&actions);
         self.moves.rewind = None;
-        self.open_attempt_branch(challenge.begins(), &commands);
+        self.open_challenge_branch(challenge, challenge.begins(), &commands);
         if !self.is_in_attempt() {
             return;
         }

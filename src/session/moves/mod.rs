@@ -7,6 +7,7 @@
 //! | --- | --- |
 //! | `guided` | the reader gives the next commands of the script |
 //! | `attempt` | the reader tries a challenge on a branch, which goes when the story goes on |
+//! | `flashback` | a challenge that starts from an earlier state has its branch before the first press |
 //! | `rule_switch` | after a win, the same attack against the correct rule |
 //! | `task` | the same presses in a task, whose run is the reader's work |
 //! | `tools` | which presses the allowed actions give |
@@ -17,6 +18,7 @@
 mod attempt;
 mod card;
 mod clock;
+mod flashback;
 mod guided;
 mod rule_switch;
 mod rules;
@@ -25,8 +27,8 @@ mod tools;
 
 use std::rc::Rc;
 
-use recraft_history::BranchId;
 use recraft_history::lesson::{Press, Spot, Verb, YourMove};
+use recraft_history::{BranchId, Moment};
 use recraft_protocol::types::NodeSet;
 use recraft_script::moves::Challenge;
 use recraft_script::task::ActionKind;
@@ -139,7 +141,7 @@ impl Session {
         match beat.your_move()? {
             YourMove::Guided(presses) if presses.is_empty() => None,
             YourMove::Guided(presses) => Some(Open::Guided(presses.clone())),
-            YourMove::Challenge => player.challenge().map(Open::Challenge),
+            YourMove::Challenge | YourMove::Flashback(_) => player.challenge().map(Open::Challenge),
         }
     }
 
@@ -148,9 +150,14 @@ impl Session {
         self.moves.attempt.branch == Some(self.history.branch().id())
     }
 
+    /// Whether the reader has acted in the open move, or has let its time run.
+    pub fn has_begun_attempt(&self) -> bool {
+        self.is_in_attempt() && !self.waits_at_flashback()
+    }
+
     /// `None` unless a guided move or a challenge is open.
     pub(super) fn state_of_move(&self) -> Option<ReaderState> {
-        let has_begun = self.is_in_attempt();
+        let has_begun = self.has_begun_attempt();
         match self.open_move()? {
             Open::Guided(_) => Some(ReaderState::GuidedMove { has_begun }),
             Open::Challenge(_) if self.moves.toy.is_some() => Some(ReaderState::FirstScreen),
@@ -212,7 +219,7 @@ impl Session {
     }
 
     /// Opens a branch with these commands at the caption, in the place of the last attempt.
-    fn open_attempt_branch(&mut self, at: recraft_history::Moment, commands: &[TimedCommand]) {
+    fn open_attempt_branch(&mut self, at: Moment, commands: &[TimedCommand]) {
         self.playback.pause();
         let before = self.history.branch().id();
         // A toy has no script to which it returns.
@@ -226,6 +233,13 @@ impl Session {
         if is_replaced {
             self.history.remove(before);
         }
+    }
+
+    /// The same for a challenge. `at` is a moment of its run, which the story does not have after a flashback's fork.
+    fn open_challenge_branch(&mut self, challenge: &Challenge, at: Moment, commands: &[TimedCommand]) {
+        let fork = at.min(challenge.fork());
+        let way = &challenge.run().commands[fork.given..at.given];
+        self.open_attempt_branch(fork, &[way, commands].concat());
     }
 
     /// Time runs back to the caption. The hint stays.

@@ -43,7 +43,7 @@ impl Session {
         // The two versions can differ before the caption, so each one branches off the script.
         self.leave_attempt();
         self.moves.attempt = attempt;
-        self.open_attempt_branch(fork, &run.commands);
+        self.open_challenge_branch(challenge, fork, &run.commands);
         if !self.is_in_attempt() {
             return;
         }

@@ -1,9 +1,13 @@
 //! The moves of a reader: what they can press at a caption, and what a press does.
 
 use recraft_protocol::types::{ClientId, NodeId};
-use recraft_sim::command::Command;
+use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::flight::FlightId;
+use recraft_sim::run::Run;
+use recraft_sim::world::World;
 use recraft_sim::{codec_of_choice, codec_of_record};
+
+use crate::Moment;
 
 /// What the reader does at a caption that begins with `your move`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,6 +16,31 @@ pub enum YourMove {
     Guided(Vec<Press>),
     /// The reader tries to reach a goal. Its lines stay in the scenario, because only `recraft_script` can judge them.
     Challenge,
+    /// A challenge that starts from an earlier state of the story.
+    Flashback(Flashback),
+}
+
+/// The way from an earlier beat to the state at which a challenge starts. The beat of the challenge keeps its own moment in the
+/// story, so the beats stay in order of time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Flashback {
+    /// Where it leaves the run of the story.
+    pub fork: Moment,
+    /// The commands that prepare the challenge.
+    pub commands: Vec<TimedCommand>,
+    /// The time at which the challenge starts.
+    pub at_us: u64,
+}
+
+impl Flashback {
+    /// The state at which the challenge starts, in a story with this run.
+    #[must_use]
+    pub fn world(&self, story: &Run) -> World {
+        let mut run = story.clone();
+        run.commands.truncate(self.fork.given);
+        run.commands.extend_from_slice(&self.commands);
+        run.world_at(Moment { at_us: self.at_us, given: run.commands.len() })
+    }
 }
 
 /// One press, and the command that it gives. Several presses can share a command, such as those of a cut around two nodes.
@@ -60,7 +89,8 @@ pub enum Spot {
 }
 
 codec_of_record!(Press { verb, spot, command });
-codec_of_choice!(YourMove { 0 => Guided(presses), 1 => Challenge });
+codec_of_choice!(YourMove { 0 => Guided(presses), 1 => Challenge, 2 => Flashback(flashback) });
+codec_of_record!(Flashback { fork, commands, at_us });
 codec_of_choice!(Spot {
     0 => Node(node),
     1 => Client(client),

@@ -74,6 +74,7 @@ fn steps(name: &str, lesson: &Lesson, is_practice: bool) -> Vec<Step> {
     let mut steps = Vec::new();
     for (place, (beat, cue)) in script.beats.iter().zip(script.cues()).enumerate() {
         done = script.run.play_to(&mut world, done, beat.at);
+        let world = if beat.flashback().is_some() { script.world_at(place) } else { world.clone() };
         let text = match &beat.says {
             Says::Caption { text, .. } => text.clone(),
             Says::Question { text, choices, .. } => format!("{text} [{}]", choices.join(" | ")),
@@ -87,7 +88,7 @@ fn steps(name: &str, lesson: &Lesson, is_practice: bool) -> Vec<Step> {
         let view = staging.view(&world, &stage);
         let Staging { cue, is_question, .. } = staging;
         let name = format!("{name}.{:02}", steps.len() + 1);
-        steps.push(Step { name, text, world: world.clone(), view, cue, is_question });
+        steps.push(Step { name, text, world, view, cue, is_question });
     }
     steps
 }

@@ -5,15 +5,17 @@ use winnow::stream::Location;
 
 use super::statement::Statement;
 use super::{nodes, task};
-use crate::lex::{self, Read, end, has, maybe, quoted, words};
+use crate::expected::Kind;
+use crate::lex::{self, Read, end, has, maybe, number, quoted, words};
 use crate::like_etcd::LikeEtcd;
-use crate::model::{ChallengeLines, Instruction, Present, Step};
+use crate::model::{ChallengeLines, FlashbackLines, Instruction, Present, Step};
 use crate::moves::ACTIONS_MAX;
 use crate::task::Task;
 
 #[derive(Clone, Debug)]
 pub enum Line {
     OfTask(Box<task::Line>),
+    GoBack { beat: usize },
     Meanwhile,
     Learned(String),
     End,
@@ -22,6 +24,7 @@ pub enum Line {
 /// The part of a challenge to which a step belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Section {
+    Flashback,
     Meanwhile,
     Solution,
 }
@@ -43,7 +46,7 @@ pub(super) fn first_line(line: &mut lex::Line<'_>) -> Read<Statement> {
 /// Fails for a line that is no step. If it is a line of a challenge or a task, the message says how these begin.
 pub(super) fn misplaced(text: &mut lex::Line<'_>, first_word: &str) -> Read<Statement> {
     // Other lines must not be offered these words.
-    if !["allow", "goal", "never", "hint", "meanwhile", "learned", "solution"].contains(&first_word) {
+    if !["allow", "go", "goal", "never", "hint", "meanwhile", "learned", "solution"].contains(&first_word) {
         return nodes::nothing();
     }
     let from = text.current_token_start();
@@ -58,6 +61,8 @@ pub(super) fn misplaced(text: &mut lex::Line<'_>, first_word: &str) -> Read<Stat
 pub(super) fn line(line: &mut lex::Line<'_>) -> Read<Statement> {
     let own = if let Some(of_task) = maybe(line, task::line) {
         Line::OfTask(Box::new(of_task))
+    } else if has(line, "go back to step") {
+        Line::GoBack { beat: number(line, Kind::Number)? }
     } else if has(line, "meanwhile") {
         Line::Meanwhile
     } else if has(line, "learned") {
@@ -73,7 +78,12 @@ pub(super) fn line(line: &mut lex::Line<'_>) -> Read<Statement> {
 impl OpenChallenge {
     /// `line` and `text` are those of its caption.
     pub(super) const fn new(line: usize, text: String, present: Present, like_etcd: LikeEtcd) -> Self {
-        let lines = ChallengeLines { task: Task::new(line, text), meanwhile: Vec::new(), learned: None };
+        let lines = ChallengeLines {
+            task: Task::new(line, text),
+            flashback: None,
+            meanwhile: Vec::new(),
+            learned: None,
+        };
         Self { lines, section: None, present, like_etcd }
     }
 
@@ -84,12 +94,17 @@ impl OpenChallenge {
     /// `number` is the number of the line.
     pub(super) fn add_line(&mut self, line: Line, number: usize) -> Result<(), String> {
         self.section = match &line {
+            Line::GoBack { .. } => Some(Section::Flashback),
             Line::Meanwhile => Some(Section::Meanwhile),
             Line::OfTask(line) if matches!(**line, task::Line::Solution) => Some(Section::Solution),
             _ => None,
         };
         match line {
             Line::OfTask(line) => return line.change(&mut self.lines.task, number),
+            Line::GoBack { .. } if self.lines.flashback.is_some() => {
+                return Err(t!("a challenge can go back only once").into());
+            }
+            Line::GoBack { beat } => self.lines.flashback = Some(FlashbackLines { beat, steps: Vec::new() }),
             Line::Learned(_) if self.lines.learned.is_some() => {
                 return Err(t!("a challenge can have only one `learned`").into());
             }
@@ -115,15 +130,16 @@ impl OpenChallenge {
             )
             .into());
         }
-        let steps = match self.section {
-            Some(Section::Solution) => &mut self.lines.task.solution,
+        let steps = match (self.section, &mut self.lines.flashback) {
+            (Some(Section::Flashback), Some(flashback)) => &mut flashback.steps,
+            (Some(Section::Solution), _) => &mut self.lines.task.solution,
             _ => &mut self.lines.meanwhile,
         };
         steps.push(step);
         // Said once, at the first line too many.
         if steps.len() == ACTIONS_MAX + 1 {
             return Err(t!(
-                "`meanwhile` and `solution` can each have at most {limit} steps",
+                "`go back`, `meanwhile` and `solution` can each have at most {limit} steps",
                 limit = ACTIONS_MAX
             ));
         }

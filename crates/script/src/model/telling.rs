@@ -32,10 +32,21 @@ pub enum Move {
 pub struct ChallengeLines {
     /// Its text is that of the caption. Without goals, it is a toy.
     pub task: Task,
+    /// `None` if it starts from the state at its caption.
+    pub flashback: Option<FlashbackLines>,
     /// The lab's own steps in each attempt.
     pub meanwhile: Vec<Step>,
     /// What a win shows.
     pub learned: Option<String>,
+}
+
+/// `go back to step 2`, and the steps below it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FlashbackLines {
+    /// The number of an earlier caption, question or answer, counted from 1.
+    pub beat: usize,
+    /// They lead from there to the start of the challenge.
+    pub steps: Vec<Step>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -30,6 +30,10 @@ pub struct Challenge {
     scenario: Rc<Scenario>,
     /// Its texts have the numbers of the nodes in the place of names in braces.
     lines: ChallengeLines,
+    /// The moment of its caption in the story.
+    caption: Moment,
+    /// Where its run leaves that of the story. Only a flashback does so before the caption.
+    fork: Moment,
     start: Start,
     judge: Judge,
     solution: OnceCell<Result<Vec<TimedCommand>, String>>,
@@ -44,9 +48,40 @@ pub struct AttemptRun {
 }
 
 impl Challenge {
-    fn new(scenario: Rc<Scenario>, lines: ChallengeLines, start: Start) -> Self {
+    /// The challenge whose caption the player has just told. `None` if it cannot go back as its lines say.
+    fn new<'a>(scenario: &Rc<Scenario>, lines: &'a ChallengeLines, player: &Player<'a>) -> Option<Self> {
+        let caption = Moment { at_us: player.world().now_us(), given: player.commands().len() };
+        let (fork, start) = match &lines.flashback {
+            Some(flashback) => {
+                let (flashback, start) = player.go_back(flashback).ok()?;
+                (flashback.fork, start)
+            }
+            None => (caption, player.start()),
+        };
+        let lines = with_names(lines.clone(), player);
         let judge = Judge::of_challenge(lines.task.clone(), &start);
-        Self { scenario, lines, start, judge, solution: OnceCell::new() }
+        Some(Self {
+            scenario: scenario.clone(),
+            lines,
+            caption,
+            fork,
+            start,
+            judge,
+            solution: OnceCell::new(),
+        })
+    }
+
+    /// The same challenge from another state.
+    fn with_start(&self, start: Start) -> Self {
+        Self {
+            scenario: self.scenario.clone(),
+            lines: self.lines.clone(),
+            caption: self.caption,
+            fork: self.fork,
+            judge: Judge::of_challenge(self.lines.task.clone(), &start),
+            start,
+            solution: OnceCell::new(),
+        }
     }
 
     /// Plays a scenario up to each of its challenges.
@@ -61,8 +96,7 @@ impl Challenge {
         {
             player.step();
             if let Some(lines) = step.challenge() {
-                let lines = with_names(lines.clone(), &player);
-                all.push(Self::new(scenario.clone(), lines, player.start()));
+                all.extend(Self::new(&scenario, lines, &player));
             }
         }
         all
@@ -105,19 +139,37 @@ impl Challenge {
         self.lines.learned.as_deref()
     }
 
-    /// The moment of its caption.
+    /// Whether it starts from an earlier state than that of its caption.
+    #[must_use]
+    pub const fn is_flashback(&self) -> bool {
+        self.lines.flashback.is_some()
+    }
+
+    /// Whether it is the challenge of a caption at this moment of this run.
+    #[must_use]
+    pub fn belongs_to(&self, story: &Run, caption: Moment) -> bool {
+        self.caption == caption && story.commands.starts_with(&self.run().commands[..self.fork.given])
+    }
+
+    /// Where its run leaves that of the story.
+    #[must_use]
+    pub const fn fork(&self) -> Moment {
+        self.fork
+    }
+
+    /// The moment of its own run at which each attempt starts.
     #[must_use]
     pub fn begins(&self) -> Moment {
         self.judge.begins()
     }
 
-    /// The state at its caption.
+    /// The state at its start.
     #[must_use]
     pub const fn world(&self) -> &World {
         &self.start.world
     }
 
-    /// The run up to its caption.
+    /// The run up to its start.
     #[must_use]
     pub const fn run(&self) -> &Run {
         &self.start.run
@@ -184,7 +236,7 @@ impl Challenge {
         let mut start = self.start.clone();
         start.run.commands[fork.given..].iter_mut().for_each(remove_mistakes);
         start.world = start.run.world_at(self.begins());
-        let fixed = Self::new(self.scenario.clone(), self.lines.clone(), start);
+        let fixed = self.with_start(start);
 
         let mut actions = [&[self.rules_on()], actions].concat();
         actions.iter_mut().for_each(remove_mistakes);

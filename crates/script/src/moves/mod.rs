@@ -1,7 +1,8 @@
 //! `your move`: a caption at which the reader acts. `docs/moves.md` describes the lines.
 //!
 //! Before a command, it is a *guided move*: the reader gives that command, and the script goes on. The beat has all that the
-//! page needs for this. Before `allow`, it is a [`Challenge`].
+//! page needs for this. Before `allow`, it is a [`Challenge`]. With `go back to step`, the challenge is a *flashback*: it starts from
+//! an earlier state.
 //!
 //! | File | Job |
 //! | --- | --- |

@@ -74,7 +74,8 @@ pub fn instruction(presses: &[Press], choice: Choice, names: &NodeNames) -> Opti
     let mut targets: Vec<String> = on_stage().filter(|press| press.verb == verb).map(name).collect();
     targets.dedup();
     if is_any_node {
-        targets = vec![t!("a node").into()];
+        let has_manager = on_stage().any(|press| press.verb == verb && press.spot == Spot::Manager);
+        targets = vec![if has_manager { t!("a node or the manager") } else { t!("a node") }.into()];
     }
     let count = targets.len();
     let what = all_of(targets);

@@ -16,14 +16,15 @@ fn complaints(wrong: impl Fn(&World, &Says, &str) -> Option<String>) -> (Vec<Str
     let (mut found, mut texts) = (Vec::new(), 0);
     for lesson in all_lessons() {
         let mut history = played(&lesson);
-        for Beat { at, says } in &lesson.script.beats {
+        for beat @ Beat { at, says } in &lesson.script.beats {
             history.seek(*at);
             let text = match says {
                 Says::Caption { text, .. } | Says::Question { text, .. } => text,
                 Says::Answer { because, .. } => because.as_deref().unwrap_or_default(),
             };
             texts += 1;
-            let complaint = wrong(history.world(), says, text);
+            let earlier = beat.flashback().map(|flashback| flashback.world(&lesson.script.run));
+            let complaint = wrong(earlier.as_ref().unwrap_or(history.world()), says, text);
             found.extend(complaint.map(|complaint| format!("{}: {complaint}: {text}", lesson.name)));
         }
     }

@@ -74,9 +74,11 @@ fn captions_point_only_to_things_that_exist_at_that_time() {
     let mut missing = Vec::new();
     for lesson in all_lessons() {
         let mut history = played(&lesson);
-        for Beat { at, says } in &lesson.script.beats {
+        for beat @ Beat { at, says } in &lesson.script.beats {
             history.seek(*at);
             assert_eq!(history.moment(), *at, "{}", lesson.name);
+            let earlier = beat.flashback().map(|flashback| flashback.world(&lesson.script.run));
+            let world = earlier.as_ref().unwrap_or(history.world());
             let Says::Caption { text, shows, your_move, .. } = says else { continue };
             // The stage draws a client that the reader must press, even before its first request.
             let is_target = |shown: Shown| match (shown, your_move) {
@@ -85,8 +87,7 @@ fn captions_point_only_to_things_that_exist_at_that_time() {
                 }
                 _ => false,
             };
-            let absent =
-                shows.iter().filter(|&&shown| !is_there(history.world(), shown) && !is_target(shown));
+            let absent = shows.iter().filter(|&&shown| !is_there(world, shown) && !is_target(shown));
             missing.extend(absent.map(|shown| format!("{}: {shown:?}: {text}", lesson.name)));
         }
     }

@@ -1,0 +1,36 @@
+//! A challenge that starts from an earlier state of the story. The script does not have this state at the caption, so the stage
+//! shows the branch of an attempt even before the first press.
+
+use crate::session::Session;
+
+use super::Open;
+
+impl Session {
+    /// Shows the start of a flashback if the story stands at its caption. Call this only when a request is complete, because
+    /// leaving an attempt passes through that moment.
+    pub(in crate::session) fn show_flashback(&mut self) {
+        if self.is_in_attempt() {
+            return;
+        }
+        let Some(Open::Challenge(challenge)) = self.open_move() else { return };
+        if !challenge.is_flashback() {
+            return;
+        }
+        let begins = challenge.begins();
+        self.open_challenge_branch(&challenge, begins, &[]);
+        if self.is_in_attempt() {
+            self.history.play_to(begins.at_us);
+            self.go_back(begins);
+        }
+    }
+
+    /// Whether the stage shows the start of a flashback, and nothing has happened there.
+    pub(super) fn waits_at_flashback(&self) -> bool {
+        let Some(Open::Challenge(challenge)) = self.open_move() else { return false };
+        let begins = challenge.begins();
+        challenge.is_flashback()
+            && !self.playback.is_moving()
+            && self.history.moment() == begins
+            && self.history.branch().commands().count() == begins.given
+    }
+}
