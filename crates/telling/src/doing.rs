@@ -1,6 +1,7 @@
 //! Says what each cluster does, in a few words. Such a status never runs ahead of what is committed.
 
 use recraft_protocol::config::{ConfigEntry, Stage};
+use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::steps::Phase;
@@ -70,7 +71,9 @@ impl Doing {
             return Self::ClientsWait;
         }
         match &cluster.configuration.stage {
-            Stage::SplitEntering(_) if !has_agreed_to_split(facts, cluster) => Self::PlansSplit,
+            Stage::SplitEntering(_) | Stage::SplitLeaving(_) if !has_agreed_to_split(facts, cluster) => {
+                Self::PlansSplit
+            }
             Stage::SplitEntering(_) | Stage::SplitLeaving(_) => Self::Splits,
             Stage::MergePrepared(_) if !has_promised(facts, cluster) => Self::IsPromising,
             Stage::MergePrepared(plan) => match facts.cluster(plan.coordinator) {
@@ -150,7 +153,10 @@ fn without_leader(facts: &Facts, cluster: &ClusterFacts) -> Doing {
 /// Whether the split of a cluster is certain: `C_joint` is committed. Without a leader, any node counts.
 #[must_use]
 pub fn has_agreed_to_split(facts: &Facts, cluster: &ClusterFacts) -> bool {
-    if facts.has_heirs(cluster.id) || matches!(cluster.configuration.stage, Stage::SplitLeaving(_)) {
+    // `C_new` proves it, unless a deliberate mistake lets the leader append it early.
+    let has_proof = matches!(cluster.configuration.stage, Stage::SplitLeaving(_))
+        && !facts.world.settings().makes(Mistake::LeaveJointEarly);
+    if facts.has_heirs(cluster.id) || has_proof {
         return true;
     }
     let has_committed = |id| {

@@ -175,13 +175,15 @@ impl<'a> Count<'a> {
         let mut choices = Vec::new();
         if election.tallies.len() > 1 && !self.places.crowded && !self.is_asked() {
             // Without ballots, only the names tell which group a sentence is about.
-            let mut whole = self.mark(election, Length::Full, true, size);
-            for (tray, tally) in whole.trays.iter_mut().zip(self.tallies(election)) {
-                let names: Vec<String> = tally.of.iter().map(|voter| self.name(voter)).collect();
-                tray.sentence = with_brackets(&tray.sentence, names.join(signs().list));
+            for (length, is_named) in [(Length::Full, true), (Length::Brief, self.elections.len() > 1)] {
+                let mut whole = self.mark(election, length, is_named, size);
+                for (tray, tally) in whole.trays.iter_mut().zip(self.tallies(election)) {
+                    let names: Vec<String> = tally.of.iter().map(|voter| self.name(voter)).collect();
+                    tray.sentence = with_brackets(&tray.sentence, names.join(signs().list));
+                }
+                let whole = in_a_row(whole);
+                choices.extend(along_edges(stage, whole.bounds()).map(|at| moved(whole.clone(), at)));
             }
-            let whole = in_a_row(whole);
-            choices.extend(along_edges(stage, whole.bounds()).map(|at| moved(whole.clone(), at)));
         }
         if let Some(row) = scene.rows().find(|row| Some(row.node) == election.candidate()) {
             // The counts of rivals stand below each other, after the longest log.

@@ -19,7 +19,7 @@ const SHORE: f32 = 0.26;
 /// The least distance between an island and the edge of its room, in pixels.
 const CLEAR: f32 = 2.0;
 /// Labels hang below so many islands at most. More would crowd the small stage that has no other room for them.
-const HANGING_MAX: usize = 2;
+const HANGING_MAX: usize = 3;
 
 /// Returns the islands, which belong behind the lines, and adds their labels to the scene. It must have its nodes and logs.
 pub(super) fn islands(
@@ -48,7 +48,9 @@ pub(super) fn islands(
                     labels.push(Mark::Words(label));
                 }
             } else if is_labelled && are_few {
-                let below = |share: f32| pt(mark.at.x, frame.bottom() + share * ISLAND_LABEL);
+                // The term of a small node hangs over its rim.
+                let below_term = if mark.needs_term { mark.at.y + mark.radius + LEAST_LETTERS } else { 0.0 };
+                let below = |share: f32| pt(mark.at.x, frame.bottom().max(below_term) + share * ISLAND_LABEL);
                 placer.offer(
                     Rank::Status,
                     [0.35, 0.5]

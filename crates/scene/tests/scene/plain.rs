@@ -41,6 +41,16 @@ fn requests_for_votes_have_one_plain_label() {
 }
 
 #[test]
+fn a_request_from_another_epoch_names_its_epoch_with_its_term() {
+    let text = "nodes 4\nset latency 10ms\nn1 times out\nuntil everything is settled\ncrash n4\n\
+                split c1 into n1 n2 with keys up to m | n3 n4 with keys from m\nuntil n3 is in c3\nafter 20ms\n\
+                hold everything\nrestart n4\nn4 times out\nafter 1ms";
+    let with_terms = labels(&picture(text, &lesson(&[Kind::Messages, Kind::Terms])));
+    assert!(with_terms.contains(&"vote for me? epoch 0, term 2".to_owned()), "{with_terms:?}");
+    assert!(labels(&picture(text, &lesson(&[Kind::Messages]))).contains(&"vote for me?".to_owned()));
+}
+
+#[test]
 fn a_label_names_an_entry_only_while_the_entries_are_shown() {
     let text = "nodes 2\nset latency 10ms\nn1 times out\nuntil n1 leads\nafter 5ms";
     assert_eq!(labels(&picture(text, &lesson(&[Kind::Messages]))), ["store this"]);

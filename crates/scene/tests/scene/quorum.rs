@@ -66,3 +66,17 @@ fn the_quorum_is_true_and_covers_nothing() {
         }
     }
 }
+
+#[test]
+fn two_leaders_that_count_differently_each_say_what_they_need() {
+    let start = "nodes 5\nspares n6 n7\nn1 times out\nuntil everything is settled\npartition n2 n3 n4";
+    let cue = Cue { named: vec![Shown::Kind(Kind::Quorum)], ..Cue::default() };
+    for (change, expected) in
+        [("", &["quorum: 3 of 5"][..]), ("add n6 n7 to c1", &["n1 needs 5 of 7", "n2 needs 3 of 5"])]
+    {
+        let world = played(&format!("{start}\n{change}\nn2 times out\nuntil c1 has two leaders"));
+        let scene = still_at(&world, &View::sized(688.0, 340.0), &cue);
+        let counts = scene.words().map(|words| words.text.as_str()).filter(|text| text.contains(" of "));
+        assert_eq!(counts.collect::<Vec<_>>(), expected);
+    }
+}

@@ -4,6 +4,7 @@
 
 use recraft_protocol::config::Outcome;
 use recraft_protocol::message::{AppendRefusal, Body, Candidacy, VoteRefusal};
+use recraft_protocol::types::EpochTerm;
 use recraft_sim::flight::Cargo;
 use recraft_words::{NodeNames, t};
 
@@ -16,6 +17,8 @@ use super::reconfiguration::config_letter;
 pub struct InSight {
     pub terms: bool,
     pub entries: bool,
+    /// Whether the receiver is in another epoch than the message. Then a term alone would mislead.
+    pub other_epoch: bool,
 }
 
 #[must_use]
@@ -23,6 +26,10 @@ pub fn label(cargo: &Cargo, in_sight: InSight, names: &NodeNames) -> String {
     let Cargo::Message(message) = cargo else { return messages::label(cargo, names) };
     let text = match &message.body {
         Body::RequestVote { how: Candidacy::PreVote, .. } => t!("would you vote for me?"),
+        Body::RequestVote { .. } if in_sight.terms && in_sight.other_epoch => {
+            let EpochTerm { epoch, term } = message.at;
+            return t!("vote for me? epoch {epoch}, term {term}", epoch, term);
+        }
         Body::RequestVote { .. } => t!("vote for me?"),
         Body::VoteRefused { reason: VoteRefusal::StaleTerm }
         | Body::AppendRefused { reason: AppendRefusal::StaleTerm }

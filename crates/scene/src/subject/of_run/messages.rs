@@ -29,11 +29,17 @@ pub(super) fn all<'a>(facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Vec<Messa
     if !cue.is_sparing {
         return flights.map(|flight| message(facts, flight)).collect();
     }
-    let in_sight = InSight {
+    let in_sight = |flight: &Flight| InSight {
         terms: view.terms || cue.shows(Kind::Terms),
         entries: view.board.is_some() || cue.shows(Kind::Entries),
+        other_epoch: crosses_epochs(facts, flight),
     };
-    flights.map(|flight| in_plain_words(facts, flight, in_sight)).collect()
+    flights.map(|flight| in_plain_words(facts, flight, in_sight(flight))).collect()
+}
+
+fn crosses_epochs(facts: &Facts, flight: &Flight) -> bool {
+    let (Cargo::Message(message), Endpoint::Node(to)) = (&flight.cargo, flight.to) else { return false };
+    facts.node(to).is_some_and(|receiver| receiver.at.epoch != message.at.epoch)
 }
 
 fn in_plain_words<'a>(facts: &'a Facts<'a>, flight: &'a Flight, in_sight: InSight) -> Message<'a> {
