@@ -23,10 +23,17 @@ pub fn words(card: &MoveCard, caption: Html, names: Names<'_>) -> Element {
         // The caption and the lesson of the win are about the wrong rule.
         _ if challenge.has_rule_on => {
             let text = t!("The rule is on now, and the lab replays the same attack.");
-            fragment().child(p("caption-text").child(text)).child(goal)
+            let text = challenge.reason.as_deref().unwrap_or(text);
+            fragment().child(names.paragraph(&Words::linked(text))).child(goal)
         }
         (Some(learned), _) if challenge.is_solved => {
-            fragment().child(names.paragraph(&Words::linked(learned))).child(goal)
+            let has_switch = card.presses.iter().any(|press| press.spot == Spot::Rule);
+            let aside = if has_switch {
+                p("aside").id("try-rule").child(t!("Switch the rule on, and compare."))
+            } else {
+                goal
+            };
+            fragment().child(names.paragraph(&Words::linked(learned))).child(aside)
         }
         (_, Some(text)) if !challenge.is_solved && !card.shows_solution => {
             fragment().child(caption).child(hint(names.paragraph(&Words::linked(text))))

@@ -52,6 +52,8 @@ pub struct ChallengeCard {
     pub actions: usize,
     pub actions_max: Option<u32>,
     pub outcome: Option<Outcome>,
+    /// The text of the line `never` that has ended the attempt.
+    pub reason: Option<String>,
     /// Whether the next press begins a new attempt.
     pub starts_again: bool,
     /// Whether the attempt has won, also while it plays again.
@@ -97,6 +99,7 @@ impl Session {
                 goal.otherwise.clone().unwrap_or_else(|| t!("The goal is not reached yet.").into()),
             ),
         });
+        let reason = if let Some(Ending::Never(text)) = self.ending() { Some(text.clone()) } else { None };
         Some(ChallengeCard {
             goal: TaskGoal { text: goal.text.clone(), reached: matches!(outcome, Some(Outcome::Won)) },
             hint: self.moves.attempt.hint.checked_sub(1).and_then(|place| task.hints.get(place)).cloned(),
@@ -104,6 +107,7 @@ impl Session {
             actions: self.actions().len(),
             actions_max: task.actions_max,
             outcome,
+            reason,
             starts_again: self.starts_again(challenge),
             is_solved: self.has_won(challenge),
             has_rule_on: self.has_rule_on(challenge),
