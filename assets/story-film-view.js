@@ -101,7 +101,6 @@ export class StoryView {
     this.#outline.replaceChildren(...stop.outline.map((line) => make("li", "", line)));
     this.#bar.style.cssText = `--page: ${stop.step}; --pages: ${pages}`;
     this.#count.textContent = t("{number} of {count}", { number: stop.step, count: pages });
-    this.#card.classList.remove("between");
     this.#says.replaceChildren(captionText(stop));
     this.#act.replaceChildren(...instructionOf(stop));
     if (index === 0 && document.activeElement === this.#back) this.next.focus();
@@ -113,10 +112,7 @@ export class StoryView {
 
   /** Plays the reel that leads to a stop. @param {number} index */
   showReel(index) {
-    const t = this.#t;
     this.#replaceStage(movingPicture(this.#film, index));
-    this.#card.classList.add("between");
-    this.#says.append(Object.assign(make("p", "meanwhile", t("Playing…")), { ariaHidden: "true" }));
     this.#act.replaceChildren();
     this.#back.disabled = false;
     this.next.textContent = this.#film.words.skip;

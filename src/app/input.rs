@@ -99,7 +99,13 @@ impl App {
             return None;
         }
         if self.shown_ending().is_some() {
-            return Some(Destination::Path);
+            return Some(if self.course.shows_finale {
+                Destination::Sandbox
+            } else if self.course.leads_to_finale() {
+                Destination::Finale
+            } else {
+                Destination::Path
+            });
         }
         if let Some(next) = self.course.next(page) {
             return Some(Destination::Stop { name: next.name().into(), title: next.title().into() });
@@ -166,6 +172,11 @@ impl App {
         match destination {
             Destination::Stop { name, .. } => self.update_lessons(LessonsMsg::Begin(name)),
             Destination::Path => self.update_lessons(LessonsMsg::Continue),
+            Destination::Finale => {
+                self.course.shows_finale = true;
+                self.page.places.focus(FORWARD);
+            }
+            Destination::Sandbox => self.enter_sandbox(),
             Destination::Question => self.update_lessons(LessonsMsg::Practise(None)),
             Destination::Map => self.page.places.open(Some(Dialog::Course)),
             Destination::Scenarios => self.page.places.open(Some(Dialog::Library)),

@@ -155,10 +155,15 @@ impl App {
 
     fn last_page(&self, ending: &Ending) -> Html {
         let header = header::Props { panels: false, is_harm_told: true, ..self.header_props() };
+        let body = if self.course.shows_finale {
+            ending::finale::finale(&self.course, &self.page)
+        } else {
+            ending::view::ending(ending, &self.course, &self.page)
+        };
         let page = div("app calm")
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, header))
-            .child(ending::view::ending(ending, &self.course, &self.page));
+            .child(body);
         fragment().child(page).child(self.dialog()).into()
     }
 

@@ -16,12 +16,12 @@ use crate::app::App;
 use crate::app::english::English;
 use crate::app::sandbox_menu::about;
 use crate::features::environment::controls;
+use crate::features::introductions::offered_scenarios;
 use crate::features::offers::model::running;
 use crate::features::search::{Entry, Index};
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::{extension_id, like_id, mistake_id};
 use crate::msg::{Dialog, LanesMsg, LessonsMsg, Msg, Pane, RulesMsg, StageMsg, StartLogsMsg, Tab, WhatIfMsg};
-use crate::page::library::scenarios;
 use crate::session::acts::{Act, client};
 use crate::session::preset::title;
 use crate::session::{Action, PinAction, Preset, Selection, Travel};
@@ -108,7 +108,7 @@ impl App {
         }));
         entries.extend(settings(self.page.session.world().settings().extensions));
         entries.extend(
-            scenarios().iter().map(|scenario| {
+            offered_scenarios().iter().map(|scenario| {
                 of_library(scenario, t!("Scenario"), Msg::OpenScenario(scenario.name().into()))
             }),
         );

@@ -4,6 +4,7 @@ mod actions;
 mod aids;
 mod challenges;
 mod chance;
+mod chapters;
 mod cue;
 mod endings;
 mod input_table;

@@ -4,8 +4,8 @@ use recraft_script::library::{Entry, Shelf};
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::features::introductions::offered_scenarios;
 use crate::msg::Msg;
-use crate::page::library::scenarios;
 use crate::ui::element::{div, el, fragment, p};
 use crate::ui::press::press;
 
@@ -22,7 +22,7 @@ fn shelf_title(shelf: Shelf) -> &'static str {
 
 /// The list of scenarios with which a run can start.
 pub fn list(on: &Callback<Msg>) -> Html {
-    let scenarios = scenarios();
+    let scenarios = offered_scenarios();
     div("library")
         .child(p("lead").child(t!(
             "Each scenario is a run. You can play it, pause it, step through it, or change something in the middle."

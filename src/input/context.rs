@@ -46,6 +46,10 @@ pub enum Destination {
     },
     /// The first stop that the reader has not finished.
     Path,
+    /// The last page of the path.
+    Finale,
+    /// The Sandbox, with the run of the story.
+    Sandbox,
     Map,
     Scenarios,
     /// The next practice question.

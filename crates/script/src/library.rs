@@ -49,7 +49,7 @@ const ENDS: char = '\u{c}';
 /// The topic of a scenario in the library. The page shows the scenarios in these groups.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Shelf {
-    /// Short scenarios for a first visit.
+    /// The stories for a first visit.
     Start,
     /// Elections and logs: Raft.
     Raft,
@@ -67,7 +67,8 @@ impl Shelf {
 }
 
 /// The shelf for each scenario. The first entry that matches the beginning of its name decides.
-const SHELVES: [(&str, Shelf); 24] = [
+const SHELVES: [(&str, Shelf); 23] = [
+    ("chapter", Shelf::Start),
     ("raft-in-five-minutes", Shelf::Start),
     ("watch-a-split", Shelf::Start),
     ("watch-a-merge", Shelf::Start),
@@ -80,8 +81,6 @@ const SHELVES: [(&str, Shelf); 24] = [
     ("a-missing-fsync", Shelf::Mistakes),
     ("figure-8-mistake", Shelf::Mistakes),
     ("single-server-change-bug", Shelf::Mistakes),
-    ("chapter-4", Shelf::Members),
-    ("chapter", Shelf::Raft),
     ("election", Shelf::Raft),
     ("split-vote", Shelf::Raft),
     ("log-repair", Shelf::Raft),

@@ -79,7 +79,7 @@ fn a_new_attempt_is_announced_before_and_after_its_first_press() {
 
 #[test]
 fn the_switch_replays_each_winning_attack_with_the_rule_on() {
-    for story in ["chapter-1", "chapter-2", "chapter-3", "chapter-4", "watch-a-split"] {
+    for story in ["chapter-1", "chapter-2", "chapter-3", "chapter-4", "chapter-5", "watch-a-split"] {
         let mut lab = last_challenge(story);
         assert!(!lab.give("#move-rule"), "{story} is not won yet");
         lab.run("#lesson-next");

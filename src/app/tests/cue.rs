@@ -10,7 +10,7 @@ use recraft_scene::view::View;
 use recraft_sim::command::Command;
 
 use crate::activity::Activity;
-use crate::features::introductions::SPLIT;
+use crate::features::introductions::EARLIER_SPLIT;
 use crate::features::stage::cue::{cue, cue_of_recording};
 use crate::features::stage::picture::still;
 use crate::page::library::scenario;
@@ -20,12 +20,12 @@ use crate::ui::names::look;
 const N1: Shown = Shown::Node(NodeId(1));
 
 fn story() -> Activity {
-    Activity::Library(SPLIT.into())
+    Activity::Library(EARLIER_SPLIT.into())
 }
 
 /// The story of the split at this beat, whose caption names only n1.
 fn naming_n1(place: usize) -> Session {
-    let mut lesson = Lesson::clone(scenario(SPLIT).expect("the story").lesson());
+    let mut lesson = Lesson::clone(scenario(EARLIER_SPLIT).expect("the story").lesson());
     lesson.script.marks = Marks::Named(Vec::new());
     lesson.script.beats[place].says = Says::plain("Look at n1.".into());
     let mut session = Session::new(Preset::Five, 1);
@@ -42,7 +42,7 @@ const CHALLENGE: usize = 3;
 
 fn lost_attempt() -> Session {
     let mut session = Session::new(Preset::Five, 1);
-    session.play_lesson(scenario(SPLIT).expect("the story").lesson().clone(), CHALLENGE);
+    session.play_lesson(scenario(EARLIER_SPLIT).expect("the story").lesson().clone(), CHALLENGE);
     for node in [1, 2] {
         session.act(Action::Move(MoveStep::Press(Spot::Node(NodeId(node)))));
     }

@@ -17,7 +17,7 @@ use recraft_words::NUMBERS;
 use recraft_worker::Request;
 
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
-use crate::features::introductions::SPLIT;
+use crate::features::introductions::EARLIER_SPLIT;
 use crate::features::stage::cue::cue;
 use crate::features::tasks::work::on_stage;
 use crate::features::you::level::LEVELS;
@@ -110,7 +110,7 @@ fn the_scissors_wait_until_the_reader_leaves_the_script() {
     answer(&mut session, &turn, false);
     assert_eq!(session.guide(), Guide::Script, "a wrong answer belongs to the level");
 
-    session.play_lesson(scenario(SPLIT).expect("the story").lesson().clone(), 0);
+    session.play_lesson(scenario(EARLIER_SPLIT).expect("the story").lesson().clone(), 0);
     assert_eq!(session.guide(), Guide::Script);
     session.act(Action::Do(Command::Crash { node: NodeId(2) }));
     assert_ne!(session.guide(), Guide::Script);

@@ -4,8 +4,8 @@ use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::features::introductions::SPLIT;
-use crate::msg::{LessonsMsg, Msg};
+use crate::features::lessons::course;
+use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::session::{Action, MoveStep};
 use crate::ui::element::{Element, button, div, el, p, span};
@@ -38,8 +38,8 @@ fn ways_in(has_begun: bool, on: &Callback<Msg>) -> Element {
         .child(if has_begun { t!("Continue") } else { t!("Start") });
     let split = button("link")
         .id("start-split")
-        .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(SPLIT.into()))))
-        .child(t!("Watch a cluster split"));
+        .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(course::story(Chapter::Split).into()))))
+        .child(t!("Split a cluster"));
     div("first-ways").child(begin).child(el("p").child(t!("Know Raft?")).child(signs().space).child(split))
 }
 

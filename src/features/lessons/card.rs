@@ -38,7 +38,6 @@ use crate::ui::notice::way_home;
 use crate::ui::press::{act, icon_button, intend, press};
 use crate::ui::rows::{Room, Rows, are_short};
 
-use super::course::{is_on_path, stop_of};
 use super::ways::{named_hand_in, try_it, ways};
 
 /// The task that follows a lesson.
@@ -95,11 +94,8 @@ pub fn heading(card: &LessonCard, page: &Page) -> Heading {
             .on_click(press(on, Msg::Open(Some(Dialog::Writing))))
     });
     let title = match level::number(card) {
-        // The path leads past the first levels, so a number would make the reader look for them.
-        Some(number) if !is_on_path(&card.lesson.name) => {
-            t!("Level {number}: {title}", number, title = card.lesson.title)
-        }
-        _ => card.lesson.title.clone(),
+        Some(number) => t!("Level {number}: {title}", number, title = card.lesson.title),
+        None => card.lesson.title.clone(),
     };
     let progress = has_progress.then(|| Progress { page: (before + 1).min(pages), pages });
     Heading { title, progress, button: edit, close }
@@ -126,12 +122,14 @@ pub fn lesson(
     } else {
         t!("Lesson")
     };
+    let meanwhile = meanwhile(card, activity, now);
+    let hides_caption = meanwhile.is_some();
     let said = says(card, activity, after, has_task, names);
     let words = div("says")
         .id("lesson-says")
         .attr("aria-live", "polite")
         .attr("aria-atomic", "true")
-        .child(meanwhile(card, activity, now))
+        .child(meanwhile)
         .child(match your_move {
             Some(your_move) => moves::words(your_move, said, names),
             None => fragment().child(said),
@@ -152,24 +150,19 @@ pub fn lesson(
         .attr("data-beats", card.lesson.script.beats.len().to_string())
         .truth("data-left", card.left)
         .truth("data-moving", card.moving)
-        .class_if("between", card.is_between)
+        .class_if("between", hides_caption)
         .class_if("answered", matches!(card.says(), Some(Says::Answer { .. })))
         .child(heading)
         .child(rows.draw())
 }
 
-/// What replaces the caption while the run plays on.
+/// What replaces the caption while the run plays on. In a story of the course, the caption stays, because the headline of the
+/// Sandbox has terms that the story has not taught.
 fn meanwhile(card: &LessonCard, activity: &Activity, now: &str) -> Option<Element> {
-    if !card.is_between {
+    if !card.is_between || introductions::has(activity) {
         return None;
     }
-    // The headline of the Sandbox has terms that the path has not taught.
-    let text = if stop_of(activity).is_some_and(is_on_path) {
-        t!("Playing…").to_owned()
-    } else {
-        t!("Playing: {what}", what = now)
-    };
-    Some(p("meanwhile").attr("aria-hidden", "true").child(text))
+    Some(p("meanwhile").attr("aria-hidden", "true").child(t!("Playing: {what}", what = now)))
 }
 
 /// The buttons that lead out of the lesson.
@@ -195,7 +188,7 @@ fn other_ways(card: &LessonCard, after: &Destination, around: Around<'_>) -> Ele
         .child((around.offers_own_run && card.is_over()).then(|| way_home(on)))
 }
 
-pub fn hand_in(on: &Callback<Msg>) -> Element {
+fn hand_in(on: &Callback<Msg>) -> Element {
     named_hand_in(button("button")).on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
 }
 

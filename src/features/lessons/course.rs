@@ -1,6 +1,7 @@
 //! The course: six chapters with stories, levels and lessons. Each of these is a *stop*.
 //!
-//! The *path* has the few stops that every reader takes. The others are the *depth* of their chapter, and are optional.
+//! The *path* has one story for each chapter, which every reader takes. The other stops are the *depth* of their chapter, and are
+//! optional.
 
 use std::rc::Rc;
 
@@ -8,7 +9,7 @@ use recraft_script::library::Entry;
 use recraft_words::t;
 
 use crate::activity::Activity;
-use crate::features::introductions::{MERGE, RAFT, SPLIT, STORIES};
+use crate::features::introductions::{EARLIER_MERGE, EARLIER_SPLIT, RAFT, STORIES};
 use crate::msg::Chapter;
 use crate::page::library::{Library, scenario};
 
@@ -16,8 +17,8 @@ use crate::page::library::{Library, scenario};
 pub const STORED_TITLES: [(&str, &str); 4] = [
     ("All of Raft in five minutes", RAFT),
     ("Todo Raft en cinco minutos", RAFT),
-    ("Watch a cluster split", SPLIT),
-    ("Ver cómo se divide un clúster", SPLIT),
+    ("Watch a cluster split", EARLIER_SPLIT),
+    ("Ver cómo se divide un clúster", EARLIER_SPLIT),
 ];
 
 /// The lessons and tasks of the course, then the scenarios with captions.
@@ -46,21 +47,34 @@ pub fn title(chapter: Chapter) -> &'static str {
     }
 }
 
-/// The stops of a chapter on the path.
-pub const fn stops(chapter: Chapter) -> &'static [&'static str] {
+/// The stop of a chapter on the path. Its last challenge gives the chapter its ending.
+pub const fn story(chapter: Chapter) -> &'static str {
     match chapter {
-        Chapter::Elect => &["chapter-1"],
-        Chapter::Copy => &["chapter-2"],
-        Chapter::Keep => &["chapter-3"],
-        Chapter::Members => &["chapter-4"],
-        Chapter::Split => &[SPLIT, "level-5-in-a-split"],
-        Chapter::Merge => &[MERGE, "level-6-in-a-merge"],
+        Chapter::Elect => "chapter-1",
+        Chapter::Copy => "chapter-2",
+        Chapter::Keep => "chapter-3",
+        Chapter::Members => "chapter-4",
+        Chapter::Split => "chapter-5",
+        Chapter::Merge => "chapter-6",
     }
 }
 
-/// The story with which a chapter begins. Its last challenge gives the chapter its ending.
-pub const fn story(chapter: Chapter) -> &'static str {
-    stops(chapter)[0]
+/// The story that the chapter had in earlier versions of the lab. The map does not show it.
+pub const fn earlier_story(chapter: Chapter) -> Option<&'static str> {
+    match chapter {
+        Chapter::Elect | Chapter::Copy | Chapter::Keep | Chapter::Members => None,
+        Chapter::Split => Some(EARLIER_SPLIT),
+        Chapter::Merge => Some(EARLIER_MERGE),
+    }
+}
+
+/// The stops with which readers finished the chapter in earlier versions of the lab.
+pub const fn earlier_path(chapter: Chapter) -> &'static [&'static str] {
+    match chapter {
+        Chapter::Elect | Chapter::Copy | Chapter::Keep | Chapter::Members => depth(chapter),
+        Chapter::Split => &[EARLIER_SPLIT, "level-5-in-a-split"],
+        Chapter::Merge => &[EARLIER_MERGE, "level-6-in-a-merge"],
+    }
 }
 
 pub const fn depth(chapter: Chapter) -> &'static [&'static str] {
@@ -90,15 +104,19 @@ pub const fn depth(chapter: Chapter) -> &'static [&'static str] {
             "13-recraft-membership-change",
         ],
         Chapter::Split => &[
+            "level-5-in-a-split",
             "14-epochs",
             "15-splitting-a-cluster",
             "16-when-a-split-fails",
             "19-who-catches-up-and-how",
             "22-puzzle-the-split-nobody-knew-of",
         ],
-        Chapter::Merge => {
-            &["17-merging-clusters", "18-when-the-coordinator-dies", "23-puzzle-the-impatient-participant"]
-        }
+        Chapter::Merge => &[
+            "level-6-in-a-merge",
+            "17-merging-clusters",
+            "18-when-the-coordinator-dies",
+            "23-puzzle-the-impatient-participant",
+        ],
     }
 }
 
@@ -136,20 +154,24 @@ pub fn offered_task(lesson: &str) -> Option<&'static str> {
 
 /// The stops of the path in their order.
 pub fn path() -> impl Iterator<Item = &'static str> + Clone {
-    Chapter::ALL.into_iter().flat_map(stops).copied()
+    Chapter::ALL.into_iter().map(story)
 }
 
 pub fn is_on_path(stop: &str) -> bool {
     path().any(|own| own == stop)
 }
 
-/// The stops of each chapter: first those on the path, then its depth.
+/// The stops of a chapter: first its story, then its earlier one, then its depth.
+fn stops(chapter: Chapter) -> impl Iterator<Item = &'static str> {
+    std::iter::once(story(chapter)).chain(earlier_story(chapter)).chain(depth(chapter).iter().copied())
+}
+
 pub fn all_stops() -> impl Iterator<Item = &'static str> {
-    Chapter::ALL.into_iter().flat_map(|chapter| stops(chapter).iter().chain(depth(chapter))).copied()
+    Chapter::ALL.into_iter().flat_map(stops)
 }
 
 pub fn chapter_of(stop: &str) -> Option<Chapter> {
-    Chapter::ALL.into_iter().find(|&chapter| stops(chapter).contains(&stop) || depth(chapter).contains(&stop))
+    Chapter::ALL.into_iter().find(|&chapter| stops(chapter).any(|own| own == stop))
 }
 
 /// The path leads past the depth. The depth of a chapter leads back to the path, in the next chapter.
@@ -183,7 +205,7 @@ mod tests {
     /// These limits do not count the side roads.
     #[test]
     fn the_stories_are_short() {
-        for (name, minutes, steps) in [(RAFT, 5, 12), (SPLIT, 3, 8), (MERGE, 2, 8)] {
+        for (name, minutes, steps) in [(RAFT, 5, 12), (EARLIER_SPLIT, 3, 8), (EARLIER_MERGE, 2, 8)] {
             let entry = scenario(name).unwrap();
             assert!(entry.minutes() <= minutes, "{name} takes {} minutes", entry.minutes());
             assert!(entry.beats() <= steps, "{name} has {} steps", entry.beats());
@@ -192,35 +214,49 @@ mod tests {
         }
     }
 
-    /// The steps of a stop as the reader meets them, with those of its side roads. A step is `true` if they act or decide in it.
-    fn steps_of(stop: &str) -> Vec<bool> {
-        let entry = Entry::all().into_iter().find(|entry| entry.name() == stop).unwrap();
-        let script = &entry.lesson().script;
-        let acts = |beat: &Beat| beat.your_move().is_some() || matches!(beat.says, Says::Question { .. });
-        let mut steps = Vec::new();
-        for beat in &script.beats {
-            steps.push(acts(beat));
-            if let Some(side) = beat.side_road().and_then(|(name, _)| scenario(name)) {
-                let side = &side.lesson().script;
-                steps.extend(side.beats[script.shared_beats(side, beat.at)..].iter().map(acts));
-            }
-        }
-        steps
+    fn beats_of(story: &str) -> Vec<Beat> {
+        scenario(story).unwrap().lesson().script.beats.clone()
+    }
+
+    /// Whether the reader can be wrong at this step.
+    fn is_decision(beat: &Beat) -> bool {
+        beat.is_challenge() || matches!(&beat.says, Says::Question { choices, .. } if choices.len() > 1)
+    }
+
+    /// The largest number of steps in a row for which `is_meant` is true.
+    fn longest_series(story: &str, is_meant: impl Fn(&Beat) -> bool) -> usize {
+        beats_of(story).split(|beat| !is_meant(beat)).map(<[Beat]>::len).max().unwrap()
     }
 
     #[test]
     fn on_the_path_the_reader_acts_at_least_at_every_third_step() {
-        for stop in path() {
-            let steps = steps_of(stop);
-            let idle = steps.windows(3).position(|three| !three.contains(&true));
-            assert_eq!(idle, None, "{stop}: {steps:?}");
+        for story in path() {
+            let only_reads = |beat: &Beat| beat.your_move().is_none() && !is_decision(beat);
+            assert!(longest_series(story, only_reads) <= 2, "{story}");
         }
     }
 
     #[test]
-    fn the_path_has_at_most_150_steps_with_the_last_page_of_each_stop() {
-        let steps: usize = path().map(|stop| steps_of(stop).len() + 1).sum();
-        assert!((120..=150).contains(&steps), "{steps}");
+    fn in_a_split_and_a_merge_the_reader_decides_at_least_at_every_third_step() {
+        for chapter in [Chapter::Split, Chapter::Merge] {
+            assert_eq!(longest_series(story(chapter), |beat| !is_decision(beat)), 2, "{chapter:?}");
+        }
+    }
+
+    #[test]
+    fn on_the_path_the_reader_never_only_obeys_three_times_in_a_row() {
+        for story in path() {
+            assert!(longest_series(story, |beat| !beat.presses().is_empty()) <= 2, "{story}");
+        }
+    }
+
+    #[test]
+    fn the_path_has_at_most_150_pages_and_no_side_roads() {
+        let beats: Vec<Beat> = path().flat_map(beats_of).collect();
+        // Each chapter has an ending, and the path has a finale.
+        let pages = beats.len() + Chapter::ALL.len() + 1;
+        assert!((120..=150).contains(&pages), "{pages}");
+        assert!(beats.iter().all(|beat| beat.side_road().is_none()));
     }
 
     #[test]
@@ -250,9 +286,11 @@ mod tests {
     fn the_path_leads_past_the_depth_and_the_depth_leads_back_to_it() {
         let after = |activity| stop_of(&activity).and_then(stop_after);
         assert_eq!(after(Activity::Library("chapter-1".into())), Some("chapter-2"));
-        assert_eq!(after(Activity::Library(SPLIT.into())), Some("level-5-in-a-split"));
-        assert_eq!(after(Activity::Course("level-5-in-a-split".into())), Some(MERGE));
-        assert_eq!(after(Activity::Course("level-6-in-a-merge".into())), None);
+        assert_eq!(after(Activity::Library("chapter-5".into())), Some("chapter-6"));
+        assert_eq!(after(Activity::Library("chapter-6".into())), None);
+        assert_eq!(after(Activity::Library(EARLIER_SPLIT.into())), Some("level-5-in-a-split"));
+        assert_eq!(after(Activity::Course("level-5-in-a-split".into())), Some("14-epochs"));
+        assert_eq!(after(Activity::Course("22-puzzle-the-split-nobody-knew-of".into())), Some("chapter-6"));
         assert_eq!(after(Activity::Course("level-1-one-vote".into())), Some(RAFT));
         assert_eq!(after(Activity::Library(RAFT.into())), Some("01-what-consensus-is-for"));
         assert_eq!(after(Activity::Course("no-winner".into())), Some("chapter-2"));

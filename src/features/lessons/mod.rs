@@ -48,6 +48,8 @@ pub struct Course {
     wins: Merged<Wins>,
     /// It takes the place of the stage when the reader has come to the end of a chapter.
     pub ending: Option<Ending>,
+    /// Whether the reader has gone on from the last ending to the finale.
+    pub shows_finale: bool,
     /// The chapter whose stops the map shows.
     open_chapter: Chapter,
     /// The ending of that chapter, if it is finished.
@@ -104,7 +106,7 @@ impl Course {
     fn choose_chapter(&mut self, chapter: Chapter) {
         self.open_chapter = chapter;
         self.ending_on_map =
-            if self.progress.has_finished(chapter) { Ending::of(chapter, &self.wins) } else { None };
+            if self.progress.has_finished(chapter) { Ending::on_map(chapter, &self.wins) } else { None };
     }
 
     pub fn show_chapter(&mut self, chapter: Chapter, page: &mut Page) {
@@ -116,6 +118,12 @@ impl Course {
     pub fn show_depth(&mut self, chapter: Chapter, page: &mut Page) {
         self.choose_chapter(chapter);
         page.places.focus(format!("lesson-{}", course::depth(chapter)[0]));
+    }
+
+    /// Whether the finale follows the ending on the stage. A friend's link to the last challenge does not finish the chapter.
+    pub fn leads_to_finale(&self) -> bool {
+        let is_last = self.ending.as_ref().is_some_and(|ending| ending.chapter == Chapter::Merge);
+        is_last && self.progress.is_done(course::story(Chapter::Merge))
     }
 
     /// The ending that the reader sees: on the map, or else in the place of the stage.

@@ -69,11 +69,7 @@ impl Course {
         if !card.is_over() || !self.follows_path(activity) {
             return None;
         }
-        let stop = stop_of(activity)?;
-        let chapter = chapter_of(stop)?;
-        // A friend's link opens only the last challenge, which does not finish the chapter.
-        let is_only_stop = course::stops(chapter) == [stop];
-        if is_only_stop || self.progress.has_finished(chapter) { Some(chapter) } else { None }
+        chapter_of(stop_of(activity)?)
     }
 }
 

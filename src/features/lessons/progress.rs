@@ -5,7 +5,7 @@ use recraft_protocol::table::Table;
 use crate::keep::{self, Merge, MergedKey};
 use crate::msg::Chapter;
 
-use super::course::{STORED_TITLES, all_stops, chapter_of, depth, is_on_path, path, stops, story};
+use super::course::{STORED_TITLES, all_stops, chapter_of, earlier_path, story};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reached {
@@ -94,27 +94,18 @@ impl Progress {
         all_stops().any(|stop| self.has_read(stop))
     }
 
-    /// Whether the stops of the chapter on the path are done.
+    /// Whether the story of the chapter is done. A chapter that was finished in an earlier version stays finished.
     pub fn has_finished(&self, chapter: Chapter) -> bool {
-        let has_taken_path = stops(chapter).iter().all(|stop| self.is_done(stop));
-        // Earlier versions had no story for chapters 1 to 4. Their path was what is now their depth.
-        let had_no_story = !matches!(chapter, Chapter::Split | Chapter::Merge);
-        has_taken_path || (had_no_story && depth(chapter).iter().all(|stop| self.is_done(stop)))
+        self.is_done(story(chapter)) || earlier_path(chapter).iter().all(|stop| self.is_done(stop))
     }
 
-    /// The first open stop on the path, from the chapter that the reader has read last.
+    /// The story of the first unfinished chapter, from the one that the reader has read last.
     /// What they have skipped comes at the end.
     pub fn next_stop(&self, latest: Option<&'static str>) -> Option<&'static str> {
         let latest = latest.or_else(|| all_stops().filter(|stop| self.has_read(stop)).last());
-        let from = match latest {
-            Some(stop) if is_on_path(stop) => Some(stop),
-            Some(stop) => chapter_of(stop).map(story),
-            None => None,
-        };
-        let is_open = |stop: &&str| {
-            !self.is_done(stop) && !chapter_of(stop).is_some_and(|chapter| self.has_finished(chapter))
-        };
-        path().skip_while(|&stop| Some(stop) != from).chain(path()).find(is_open)
+        let from = latest.and_then(chapter_of);
+        let later = Chapter::ALL.into_iter().skip_while(|&chapter| Some(chapter) != from);
+        later.chain(Chapter::ALL).find(|&chapter| !self.has_finished(chapter)).map(story)
     }
 
     /// The beat at which to continue. New and finished lessons start at the beginning.
@@ -129,7 +120,8 @@ impl Progress {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::features::introductions::{MERGE, RAFT, SPLIT};
+    use crate::features::introductions::{EARLIER_MERGE, EARLIER_SPLIT, RAFT};
+    use crate::features::lessons::course::path;
 
     #[test]
     fn the_next_stop_is_the_started_one_or_the_next_unfinished_one() {
@@ -137,11 +129,10 @@ mod tests {
         assert_eq!(next("", None), Some("chapter-1"));
         assert_eq!(next("chapter-1=end;stop-a-cluster=0", None), Some("chapter-2"));
         assert_eq!(next("05-repairing-logs=3", None), Some("chapter-2"));
-        assert_eq!(next("05-repairing-logs=3;watch-a-split=2", Some(SPLIT)), Some(SPLIT));
-        assert_eq!(next("watch-a-split=end;14-epochs=2", Some("14-epochs")), Some("level-5-in-a-split"));
-        assert_eq!(next("watch-a-split=end;level-5-in-a-split=end", Some(SPLIT)), Some(MERGE));
-        assert_eq!(next("watch-a-split=0", None), Some("chapter-1"));
-        assert_eq!(next("watch-a-merge=end;level-6-in-a-merge=end", Some(MERGE)), Some("chapter-1"));
+        assert_eq!(next("05-repairing-logs=3;chapter-5=2", Some("chapter-5")), Some("chapter-5"));
+        assert_eq!(next("chapter-5=end;14-epochs=2", Some("14-epochs")), Some("chapter-6"));
+        assert_eq!(next("chapter-5=0", None), Some("chapter-1"));
+        assert_eq!(next("chapter-6=end", Some("chapter-6")), Some("chapter-1"));
         let last = path().last();
         let all: Vec<String> = path().map(|stop| format!("{stop}=end")).collect();
         assert_eq!(next(&all.join(";"), last), None);
@@ -154,6 +145,22 @@ mod tests {
         let progress = Progress::read(&format!("{first};03-split-votes=end"));
         assert!(progress.has_finished(Chapter::Elect) && !progress.has_finished(Chapter::Copy));
         assert_eq!(progress.next_stop(Some("03-split-votes")), Some("chapter-2"));
+    }
+
+    #[test]
+    fn the_earlier_stories_keep_their_chapters_finished_and_lead_to_the_present_ones() {
+        let begun = Progress::read("watch-a-split=2");
+        assert!(begun.has_begun() && !begun.has_finished(Chapter::Split));
+        assert_eq!(begun.next_stop(Some(EARLIER_SPLIT)), Some("chapter-5"));
+        assert!(!Progress::read("watch-a-split=end").has_finished(Chapter::Split));
+
+        let split = Progress::read("watch-a-split=end;level-5-in-a-split=end");
+        assert!(split.has_finished(Chapter::Split) && !split.has_finished(Chapter::Merge));
+        assert_eq!(split.next_stop(Some("level-5-in-a-split")), Some("chapter-6"));
+
+        let merge = Progress::read("watch-a-merge=end;level-6-in-a-merge=end");
+        assert!(merge.has_finished(Chapter::Merge));
+        assert_eq!(merge.next_stop(Some(EARLIER_MERGE)), Some("chapter-1"));
     }
 
     #[test]

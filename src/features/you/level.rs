@@ -64,7 +64,7 @@ pub fn is_right_answer(card: &LessonCard) -> bool {
     follows_turn(card) && matches!(card.says(), Some(Says::Answer { text, .. }) if chosen == Some(text))
 }
 
-pub fn score(card: &LessonCard) -> Element {
+fn score(card: &LessonCard) -> Element {
     let Score { right, all } = Score::of(card);
     let words = t!("{right} of {all} right at the first try.", right, all);
     p("came").id("level-score").child(el("strong").child(words))

@@ -18,6 +18,16 @@ const FITS: &str = "
         return top >= 0 && left >= 0 && bottom <= innerHeight && right <= innerWidth;
     });";
 
+/// What each ending says to a reader who has watched the solution.
+const ENDINGS: [&str; 6] = [
+    "This is how it breaks.",
+    "This is how an apple gets lost.",
+    "This is how a read goes wrong.",
+    "This is how it breaks.",
+    "This is how a split breaks.",
+    "This is how a merge stops.",
+];
+
 fn without_motion(size: Size) -> Look {
     Look { size, reduced_motion: true, ..Look::default() }
 }
@@ -45,24 +55,26 @@ fn go_to_ending(page: &Page) -> Outcome<String> {
 }
 
 #[test]
-fn the_main_button_leads_from_the_first_screen_to_the_end_of_the_merge_on_a_phone() {
+fn the_main_button_leads_from_the_first_screen_to_the_finale_on_a_phone() {
     in_each_browser_as(&without_motion(Size::PHONE), |page| {
         first_visit(page, "")?;
         page.find("#start")?.click()?;
         for chapter in 1..=6 {
             page.find("#lesson")?;
             assert_eq!(go_to_ending(page)?, format!("Chapter {chapter} is done"));
-            let title = if chapter < 6 { "This is how it breaks." } else { "This is how a merge stops." };
-            assert_eq!(page.find("#ending h2")?.text()?, title);
+            assert_eq!(page.find("#ending h2")?.text()?, ENDINGS[chapter - 1]);
             assert!(page.script::<bool>(FITS)?, "chapter {chapter}");
-            if chapter < 6 {
-                page.find("#lesson-next")?.click()?;
+            if chapter == 6 {
+                page.expect_accessible("the end of a chapter on a phone")?;
             }
+            page.find("#lesson-next")?.click()?;
         }
-        page.expect_accessible("the end of a chapter on a phone")?;
-        assert_eq!(page.find("#lesson-next")?.text()?, "Practise everything");
+        page.wait_for_text("With all the rules on, can you break it?")?;
+        assert!(page.script::<bool>(FITS)?, "the finale");
+        page.expect_accessible("the finale on a phone")?;
+        assert_eq!(page.find("#lesson-next:focus")?.text()?, "Try it in the Sandbox");
         page.find("#want-more")?.click()?;
-        page.find("#lesson-17-merging-clusters:focus")?;
+        page.find("#lesson-level-6-in-a-merge:focus")?;
         assert_eq!(page.find("#map-done")?.text()?, "6 of 6 chapters done");
         page.expect_accessible("the map on a phone")?;
         page.find("#practise-6")?.click()?;

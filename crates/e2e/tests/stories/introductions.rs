@@ -106,18 +106,18 @@ fn the_stories_of_raft_and_of_a_split_can_be_read_to_their_ends() {
 fn the_map_opens_the_split() {
     in_each_browser(|page| {
         page.open_as_is("panels=0")?;
-        page.find_on_map("watch-a-split")?.click()?;
-        page.wait_for_text(&story()[0])?;
+        page.find_on_map("chapter-5")?.click()?;
+        let captions = texts::of("chapter-5");
+        page.wait_for_text(&captions[0])?;
         page.press("n")?;
-        page.wait_for_text(&story()[1])
+        page.wait_for_text(&captions[1])
     });
 }
 
 #[test]
 fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
     in_each_browser(|page| {
-        page.open_as_is("")?;
-        page.find("#start-split")?.click()?;
+        page.open_as_is("scenario=watch-a-split")?;
         page.find("#lesson-next:focus")?;
         let story = story();
         for words in &story[1..8] {

@@ -394,17 +394,14 @@ fn after_a_click_on_an_answer_the_focus_goes_on_to_the_main_button() {
 }
 
 #[test]
-fn the_path_shows_no_numbers_and_no_terms_that_it_has_not_introduced() {
+fn on_the_path_the_caption_stays_visible_while_the_run_plays() {
     in_each_browser(|page| {
-        page.open_as_is("lesson=level-1-one-vote")?;
-        page.wait_for_text("Level 1: ")?;
-        page.open_as_is("lesson=level-5-in-a-split")?;
-        page.wait_for_text("In a split")?;
-        assert!(!page.find("body")?.text()?.contains("Level 5"));
-
         page.open_as_is("scenario=chapter-3&step=5")?;
         page.find("#lesson[data-place='4']")?;
         page.press("n")?;
-        page.wait_for_text("Playing…")
+        page.find("#lesson[data-moving=true]")?;
+        let is_visible = "return document.querySelector('#lesson-says .caption-text').checkVisibility({ opacityProperty: true });";
+        assert!(page.script::<bool>(is_visible)? && page.all(".meanwhile")?.is_empty());
+        Ok(())
     });
 }

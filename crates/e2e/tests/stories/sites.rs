@@ -506,7 +506,7 @@ fn npm_installs_the_lab_from_a_git_address() {
         )?;
         run_aside(command("npx").args(["--no", "recraft-lab", "copy", "lab"]).current_dir(&folder))?;
         page.go_to(&Site::new(folder.join("lab")).start(0)?.url())?;
-        page.find_on_map("watch-a-split")?;
+        page.find_on_map("chapter-5")?;
         page.find("#start-essay")?;
         let vite = generators::installed("bundlers").join("node_modules/vite/bin/vite.js");
         run_aside(command("node").arg(vite).args(["build", "--logLevel=error"]).current_dir(&folder))?;

@@ -2,12 +2,14 @@
 
 mod by_hand;
 mod captions;
+mod chapters;
 mod conditions;
 mod crashes;
 mod earlier;
 mod editions;
 mod environment;
 mod errors;
+mod flashbacks;
 mod headlines;
 mod histories;
 mod keyed_chance;

@@ -157,26 +157,26 @@ fn each_move_of_the_library_has_a_gesture_and_each_solution_wins() {
     }
 }
 
-fn challenge(story: &str, number: usize) -> Challenge {
+pub(crate) fn challenge(story: &str, number: usize) -> Challenge {
     let entry = Entry::all().into_iter().find(|entry| entry.name() == story).unwrap();
     Challenge::all(entry.scenario().clone()).remove(number)
 }
 
 /// All sets of the first so many nodes, but not the empty one.
-fn sets(nodes: u32) -> impl Iterator<Item = NodeSet> {
+pub(crate) fn sets(nodes: u32) -> impl Iterator<Item = NodeSet> {
     (1..1_u32 << nodes)
         .map(move |bits| (1..=nodes).filter(|node| bits >> (node - 1) & 1 == 1).map(NodeId).collect())
 }
 
-fn at(at_us: u64, commands: impl IntoIterator<Item = Command>) -> Vec<TimedCommand> {
+pub(crate) fn at(at_us: u64, commands: impl IntoIterator<Item = Command>) -> Vec<TimedCommand> {
     commands.into_iter().map(|command| TimedCommand { at_us, command }).collect()
 }
 
-fn crashes(nodes: &NodeSet) -> impl Iterator<Item = Command> {
+pub(crate) fn crashes(nodes: &NodeSet) -> impl Iterator<Item = Command> {
     nodes.iter().map(|node| Command::Crash { node })
 }
 
-fn last_world(challenge: &Challenge, played: &AttemptRun) -> World {
+pub(crate) fn last_world(challenge: &Challenge, played: &AttemptRun) -> World {
     let mut run = challenge.run().clone();
     run.commands.extend(played.commands.iter().cloned());
     run.play(played.outlook.end_us)

@@ -6,13 +6,23 @@
 //! 43841d98. Add rows for a new scenario, but never make the present ones again.
 //!
 //! A caption can move if its picture did not show what it says, or if the reader now gives the command that it reported.
-//! Its run must stay the same. `corrected_moments.txt` lists each such step.
+//! Its run must stay the same. `corrected_moments.txt` lists each such step. Two captions can become a question and its answer, at
+//! the same moments.
 
 use recraft_history::lesson::{Part, Says, Script};
 use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, SCENARIOS};
 use recraft_sim::code;
 use recraft_sim::hash::stable_hash;
+
+/// The captions that have become a question: the path, the step, and the kinds of this step and the next one.
+const NEW_QUESTIONS: [(&str, usize, [&str; 2]); 5] = [
+    ("scenarios/chapter-2.scenario", 10, ["ask2", "answer1"]),
+    ("scenarios/chapter-2.scenario", 19, ["ask3", "answer2"]),
+    ("scenarios/chapter-3.scenario", 6, ["ask2", "answer2"]),
+    ("scenarios/chapter-3.scenario", 13, ["ask2", "answer2"]),
+    ("scenarios/chapter-3.scenario", 16, ["ask3", "answer2"]),
+];
 
 /// A run of a scenario, as it was recorded.
 struct Row {
@@ -36,7 +46,7 @@ fn corrections() -> impl Iterator<Item = Vec<&'static str>> {
 }
 
 impl Row {
-    /// The recorded steps, with the moments that were corrected since then.
+    /// The recorded steps, with the corrected moments and the new questions.
     fn corrected_steps(&self) -> Vec<String> {
         let mut steps: Vec<String> = self.steps.iter().map(|step| (*step).to_owned()).collect();
         let edition = self.edition.to_string();
@@ -45,6 +55,12 @@ impl Row {
             let kind = kind(self.steps[place]);
             assert_eq!(steps[place], format!("{kind}@{}", words[3]), "{words:?}");
             steps[place] = format!("{kind}@{}", words[4]);
+        }
+        for (_, step, kinds) in NEW_QUESTIONS.into_iter().filter(|(path, ..)| *path == self.path) {
+            for (place, kind) in (step - 1..).zip(kinds) {
+                let moment = steps[place].strip_prefix("say@").expect("a caption");
+                steps[place] = format!("{kind}@{moment}");
+            }
         }
         steps
     }
@@ -103,7 +119,8 @@ fn each_step_number_keeps_its_kind_and_its_answer_in_the_latest_edition() {
     for row in rows() {
         let now = row.steps_now(Edition::LATEST);
         let now: Vec<&str> = now.iter().map(|step| kind(step)).collect();
-        let then: Vec<&str> = row.steps.iter().map(|step| kind(step)).collect();
+        let then = row.corrected_steps();
+        let then: Vec<&str> = then.iter().map(|step| kind(step)).collect();
         assert_eq!(now, then, "{}, seed {:?}", row.path, row.seed);
     }
 }

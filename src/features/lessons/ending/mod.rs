@@ -1,6 +1,7 @@
 //! The end of a chapter. Its reward is the reader's own broken apple: the last picture of their attempt at the last challenge
 //! of the chapter's story. A reader who has not won it sees the solution.
 
+pub mod finale;
 pub mod view;
 
 use recraft_history::lesson::{Cue, Kind, Kinds, read_links};
@@ -41,13 +42,26 @@ pub struct Ending {
 
 impl Ending {
     pub fn of(chapter: Chapter, wins: &Wins) -> Option<Self> {
-        let story = scenario(course::story(chapter))?;
-        if let Some(win) = wins.of(story.name())
-            && let Some(own) = Self::of_attempt(chapter, &story.as_played(win.edition, 0), Some(win))
+        let story = course::story(chapter);
+        Self::of_win(chapter, story, wins).or_else(|| Self::of_attempt(chapter, &*scenario(story)?, None))
+    }
+
+    /// The same for the map, which also keeps a win in the chapter's earlier story. Its buttons lead to the present one.
+    pub fn on_map(chapter: Chapter, wins: &Wins) -> Option<Self> {
+        let present = Self::of(chapter, wins)?;
+        if !present.is_own
+            && let Some(story) = course::earlier_story(chapter)
+            && let Some(earlier) = Self::of_win(chapter, story, wins)
         {
-            return Some(own);
+            return Some(Self { place: present.place, ..earlier });
         }
-        Self::of_attempt(chapter, &story, None)
+        Some(present)
+    }
+
+    /// `None` if the reader has not won the last challenge of this story.
+    fn of_win(chapter: Chapter, story: &str, wins: &Wins) -> Option<Self> {
+        let win = wins.of(story)?;
+        Self::of_attempt(chapter, &scenario(story)?.as_played(win.edition, 0), Some(win))
     }
 
     /// Without a win, it plays the solution. `None` if the attempt does not win.
@@ -72,10 +86,16 @@ impl Ending {
 
     fn title(&self) -> &'static str {
         match (self.chapter, self.is_own) {
+            (Chapter::Copy, true) => t!("You lost a saved apple."),
+            (Chapter::Copy, false) => t!("This is how an apple gets lost."),
+            (Chapter::Keep, true) => t!("You read an old apple."),
+            (Chapter::Keep, false) => t!("This is how a read goes wrong."),
+            (Chapter::Split, true) => t!("You broke the split."),
+            (Chapter::Split, false) => t!("This is how a split breaks."),
             (Chapter::Merge, true) => t!("You stopped the merge."),
             (Chapter::Merge, false) => t!("This is how a merge stops."),
-            (_, true) => t!("You broke the apple."),
-            (_, false) => t!("This is how it breaks."),
+            (Chapter::Elect | Chapter::Members, true) => t!("You broke the apple."),
+            (Chapter::Elect | Chapter::Members, false) => t!("This is how it breaks."),
         }
     }
 
@@ -95,22 +115,6 @@ impl Ending {
             Chapter::Merge => t!("ReCraft with all its rules: the merge waits, and the apple stays whole."),
         };
         CardWords { headline, note }
-    }
-
-    /// What the picture shows, for screen readers.
-    fn apples(&self) -> String {
-        let mut nodes = Vec::new();
-        for server in self.world.servers() {
-            let state = match server.node() {
-                Some(node) => {
-                    let data = node.machine().data.iter().map(|(key, value)| format!("{key} = {value}"));
-                    data.collect::<Vec<_>>().join(signs().list)
-                }
-                None => t!("down").to_owned(),
-            };
-            nodes.push(with_full_stop(&with_colon(server.id(), state)));
-        }
-        paragraph(&nodes)
     }
 
     fn card(&self, theme: Theme) -> Scene {
@@ -165,6 +169,22 @@ impl Ending {
     }
 }
 
+/// The fruit of each node, which tells screen readers what a picture shows.
+fn fruit_in_words(world: &World) -> String {
+    let mut nodes = Vec::new();
+    for server in world.servers() {
+        let state = match server.node() {
+            Some(node) => {
+                let data = node.machine().data.iter().map(|(key, value)| format!("{key} = {value}"));
+                data.collect::<Vec<_>>().join(signs().list)
+            }
+            None => t!("down").to_owned(),
+        };
+        nodes.push(with_full_stop(&with_colon(server.id(), state)));
+    }
+    paragraph(&nodes)
+}
+
 fn world_at_win(challenge: &Challenge, played: AttemptRun) -> Option<World> {
     if played.outlook.ending != moves::Ending::Won {
         return None;
@@ -212,7 +232,8 @@ mod tests {
     fn the_picture_has_the_cut_with_which_the_reader_has_won() {
         let ending = Ending::of(Chapter::Elect, &with_cut(&[4, 5])).unwrap();
         assert_eq!((ending.title(), ending.place), ("You broke the apple.", 23));
-        assert!(ending.apples().contains("n3: apple = red. n4: apple = green."), "{}", ending.apples());
+        let fruit = fruit_in_words(&ending.world);
+        assert!(fruit.contains("n3: apple = red. n4: apple = green."), "{fruit}");
         let sides = ending.world.partition().unwrap();
         assert!(sides.contains(&[NodeId(4), NodeId(5)].into_iter().collect()), "{sides:?}");
     }
@@ -221,6 +242,23 @@ mod tests {
     fn an_attempt_that_does_not_win_is_not_called_a_win() {
         for wins in [Wins::default(), with_cut(&[4])] {
             assert_eq!(Ending::of(Chapter::Elect, &wins).unwrap().title(), "This is how it breaks.");
+        }
+    }
+
+    #[test]
+    fn the_map_keeps_a_win_in_an_earlier_story_but_the_ending_of_the_present_one_does_not_claim_it() {
+        for chapter in [Chapter::Split, Chapter::Merge] {
+            let story = scenario(course::earlier_story(chapter).unwrap()).unwrap();
+            let challenges = Challenges::of(story.as_played(Edition::FOLLOWER_STATES, 0).lesson());
+            let challenge = challenges.at(challenges.last_place().unwrap()).unwrap();
+            let actions = challenge.solution().unwrap().to_vec();
+            let mut wins = Wins::default();
+            wins.note(Win { story: story.name().into(), edition: Edition::FOLLOWER_STATES, actions });
+
+            let ending = Ending::of(chapter, &wins).unwrap();
+            let on_map = Ending::on_map(chapter, &wins).unwrap();
+            assert!(on_map.is_own && !ending.is_own, "{chapter:?}");
+            assert_eq!(on_map.place, ending.place);
         }
     }
 

@@ -1,14 +1,14 @@
 //! The page at the end of a chapter, and the parts of it that the map shows, too.
 
-use recraft_scene::compose::CARD_SIZE;
+use recraft_scene::compose::{CARD_SIZE, CardWords};
+use recraft_scene::scene::Scene;
+use recraft_sim::world::World;
 use recraft_words::punctuation::{paragraph, signs, split_sentences};
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::features::lessons::card::hand_in;
 use crate::features::lessons::map::{self, apple};
 use crate::features::lessons::{Course, course};
-use crate::features::you::level::score;
 use crate::input::Intent;
 use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
@@ -18,14 +18,10 @@ use crate::ui::icon::Icon;
 use crate::ui::picture::picture;
 use crate::ui::press::{intend, press};
 
-use super::Ending;
+use super::{Ending, fruit_in_words};
 
 pub fn ending(ending: &Ending, course: &Course, page: &Page) -> Element {
     let chapter = ending.chapter;
-    let more = button("link")
-        .id("want-more")
-        .on_click(press(&page.on, Msg::Lessons(LessonsMsg::WantMore(chapter))))
-        .child(t!("Lessons, tasks and practice"));
     let done = if course.progress.has_finished(chapter) {
         t!("Chapter {number} is done", number = chapter.number())
     } else {
@@ -36,25 +32,38 @@ pub fn ending(ending: &Ending, course: &Course, page: &Page) -> Element {
         .child(p("dim").id("chapter-done").child(done))
         .child(el("h2").child(ending.title()))
         .child(learned(&ending.learned));
-    let mut row = buttons(ending, "ending", &page.on);
-    let mut ways = div("ending-ways");
-    if course.may_be_set_work(page.activity())
-        && let Some(level) = page.session.lesson()
-    {
-        ways = ways.child(score(&level));
-        row = row.child(hand_in(&page.on));
-    }
-    let ways = ways.child(row).child(p("dim").child(t!("Want more?")).child(signs().space).child(more));
-    let onward = map::named_after_next_stop(course, page)
-        .on_click(intend(&page.on, Intent::Forward))
+    let ways =
+        div("ending-ways").child(buttons(ending, "ending", &page.on)).child(want_more(chapter, &page.on));
+    let onward = if course.leads_to_finale() {
+        button("button").child(t!("Back to your cluster")).child(Icon::Forward.draw())
+    } else {
+        map::named_after_next_stop(course, page)
+    };
+    let body = div("ending-body").child(words).child(card(ending, page)).child(ways);
+    last_page(body, chapters(Some(chapter), course), onward, &page.on)
+}
+
+/// A page in the place of the stage. `onward` becomes its main button.
+pub(super) fn last_page(body: Element, chapters: Element, onward: Element, on: &Callback<Msg>) -> Element {
+    let onward = onward
+        .once()
+        .on_click(intend(on, Intent::Forward))
         .class("primary")
         .id(FORWARD)
         .attr("aria-describedby", "ending-words");
     el("main")
         .class("ending")
         .id("ending")
-        .child(div("ending-body").child(words).child(card(ending, page)).child(ways))
-        .child(div("ending-foot").child(chapters(chapter, course)).child(onward))
+        .child(body)
+        .child(div("ending-foot").child(chapters).child(onward))
+}
+
+pub(super) fn want_more(chapter: Chapter, on: &Callback<Msg>) -> Element {
+    let more = button("link")
+        .id("want-more")
+        .on_click(press(on, Msg::Lessons(LessonsMsg::WantMore(chapter))))
+        .child(t!("Lessons, tasks and practice"));
+    p("dim").child(t!("Want more?")).child(signs().space).child(more)
 }
 
 /// The last sentence is the rule.
@@ -69,8 +78,12 @@ fn learned(text: &str) -> Element {
 }
 
 pub fn card(ending: &Ending, page: &Page) -> Element {
-    let words = ending.words();
-    picture(&ending.card(page.device.palette()), paragraph(&[words.headline, words.note, &ending.apples()]))
+    card_picture(&ending.card(page.device.palette()), &ending.words(), &ending.world)
+}
+
+/// A card that has these words, and shows this state.
+pub(super) fn card_picture(card: &Scene, words: &CardWords<'_>, world: &World) -> Element {
+    picture(card, paragraph(&[words.headline, words.note, &fruit_in_words(world)]))
         .class("ending-card")
         .attr("width", CARD_SIZE.0.to_string())
         .attr("height", CARD_SIZE.1.to_string())
@@ -99,12 +112,12 @@ pub fn buttons(ending: &Ending, ids: &str, on: &Callback<Msg>) -> Element {
     .child(p("ending-said").id(format!("{ids}-said")).role("status").child(ending.said.clone()))
 }
 
-fn chapters(present: Chapter, course: &Course) -> Element {
+pub(super) fn chapters(present: Option<Chapter>, course: &Course) -> Element {
     let one = |chapter: Chapter| {
         let is_done = course.progress.has_finished(chapter);
         el("li")
             .class_if("done", is_done)
-            .attr("aria-current", if chapter == present { Some("step") } else { None })
+            .attr("aria-current", if Some(chapter) == present { Some("step") } else { None })
             .child(span("").child(course::title(chapter)))
             .child(apple(chapter, is_done))
     };

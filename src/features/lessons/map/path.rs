@@ -1,4 +1,4 @@
-//! One chapter on the map: its stops on the path, the card of its ending, and its depth with tasks and practice.
+//! One chapter on the map: its story, the card of its ending, and its depth with tasks and practice.
 
 use recraft_history::lesson::Part;
 use recraft_script::library::Entry;
@@ -23,9 +23,9 @@ pub fn id(chapter: Chapter) -> String {
 }
 
 pub fn path(chapter: Chapter, course: &Course, page: &Page) -> Element {
-    let stops = course::stops(chapter).iter().map(|name| el("li").child(item(name, course, page)));
+    let story = item(course::story(chapter), course, page);
     let depth = course::depth(chapter).iter().map(|name| stop(name, course, page));
-    let mut main = div("path-main").child(el("ol").class("path-stops").children(stops));
+    let mut main = div("path-main").child(div("path-stops").child(story));
     if let Some(ending) = &course.ending_on_map
         && ending.chapter == chapter
     {

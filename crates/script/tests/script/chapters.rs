@@ -1,0 +1,124 @@
+//! Chapters 4 to 6: they tell one story, and their puzzles are decided by the reader's choice, not by luck.
+
+use recraft_history::lesson::Script;
+use recraft_protocol::config::Stage;
+use recraft_protocol::edition::Edition;
+use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_script::library::Entry;
+use recraft_script::moves::{Challenge, Ending};
+use recraft_sim::command::Command;
+use recraft_sim::world::World;
+
+use crate::moves::{at, challenge, crashes, last_world, sets};
+
+fn script(name: &str, edition: Edition) -> Script {
+    let entry = Entry::all().into_iter().find(|entry| entry.name() == name).unwrap();
+    entry.in_edition(edition).lesson().script.clone()
+}
+
+/// What a reader sees of each node: its cluster, its crown, its term, its fruit and the length of its log.
+fn nodes_in_words(world: &World) -> Vec<String> {
+    let mut nodes = Vec::new();
+    for server in world.servers() {
+        let node = server.node_or_disk();
+        let data: Vec<String> =
+            node.machine().data.iter().map(|(key, value)| format!("{key} {value}")).collect();
+        let last = node.log().last().index;
+        nodes.push(format!("{:?} {} {:?} {data:?} {last}", node.cluster(), node.is_leader(), node.at()));
+    }
+    nodes
+}
+
+#[test]
+fn the_merge_begins_with_the_clusters_that_the_split_has_left() {
+    let split = script("chapter-5", Edition::LATEST);
+    let merge = script("chapter-6", Edition::LATEST);
+    assert_eq!(nodes_in_words(&merge.world_at(0)), nodes_in_words(&split.world_at(split.beats.len())));
+}
+
+#[test]
+fn each_step_of_chapter_4_has_the_scene_that_it_had_in_edition_5() {
+    /// Step 19 stops while n6 leaves, where it once stopped after that. The method for this adds an entry to all later logs.
+    const FIRST_WITH_JOINT_CONSENSUS: usize = 18;
+    let then = script("chapter-4", Edition::FOLLOWER_STATES);
+    let now = script("chapter-4", Edition::LATEST);
+    assert_eq!(now.beats.len(), then.beats.len());
+    let members = |world: &World| world.clusters()[0].configuration.members.clone();
+    for place in 0..now.beats.len() {
+        let (now, then) = (now.world_at(place), then.world_at(place));
+        if place == FIRST_WITH_JOINT_CONSENSUS {
+            assert!(matches!(now.clusters()[0].configuration.stage, Stage::Joint { .. }));
+        } else {
+            assert_eq!((members(&now), now.partition()), (members(&then), then.partition()), "{place}");
+        }
+        if place < FIRST_WITH_JOINT_CONSENSUS {
+            assert_eq!(nodes_in_words(&now), nodes_in_words(&then), "{place}");
+        }
+    }
+}
+
+fn numbers(nodes: &NodeSet) -> Vec<u32> {
+    nodes.iter().map(|node| node.0).collect()
+}
+
+fn ending(challenge: &Challenge, commands: impl IntoIterator<Item = Command>) -> Ending {
+    challenge.play(&at(challenge.begins().at_us, commands)).outlook.ending
+}
+
+#[test]
+fn a_split_with_a_wrong_rule_breaks_only_if_the_leader_is_cut_off_with_one_node_of_its_half() {
+    for number in [0, 1] {
+        let challenge = challenge("chapter-5", number);
+        let mut wins = Vec::new();
+        for side in sets(5) {
+            let cut = at(challenge.begins().at_us, [Command::Partition { groups: vec![side.clone()] }]);
+            let played = challenge.play(&cut);
+            if played.outlook.ending == Ending::Won {
+                assert!(last_world(&challenge, &played).checks().first_violation().is_some());
+                let with_rule = challenge.play_with_rules_on(&cut).outlook.ending;
+                assert_ne!(with_rule, Ending::Won, "{side:?}");
+                wins.push(numbers(&side));
+            }
+        }
+        assert_eq!(wins, [[1, 2], [1, 3]], "puzzle {number}");
+    }
+}
+
+#[test]
+fn only_the_crash_of_the_manager_leaves_all_nodes_stopped() {
+    let challenge = challenge("chapter-6", 0);
+    assert_eq!(ending(&challenge, [Command::CrashManager]), Ending::Won);
+    for node in (1..=6).map(NodeId) {
+        let played = challenge.play(&at(challenge.begins().at_us, [Command::Crash { node }]));
+        assert_ne!(played.outlook.ending, Ending::Won, "{node}");
+        // The result says that the manager has finished.
+        let clusters = last_world(&challenge, &played).clusters();
+        assert!(clusters.iter().any(|view| view.cluster.0 == 4 && view.leader.is_some()), "{node}");
+    }
+}
+
+#[test]
+fn only_the_crash_of_the_coordinators_leader_lets_another_node_decide() {
+    let challenge = challenge("chapter-6", 1);
+    for node in (1..=6).map(NodeId) {
+        let ending = ending(&challenge, [Command::Crash { node }]);
+        assert!(
+            matches!((node.0, &ending), (1, Ending::Won) | (2.., Ending::Never(_))),
+            "{node}: {ending:?}"
+        );
+    }
+}
+
+#[test]
+fn two_crashes_stop_the_merge_only_in_the_same_cluster_and_one_never_does() {
+    let challenge = challenge("chapter-6", 2);
+    for nodes in sets(6).filter(|nodes| nodes.len() <= 2) {
+        let in_first = nodes.iter().filter(|node| node.0 <= 3).count();
+        let is_majority = nodes.len() == 2 && in_first != 1;
+        let ending = ending(&challenge, crashes(&nodes));
+        assert!(
+            matches!((is_majority, &ending), (true, Ending::Won) | (false, Ending::Never(_))),
+            "{nodes:?}: {ending:?}"
+        );
+    }
+}
