@@ -16,13 +16,8 @@ const FOLDERS: [&str; 7] = [
     "levels",
 ];
 
-const EARLIER_FOLDERS: [&str; 5] = [
-    "scenarios/edition-3",
-    "scenarios/edition-4",
-    "scenarios/edition-5",
-    "lessons/edition-3",
-    "levels/earlier",
-];
+const EARLIER_FOLDERS: [&str; 4] =
+    ["scenarios/edition-3", "scenarios/edition-4", "lessons/edition-3", "levels/earlier"];
 
 fn main() -> Result<(), Box<dyn Error>> {
     write("scenarios.rs", &FOLDERS)?;

@@ -3,6 +3,7 @@
 use crate::activity::Activity;
 use crate::browser::{self, Timeout};
 use crate::features::lecture::presentation::Shows;
+use crate::features::lessons::ending::Epilogue;
 use crate::features::presenter::bar::BAR;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::input::{
@@ -99,12 +100,10 @@ impl App {
             return None;
         }
         if self.shown_ending().is_some() {
-            return Some(if self.course.shows_finale {
-                Destination::Sandbox
-            } else if self.course.leads_to_finale() {
-                Destination::Finale
-            } else {
-                Destination::Path
+            return Some(match self.course.epilogue() {
+                Some(_) if !self.course.shows_epilogue => Destination::Epilogue,
+                Some(Epilogue::Finale) => Destination::Sandbox,
+                Some(Epilogue::Methods) | None => Destination::Path,
             });
         }
         if let Some(next) = self.course.next(page) {
@@ -172,8 +171,8 @@ impl App {
         match destination {
             Destination::Stop { name, .. } => self.update_lessons(LessonsMsg::Begin(name)),
             Destination::Path => self.update_lessons(LessonsMsg::Continue),
-            Destination::Finale => {
-                self.course.shows_finale = true;
+            Destination::Epilogue => {
+                self.course.shows_epilogue = true;
                 self.page.places.focus(FORWARD);
             }
             Destination::Sandbox => self.enter_sandbox(),

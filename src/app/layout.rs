@@ -155,15 +155,10 @@ impl App {
 
     fn last_page(&self, ending: &Ending) -> Html {
         let header = header::Props { panels: false, is_harm_told: true, ..self.header_props() };
-        let body = if self.course.shows_finale {
-            ending::finale::finale(&self.course, &self.page)
-        } else {
-            ending::view::ending(ending, &self.course, &self.page)
-        };
         let page = div("app calm")
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, header))
-            .child(body);
+            .child(ending::view::ending(ending, &self.course, &self.page));
         fragment().child(page).child(self.dialog()).into()
     }
 

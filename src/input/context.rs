@@ -46,8 +46,8 @@ pub enum Destination {
     },
     /// The first stop that the reader has not finished.
     Path,
-    /// The last page of the path.
-    Finale,
+    /// The page after the ending of a chapter.
+    Epilogue,
     /// The Sandbox, with the run of the story.
     Sandbox,
     Map,

@@ -25,6 +25,8 @@ pub struct Passed<'a> {
     pub at: Option<Moment>,
     /// The beat that the option `step` chooses, counted from 0.
     place: Option<usize>,
+    /// Whether it shows a flashback, whose state is not that of the run at any moment.
+    is_flashback: bool,
 }
 
 impl Passed<'_> {
@@ -37,10 +39,24 @@ impl Passed<'_> {
     #[must_use]
     pub fn scene(&self, at: Moment, style: Style) -> Scene {
         match self.place {
+            Some(place) if self.is_flashback => scene_of_beat(&self.report, place, style),
             Some(place) if self.options.at_us.is_none() && self.report.marks != Marks::All => {
                 scene_of_beat(&self.report, place, style)
             }
             _ => scene(&self.report, at, style),
+        }
+    }
+
+    /// The link that opens this moment in the lab.
+    ///
+    /// # Errors
+    /// As [`link`].
+    pub fn link(&self, lab: &str, at: Moment) -> Result<String, String> {
+        let link = link(lab, &self.scenario.text, &self.report, at)?;
+        match self.place {
+            // Its moment alone would open the caption before it.
+            Some(place) if self.is_flashback => Ok(link.replacen('#', &format!("?step={}#", place + 1), 1)),
+            _ => Ok(link),
         }
     }
 }
@@ -118,7 +134,9 @@ fn told<'a>(block: &'a Block<'_>) -> Result<Passed<'a>, Vec<String>> {
         .map_err(in_options)?;
     let step = place.map(|place| beats[place].at);
     let at = options.at_us.map(|us| moment_at(&report, us)).or(step);
-    Ok(Passed { options, scenario, report, at, place })
+    let is_flashback =
+        options.at_us.is_none() && place.is_some_and(|place| beats[place].flashback().is_some());
+    Ok(Passed { options, scenario, report, at, place, is_flashback })
 }
 
 /// The text of a block, or of the scenario, lesson, level or experiment that it names.

@@ -4,7 +4,7 @@
 use recraft_scene::animate::Animation;
 
 use crate::fences::{Block, END};
-use crate::{Passed, Style, animation, link, moment_at, moment_or_end, path_address, with_figures};
+use crate::{Passed, Style, animation, moment_at, moment_or_end, path_address, with_figures};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Settings<'a> {
@@ -68,7 +68,7 @@ impl Document {
         let image = format!("![{}]({address})", escape(title));
         let shown = match settings.lab {
             Some(lab) => {
-                let address = link(lab, &told.scenario.text, report, at)?;
+                let address = told.link(lab, at)?;
                 format!("[{image}]({address} \"Open in ReCraft Lab\")")
             }
             None => image,
@@ -188,6 +188,17 @@ mod tests {
         assert_eq!(document(&joint.text).unwrap(), joint);
         assert!(block("scenario=merg").unwrap_err()[0].ends_with("did you mean merge?"));
         assert!(block("scenario=watch-a-split step=9").unwrap_err()[0].ends_with("this scenario has 8"));
+    }
+
+    #[test]
+    fn the_figure_of_a_flashback_shows_and_opens_its_own_state() {
+        let story = "recraft scenario 1\nnodes 3\nsay \"A\"\ncrash n3\nsay \"B\"\nyour move \"C\"\nallow crash\n\
+                     go back to step 1\nend\n";
+        for (step, is_flashback) in [(2, false), (3, true)] {
+            let block = document(&format!("```recraft step={step}\n{story}```\n")).unwrap();
+            assert_eq!(block.pictures[0].1.contains(">down<"), !is_flashback, "step {step}");
+            assert_eq!(block.text.contains("?step=3#"), is_flashback, "step {step}");
+        }
     }
 
     #[test]

@@ -8,14 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::{Error, files};
 
 /// The folders of each text.
-pub const LIBRARY: [&str; 6] = [
-    "scenarios",
-    "scenarios/earlier",
-    "scenarios/edition-3",
-    "scenarios/edition-4",
-    "scenarios/edition-5",
-    "scenarios/mistakes",
-];
+pub const LIBRARY: [&str; 5] =
+    ["scenarios", "scenarios/earlier", "scenarios/edition-3", "scenarios/edition-4", "scenarios/mistakes"];
 pub const COURSE: [&str; 8] = [
     "lessons",
     "lessons/edition-3",

@@ -95,6 +95,17 @@ fn the_counter_runs_only_forward_and_the_caption_stays_while_the_picture_moves()
 }
 
 #[test]
+fn chapter_4_ends_with_a_comparison_of_the_methods_and_leads_on_to_the_split() {
+    let mut lab = open("chapter-4", 19);
+    lab.run("#lesson-next #lesson-next #lesson-next");
+    assert_eq!(lab.text("lesson-next"), "Compare the methods");
+    lab.run("#lesson-next");
+    assert!(lab.text("methods").contains("3 to 5"));
+    lab.run("#lesson-next");
+    assert!(lab.app.page.activity().has_name("chapter-5"));
+}
+
+#[test]
 fn the_finale_hands_the_merged_cluster_to_the_sandbox() {
     let mut lab = open("chapter-6", 19);
     lab.run("#move-n1 #lesson-next #move-n2! #move-n3 #lesson-next");

@@ -451,6 +451,17 @@ fn a_story_is_shared_at_each_step_and_on_a_side_road() {
 }
 
 #[test]
+fn a_flashback_is_shared_with_its_caption() {
+    let story = scenario("chapter-6").unwrap();
+    let text = "recraft scenario 1\nnodes 3\nsay \"A\"\ncrash n3\nafter 1ms\nyour move \"B\"\nallow crash\ngo back to step 1\nend";
+    for opening in [Opening::Library(story), written(text, Edition::LATEST, StartAt::Beginning)] {
+        let mut lab = Lab::of(opening);
+        lab.go_to(lab.beats() - 1);
+        assert!(lab.session.is_in_attempt() && !lab.shares_exactly());
+    }
+}
+
+#[test]
 fn a_text_is_shared_with_its_step_and_its_edition() {
     for edition in [Edition::LATEST, Edition::RECOVERY] {
         let mut lab = Lab::of(written(OWN_LESSON, edition, StartAt::Beginning));

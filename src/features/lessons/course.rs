@@ -200,6 +200,7 @@ mod tests {
     use recraft_script::library::course;
 
     use super::*;
+    use crate::features::lessons::ending::Epilogue;
     use crate::page::library::scenario;
 
     /// These limits do not count the side roads.
@@ -253,8 +254,8 @@ mod tests {
     #[test]
     fn the_path_has_at_most_150_pages_and_no_side_roads() {
         let beats: Vec<Beat> = path().flat_map(beats_of).collect();
-        // Each chapter has an ending, and the path has a finale.
-        let pages = beats.len() + Chapter::ALL.len() + 1;
+        let epilogues = Chapter::ALL.into_iter().filter_map(Epilogue::of).count();
+        let pages = beats.len() + Chapter::ALL.len() + epilogues;
         assert!((120..=150).contains(&pages), "{pages}");
         assert!(beats.iter().all(|beat| beat.side_road().is_none()));
     }

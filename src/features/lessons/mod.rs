@@ -33,7 +33,7 @@ use crate::session::{Action, LessonStep};
 
 use course::chapter_of;
 use drawing::seed_of_game;
-use ending::Ending;
+use ending::{Ending, Epilogue};
 use games::Games;
 use progress::Progress;
 use standing::Standing;
@@ -48,8 +48,8 @@ pub struct Course {
     wins: Merged<Wins>,
     /// It takes the place of the stage when the reader has come to the end of a chapter.
     pub ending: Option<Ending>,
-    /// Whether the reader has gone on from the last ending to the finale.
-    pub shows_finale: bool,
+    /// Whether the reader has gone on from that ending to its epilogue.
+    pub shows_epilogue: bool,
     /// The chapter whose stops the map shows.
     open_chapter: Chapter,
     /// The ending of that chapter, if it is finished.
@@ -120,10 +120,11 @@ impl Course {
         page.places.focus(format!("lesson-{}", course::depth(chapter)[0]));
     }
 
-    /// Whether the finale follows the ending on the stage. A friend's link to the last challenge does not finish the chapter.
-    pub fn leads_to_finale(&self) -> bool {
-        let is_last = self.ending.as_ref().is_some_and(|ending| ending.chapter == Chapter::Merge);
-        is_last && self.progress.is_done(course::story(Chapter::Merge))
+    /// The page that follows the ending on the stage. A friend's link to the last challenge does not finish the chapter, so it
+    /// has none.
+    pub fn epilogue(&self) -> Option<Epilogue> {
+        let chapter = self.ending.as_ref()?.chapter;
+        if self.progress.is_done(course::story(chapter)) { Epilogue::of(chapter) } else { None }
     }
 
     /// The ending that the reader sees: on the map, or else in the place of the stage.

@@ -125,7 +125,7 @@ impl Course {
             return;
         }
         self.ending = ended.and_then(|chapter| Ending::of(chapter, &self.wins));
-        self.shows_finale = false;
+        self.shows_epilogue = false;
         if card.is_some() {
             // The page is another one, but the main button keeps the focus.
             page.places.focus(FORWARD);

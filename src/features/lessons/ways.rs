@@ -65,7 +65,7 @@ fn forward(button: Element, card: &LessonCard, around: Around<'_>) -> Element {
         Destination::Stop { title, .. } => {
             button.title(t!("Continue (Enter)")).child(t!("Next: {lesson}", lesson = title))
         }
-        Destination::Path | Destination::Finale | Destination::Sandbox => button.child(t!("Continue")),
+        Destination::Path | Destination::Epilogue | Destination::Sandbox => button.child(t!("Continue")),
         Destination::Map => button.child(t!("Open the map")),
         Destination::Scenarios => button.child(t!("More scenarios…")),
         Destination::Question => button.title(t!("Next question (N)")).child(t!("Next question")),

@@ -112,7 +112,7 @@ fn title_of(run: &Run) -> String {
 /// # Errors
 /// If the run is too long for a link.
 pub fn shared(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> Result<Vec<u8>, Bad> {
-    let history = session.history();
+    let history = &*session.history_to_share();
     let mut looks =
         Looks { speed: session.playback().speed, tab, selection: session.selection(), logs: false };
     let mut shared = if from_the_beginning {
@@ -140,7 +140,7 @@ pub fn branches_note(session: &Session) -> Option<&'static str> {
         ));
     }
     let note = t!("The link contains only the current branch. To share two branches, compare them first.");
-    (session.history().branches().count() > 1).then_some(note)
+    (session.history_to_share().branches().count() > 1).then_some(note)
 }
 
 /// The content of a new link: a run, or a scenario with everything that its author has written.
@@ -168,7 +168,7 @@ impl NewLink {
             let content = shared(session, from_the_beginning, tab)?;
             return Ok(Self { content, kind: Kind::Run });
         };
-        let at = if from_the_beginning { None } else { Some(session.history().moment()) };
+        let at = if from_the_beginning { None } else { Some(session.history_to_share().moment()) };
         Ok(Self { content: text.into(), kind: Kind::Scenario { edition: session.edition(), at } })
     }
 

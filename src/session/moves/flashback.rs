@@ -1,6 +1,10 @@
 //! A challenge that starts from an earlier state of the story. The script does not have this state at the caption, so the stage
 //! shows the branch of an attempt even before the first press.
 
+use std::borrow::Cow;
+
+use recraft_history::History;
+
 use crate::session::Session;
 
 use super::Open;
@@ -22,6 +26,19 @@ impl Session {
             self.history.play_to(begins.at_us);
             self.go_back(begins);
         }
+    }
+
+    /// The history that a link contains. At the start of a flashback, it is that of the story, so that others get the challenge.
+    pub fn history_to_share(&self) -> Cow<'_, History> {
+        let Some(player) = &self.player else { return Cow::Borrowed(&self.history) };
+        if !self.waits_at_flashback() {
+            return Cow::Borrowed(&self.history);
+        }
+        let mut story = self.history.clone();
+        story.switch(player.reading.branch);
+        story.seek(player.moment_of(player.reading.place));
+        story.remove(self.history.branch().id());
+        Cow::Owned(story)
     }
 
     /// Whether the stage shows the start of a flashback, and nothing has happened there.

@@ -68,6 +68,11 @@ fn the_main_button_leads_from_the_first_screen_to_the_finale_on_a_phone() {
                 page.expect_accessible("the end of a chapter on a phone")?;
             }
             page.find("#lesson-next")?.click()?;
+            if chapter == 4 {
+                page.find("#methods")?;
+                page.expect_accessible("the three methods on a phone")?;
+                page.find("#lesson-next:focus")?.click()?;
+            }
         }
         page.wait_for_text("With all the rules on, can you break it?")?;
         assert!(page.script::<bool>(FITS)?, "the finale");
@@ -106,10 +111,14 @@ fn walk_the_path_on_short_phones(language: &str) {
             page.resize(Size { name: "short phone", width, height })?;
             first_visit(page, &format!("scenario=chapter-1&lang={language}"))?;
             page.script::<()>(WATCH_LAYOUT)?;
-            for _ in 1..=6 {
+            for chapter in 1..=6 {
                 page.find("#lesson")?;
                 go_to_ending(page)?;
                 page.find("#lesson-next")?.click()?;
+                if chapter == 4 {
+                    page.find("#methods")?;
+                    page.find("#lesson-next")?.click()?;
+                }
             }
             assert!(page.script::<String>("return document.documentElement.lang;")?.starts_with(language));
             assert!(page.script::<usize>("return steps.size;")? > 120);

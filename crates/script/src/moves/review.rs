@@ -14,7 +14,7 @@ use crate::{Warning, play_in_its_edition};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Review {
     pub warnings: Vec<Warning>,
-    /// The challenges whose solution does not win.
+    /// The challenges that cannot start, or whose solution does not win.
     pub failures: Vec<Warning>,
 }
 
@@ -25,7 +25,15 @@ pub fn review(scenario: &Scenario) -> Review {
         return review;
     }
     let report = play_in_its_edition(scenario);
+    let flashbacks =
+        scenario.steps.iter().filter(|step| step.challenge().is_some_and(|it| it.flashback.is_some()));
+    let lines_of_flashbacks: Vec<usize> = flashbacks.map(|step| step.line).collect();
     for told in &report.told {
+        if let Some(why) = told.failure()
+            && lines_of_flashbacks.contains(&told.line)
+        {
+            review.failures.push(Warning { line: told.line, what: why.to_owned() });
+        }
         if matches!(&told.what, Telling::Said { your_move: Some(YourMove::Guided(presses)), .. } if presses.is_empty())
         {
             let what = t!(

@@ -1,8 +1,6 @@
-//! Chapters 4 to 6: they tell one story, and their puzzles are decided by the reader's choice, not by luck.
+//! Chapters 5 and 6: they tell one story, and their puzzles are decided by the reader's choice, not by luck.
 
 use recraft_history::lesson::Script;
-use recraft_protocol::config::Stage;
-use recraft_protocol::edition::Edition;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_script::library::Entry;
 use recraft_script::moves::{Challenge, Ending};
@@ -11,9 +9,9 @@ use recraft_sim::world::World;
 
 use crate::moves::{at, challenge, crashes, last_world, sets};
 
-fn script(name: &str, edition: Edition) -> Script {
+fn script(name: &str) -> Script {
     let entry = Entry::all().into_iter().find(|entry| entry.name() == name).unwrap();
-    entry.in_edition(edition).lesson().script.clone()
+    entry.lesson().script.clone()
 }
 
 /// What a reader sees of each node: its cluster, its crown, its term, its fruit and the length of its log.
@@ -31,30 +29,9 @@ fn nodes_in_words(world: &World) -> Vec<String> {
 
 #[test]
 fn the_merge_begins_with_the_clusters_that_the_split_has_left() {
-    let split = script("chapter-5", Edition::LATEST);
-    let merge = script("chapter-6", Edition::LATEST);
+    let split = script("chapter-5");
+    let merge = script("chapter-6");
     assert_eq!(nodes_in_words(&merge.world_at(0)), nodes_in_words(&split.world_at(split.beats.len())));
-}
-
-#[test]
-fn each_step_of_chapter_4_has_the_scene_that_it_had_in_edition_5() {
-    /// Step 19 stops while n6 leaves, where it once stopped after that. The method for this adds an entry to all later logs.
-    const FIRST_WITH_JOINT_CONSENSUS: usize = 18;
-    let then = script("chapter-4", Edition::FOLLOWER_STATES);
-    let now = script("chapter-4", Edition::LATEST);
-    assert_eq!(now.beats.len(), then.beats.len());
-    let members = |world: &World| world.clusters()[0].configuration.members.clone();
-    for place in 0..now.beats.len() {
-        let (now, then) = (now.world_at(place), then.world_at(place));
-        if place == FIRST_WITH_JOINT_CONSENSUS {
-            assert!(matches!(now.clusters()[0].configuration.stage, Stage::Joint { .. }));
-        } else {
-            assert_eq!((members(&now), now.partition()), (members(&then), then.partition()), "{place}");
-        }
-        if place < FIRST_WITH_JOINT_CONSENSUS {
-            assert_eq!(nodes_in_words(&now), nodes_in_words(&then), "{place}");
-        }
-    }
 }
 
 fn numbers(nodes: &NodeSet) -> Vec<u32> {
@@ -107,6 +84,14 @@ fn only_the_crash_of_the_coordinators_leader_lets_another_node_decide() {
             "{node}: {ending:?}"
         );
     }
+}
+
+#[test]
+fn a_late_crash_of_that_leader_is_told_that_it_came_too_late() {
+    let challenge = challenge("chapter-6", 1);
+    let crash = at(challenge.begins().at_us + 100_000, [Command::Crash { node: NodeId(1) }]);
+    let ending = challenge.play(&crash).outlook.ending;
+    assert!(matches!(&ending, Ending::Never(text) if text.starts_with("Too late")), "{ending:?}");
 }
 
 #[test]

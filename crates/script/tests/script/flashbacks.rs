@@ -82,6 +82,7 @@ fn a_wrong_flashback_says_where_and_what_to_do() {
         let report = play(&scenario);
         let failed = report.told.iter().find(|told| told.failure().is_some()).unwrap();
         assert!(failed.line == 13 && failed.failure().unwrap().starts_with(what), "{failed:?}");
+        assert!(review(&scenario).failures[0].what.starts_with(what));
         assert!(Challenge::all(scenario).is_empty());
     }
     for (old, new, line, what) in [

@@ -18,10 +18,10 @@ use recraft_sim::hash::stable_hash;
 /// The captions that have become a question: the path, the step, and the kinds of this step and the next one.
 const NEW_QUESTIONS: [(&str, usize, [&str; 2]); 5] = [
     ("scenarios/chapter-2.scenario", 10, ["ask2", "answer1"]),
-    ("scenarios/chapter-2.scenario", 19, ["ask3", "answer2"]),
+    ("scenarios/chapter-2.scenario", 19, ["ask2", "answer1"]),
     ("scenarios/chapter-3.scenario", 6, ["ask2", "answer2"]),
     ("scenarios/chapter-3.scenario", 13, ["ask2", "answer2"]),
-    ("scenarios/chapter-3.scenario", 16, ["ask3", "answer2"]),
+    ("scenarios/chapter-3.scenario", 16, ["ask2", "answer2"]),
 ];
 
 /// A run of a scenario, as it was recorded.

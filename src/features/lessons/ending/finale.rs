@@ -13,13 +13,13 @@ use crate::ui::icon::Icon;
 use super::view::{card_picture, chapters, last_page, want_more};
 
 /// The stage must be at the end of the last chapter.
-pub fn finale(course: &Course, page: &Page) -> Element {
+pub(super) fn finale(course: &Course, page: &Page) -> Element {
     let words = div("ending-words")
         .id("ending-words")
         .child(p("dim").id("finale").child(t!("This is the end of the story.")))
         .child(el("h2").child(t!("With all the rules on, can you break it?")))
         .child(p("ending-learned").child(t!(
-            "You have split this cluster, and merged it again. Now split it once more, and crash its leader halfway."
+            "This is the cluster that you have merged. In the Sandbox, split it again, and crash its leader halfway."
         )));
 
     let world = page.session.world();

@@ -1,7 +1,8 @@
 //! The end of a chapter. Its reward is the reader's own broken apple: the last picture of their attempt at the last challenge
 //! of the chapter's story. A reader who has not won it sees the solution.
 
-pub mod finale;
+mod finale;
+mod methods;
 pub mod view;
 
 use recraft_history::lesson::{Cue, Kind, Kinds, read_links};
@@ -25,6 +26,25 @@ use super::wins::{Win, Wins};
 
 /// A saved card has this many pixels for each one on the screen.
 const SAVED_SCALE: f64 = 2.0;
+
+/// A page after an ending. It is no step of the story, so it changes no step numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Epilogue {
+    /// Compares the three methods of a membership change.
+    Methods,
+    /// Hands the reader's cluster to the Sandbox.
+    Finale,
+}
+
+impl Epilogue {
+    pub const fn of(chapter: Chapter) -> Option<Self> {
+        match chapter {
+            Chapter::Members => Some(Self::Methods),
+            Chapter::Merge => Some(Self::Finale),
+            Chapter::Elect | Chapter::Copy | Chapter::Keep | Chapter::Split => None,
+        }
+    }
+}
 
 pub struct Ending {
     pub chapter: Chapter,

@@ -18,9 +18,20 @@ use crate::ui::icon::Icon;
 use crate::ui::picture::picture;
 use crate::ui::press::{intend, press};
 
-use super::{Ending, fruit_in_words};
+use super::finale::finale;
+use super::methods::methods;
+use super::{Ending, Epilogue, fruit_in_words};
 
+/// The ending, or its epilogue if the reader has gone on.
 pub fn ending(ending: &Ending, course: &Course, page: &Page) -> Element {
+    match course.epilogue() {
+        Some(Epilogue::Methods) if course.shows_epilogue => methods(course, page),
+        Some(Epilogue::Finale) if course.shows_epilogue => finale(course, page),
+        _ => reward(ending, course, page),
+    }
+}
+
+fn reward(ending: &Ending, course: &Course, page: &Page) -> Element {
     let chapter = ending.chapter;
     let done = if course.progress.has_finished(chapter) {
         t!("Chapter {number} is done", number = chapter.number())
@@ -34,10 +45,11 @@ pub fn ending(ending: &Ending, course: &Course, page: &Page) -> Element {
         .child(learned(&ending.learned));
     let ways =
         div("ending-ways").child(buttons(ending, "ending", &page.on)).child(want_more(chapter, &page.on));
-    let onward = if course.leads_to_finale() {
-        button("button").child(t!("Back to your cluster")).child(Icon::Forward.draw())
-    } else {
-        map::named_after_next_stop(course, page)
+    let named = |name: &'static str| button("button").child(name).child(Icon::Forward.draw());
+    let onward = match course.epilogue() {
+        Some(Epilogue::Methods) => named(t!("Compare the methods")),
+        Some(Epilogue::Finale) => named(t!("Back to your cluster")),
+        None => map::named_after_next_stop(course, page),
     };
     let body = div("ending-body").child(words).child(card(ending, page)).child(ways);
     last_page(body, chapters(Some(chapter), course), onward, &page.on)
