@@ -318,7 +318,8 @@ impl Session {
         let is_whole = self.history.branch().commands().count() == self.origin.commands;
         let is_same =
             is_whole && if self.has_lesson() { self.on_script() } else { !self.has_other_commands() };
-        if !is_same || self.is_on_side_road() {
+        // The text has the start of its flashbacks, too.
+        if !(is_same || self.waits_at_flashback()) || self.is_on_side_road() {
             return None;
         }
         self.origin.text.as_deref()
@@ -340,6 +341,10 @@ impl Session {
     }
 
     fn has_other_commands(&self) -> bool {
+        if self.waits_at_flashback() {
+            // The lab has opened this branch beside the script.
+            return self.history.branches().count() > 2;
+        }
         self.history.branches().count() > 1 || self.history.branch().commands().count() > self.origin.commands
     }
 

@@ -42,7 +42,8 @@ fn a_flashback_shows_its_start_however_the_reader_comes_to_it() {
             (PUZZLE, start.state_hash()),
             "{inputs}"
         );
-        // Nothing has happened yet, so there is nothing to undo.
+        // Nothing has happened yet, so there is nothing to keep or to undo.
+        assert!(!lab.session().is_changed(), "{inputs}");
         lab.run("#lesson-back");
         assert_eq!((step(&lab), cluster_of_n1(&lab)), (PUZZLE - 1, 2), "{inputs}");
         assert_eq!(lab.session().history().branches().count(), 1, "{inputs}");

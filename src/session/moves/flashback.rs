@@ -42,7 +42,7 @@ impl Session {
     }
 
     /// Whether the stage shows the start of a flashback, and nothing has happened there.
-    pub(super) fn waits_at_flashback(&self) -> bool {
+    pub(in crate::session) fn waits_at_flashback(&self) -> bool {
         let Some(Open::Challenge(challenge)) = self.open_move() else { return false };
         let begins = challenge.begins();
         challenge.is_flashback()
