@@ -173,6 +173,9 @@ impl Session {
             return self.restore_note();
         }
 
+        if matches!(action, Action::TogglePlay | Action::NextEvent | Action::SkipAhead | Action::Travel(_)) {
+            self.leave_flashback();
+        }
         let was_moving = self.playback.is_moving();
         let before_us = self.world().now_us();
         if !matches!(action, Action::Move(_) | Action::Select(_)) {

@@ -119,6 +119,7 @@ impl Session {
 
     /// Goes to a time, and plays up to it if necessary. A run that was playing continues to play.
     pub fn reach(&mut self, us: u64) {
+        self.leave_flashback();
         let playing = self.playback.is_playing();
         if us > self.history.branch().head().at_us {
             self.travel(Travel::Head);
@@ -130,6 +131,7 @@ impl Session {
         if playing {
             self.playback.play();
         }
+        self.show_flashback();
     }
 
     /// Goes back to the moment of the present time at which only this many commands had been given.

@@ -4,6 +4,8 @@ use recraft_protocol::types::{ClusterId, NodeId};
 
 use crate::features::introductions::offered_scenarios;
 use crate::features::lessons::card::pages;
+use crate::msg::Msg;
+use crate::session::{Action, Travel};
 
 use super::lab::Lab;
 
@@ -48,6 +50,22 @@ fn a_flashback_shows_its_start_however_the_reader_comes_to_it() {
         assert_eq!((step(&lab), cluster_of_n1(&lab)), (PUZZLE - 1, 2), "{inputs}");
         assert_eq!(lab.session().history().branches().count(), 1, "{inputs}");
     }
+}
+
+#[test]
+fn at_the_start_of_a_flashback_play_and_the_timeline_move_through_the_story() {
+    let mut lab = Lab::open(&format!("embed?scenario=chapter-5&step={PUZZLE}"));
+    lab.send(Msg::Act(Action::Travel(Travel::Start)));
+    assert!(step(&lab) == 1 && !lab.session().is_in_attempt());
+
+    let mut lab = open("chapter-5", PUZZLE);
+    lab.app.page.session.act(Action::TogglePlay);
+    assert_eq!(step(&lab), PUZZLE + 1);
+
+    let mut lab = open("chapter-5", PUZZLE);
+    let third = lab.session().lesson().unwrap().lesson.script.beats[2].at;
+    lab.app.page.session.reach(third.at_us + 1);
+    assert!(step(&lab) == 3 && !lab.session().is_in_attempt());
 }
 
 #[test]

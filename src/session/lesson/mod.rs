@@ -185,6 +185,7 @@ impl Session {
         self.player = Some(player);
         self.history.seek(now);
         self.catch_up_with_cursor();
+        self.show_flashback();
         true
     }
 

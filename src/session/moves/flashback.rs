@@ -28,6 +28,13 @@ impl Session {
         }
     }
 
+    /// Returns from the start of a flashback to its caption, so that Play and the timeline move through the story.
+    pub(in crate::session) fn leave_flashback(&mut self) {
+        if self.waits_at_flashback() {
+            self.leave_attempt();
+        }
+    }
+
     /// The history that a link contains. At the start of a flashback, it is that of the story, so that others get the challenge.
     pub fn history_to_share(&self) -> Cow<'_, History> {
         let Some(player) = &self.player else { return Cow::Borrowed(&self.history) };
