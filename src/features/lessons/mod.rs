@@ -120,8 +120,8 @@ impl Course {
         page.places.focus(format!("lesson-{}", course::depth(chapter)[0]));
     }
 
-    /// The page that follows the ending on the stage. A friend's link to the last challenge does not finish the chapter, so it
-    /// has none.
+    /// The page that follows the ending on the stage. A friend's link to the last challenge does not finish the chapter,
+    /// so no epilogue follows it.
     pub fn epilogue(&self) -> Option<Epilogue> {
         let chapter = self.ending.as_ref()?.chapter;
         if self.progress.is_done(course::story(chapter)) { Epilogue::of(chapter) } else { None }

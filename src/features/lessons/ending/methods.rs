@@ -63,9 +63,9 @@ pub(super) fn methods(course: &Course, page: &Page) -> Element {
     let points = div("ending-ways")
         .child(point(
             t!("Gain:"),
-            t!("It takes at most two steps. Any four nodes are enough, while joint consensus must wait for both old members."),
+            t!("At most two steps, and any four nodes will do. Joint consensus needs both old members: if one answers last, it waits for all five."),
         ))
-        .child(point(t!("Cost:"), t!("It needs four nodes, where the other two can do with three.")))
+        .child(point(t!("Cost:"), t!("It always needs four, so that one of them is an old member. The other methods can do with three.")))
         .child(want_more(Chapter::Members, &page.on));
     let body = div("ending-body").child(words).child(table()).child(points);
     last_page(body, chapters(None, course), map::named_after_next_stop(course, page), &page.on)
