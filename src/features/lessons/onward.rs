@@ -35,9 +35,12 @@ impl Course {
         card.links().into_iter().map(|link| (link.clone(), title_of(link, library))).collect()
     }
 
-    /// Whether the reader follows the path. Then the page leaves out what leads away from it.
+    /// Whether the reader follows the path, or a story that it had in earlier versions. Then the page leaves out what leads
+    /// away from it.
     pub fn follows_path(&self, activity: &Activity) -> bool {
-        !self.is_assigned && stop_of(activity).is_some_and(course::is_on_path)
+        let Some(stop) = stop_of(activity) else { return false };
+        let was_on_path = chapter_of(stop).and_then(course::earlier_story) == Some(stop);
+        !self.is_assigned && (course::is_on_path(stop) || was_on_path)
     }
 
     /// What follows the stop or the task on the stage.
@@ -69,7 +72,8 @@ impl Course {
         if !card.is_over() || !self.follows_path(activity) {
             return None;
         }
-        chapter_of(stop_of(activity)?)
+        let stop = stop_of(activity)?;
+        if course::is_on_path(stop) { chapter_of(stop) } else { None }
     }
 }
 

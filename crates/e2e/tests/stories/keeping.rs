@@ -418,7 +418,7 @@ fn the_lesson_of_a_closed_tab_can_be_brought_back_in_an_older_one() {
 }
 
 #[test]
-fn continue_leads_to_the_same_game_of_a_level_with_its_score() {
+fn the_map_leads_to_the_same_game_of_a_level_with_its_score() {
     let answer_turn = |page: &Page, choice: usize| {
         page.press("n")?;
         page.find("#you[data-shows=turn]")?;
@@ -426,8 +426,7 @@ fn continue_leads_to_the_same_game_of_a_level_with_its_score() {
         page.find(".lesson .verdict-line.good").map(drop)
     };
     let continue_level = |page: &Page| {
-        page.find("#lessons-button")?.click()?;
-        page.find("#continue")?.click()?;
+        page.find_on_map("level-5-in-a-split")?.click()?;
         page.find(".lesson .verdict-line.good")?;
         page.wait_for_text("1 vote is missing.")
     };
