@@ -50,7 +50,7 @@ impl Passed<'_> {
     /// The link that opens this moment in the lab.
     ///
     /// # Errors
-    /// As [`link`].
+    /// If both the run and the text are too long for a link.
     pub fn link(&self, lab: &str, at: Moment) -> Result<String, String> {
         let link = link(lab, &self.scenario.text, &self.report, at)?;
         match self.place {

@@ -35,8 +35,8 @@ impl Course {
         card.links().into_iter().map(|link| (link.clone(), title_of(link, library))).collect()
     }
 
-    /// Whether the reader follows the path, or a story that it had in earlier versions. Then the page leaves out what leads
-    /// away from it.
+    /// Whether the reader follows the path, or a story that it had in earlier versions.
+    /// Then the page leaves out what leads away from it.
     pub fn follows_path(&self, activity: &Activity) -> bool {
         let Some(stop) = stop_of(activity) else { return false };
         let was_on_path = chapter_of(stop).and_then(course::earlier_story) == Some(stop);
