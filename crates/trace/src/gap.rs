@@ -144,7 +144,7 @@ impl Gap {
     pub(crate) fn new(trace: &Trace, from: usize, until: Option<usize>, kind: GapKind) -> Self {
         let end_us = match until {
             Some(until) => trace.time_us(until),
-            None => trace.events().last().and_then(|last| last.time_us),
+            None => trace.events().iter().rev().find_map(|last| last.time_us),
         };
         let length = trace.time_us(from).zip(end_us).map(|(from_us, end_us)| match until {
             Some(_) => Length::exactly(end_us.saturating_sub(from_us)),

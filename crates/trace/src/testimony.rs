@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::event::{Cluster, Ground, Node, Role, Term};
+use crate::event::{Cluster, Ground, Node, Role, Term, What};
 use crate::reign::are_far_apart;
 use crate::trace::Trace;
 
@@ -19,9 +19,19 @@ pub(crate) struct Claim {
 #[derive(Default)]
 pub(crate) struct Testimony {
     /// For each term, the nodes that the strongest lines name, each with its first such line.
-    terms: BTreeMap<(Option<Cluster>, Term), Strongest>,
+    terms: BTreeMap<TermKey, Strongest>,
+    /// The events at which a new history begins, in order.
+    recoveries: Vec<usize>,
     /// The nodes that say at some time that they lead, each with its first event.
     speakers: BTreeMap<Node, usize>,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct TermKey {
+    cluster: Option<Cluster>,
+    /// The number of recoveries before it.
+    history: usize,
+    term: Term,
 }
 
 struct Strongest {
@@ -39,6 +49,9 @@ impl Testimony {
         let mut first_events = vec![None; trace.nodes().len()];
         for (at, event) in trace.events().iter().enumerate() {
             let first_event = *first_events[event.node.place()].get_or_insert(at);
+            if event.is_recovery() {
+                testimony.recoveries.push(at);
+            }
             let facts = &event.facts;
             let (leader, ground) = match facts.leader {
                 _ if facts.role == Some(Role::Leader) => (event.node, Ground::Own),
@@ -49,7 +62,7 @@ impl Testimony {
                 testimony.speakers.insert(leader, first_event);
             }
             let Some(term) = facts.term else { continue };
-            let key = (facts.cluster.or(trace.first_cluster(event.node)), term);
+            let key = testimony.key(at, facts.cluster.or(trace.first_cluster(event.node)), term);
             let known = testimony.terms.entry(key).or_insert(Strongest { ground, leaders: BTreeMap::new() });
             if ground > known.ground {
                 *known = Strongest { ground, leaders: BTreeMap::new() };
@@ -61,9 +74,19 @@ impl Testimony {
         testimony
     }
 
+    fn key(&self, at: usize, cluster: Option<Cluster>, term: Term) -> TermKey {
+        TermKey { cluster, history: self.recoveries.partition_point(|event| *event <= at), term }
+    }
+
     /// Whether this node says at some time that it leads.
     pub(crate) fn has_spoken(&self, node: Node) -> bool {
         self.speakers.contains_key(&node)
+    }
+
+    /// The first event of a leader whose log begins while it runs.
+    pub(crate) fn late_beginning(&self, trace: &Trace, leader: Node) -> Option<usize> {
+        let first = *self.speakers.get(&leader)?;
+        if trace.events()[first].what == What::Restarted { None } else { Some(first) }
     }
 
     /// Whether a stronger line says something else, or says the same in a moment. `is_present` means that the claim is
@@ -84,7 +107,7 @@ impl Testimony {
             let is_logged = self.speakers.get(&claim.leader).is_some_and(|first| *first < at);
             return !is_present && is_logged && trace.has_later_event(claim.leader, at);
         };
-        let Some(known) = self.terms.get(&(cluster, term)) else { return false };
+        let Some(known) = self.terms.get(&self.key(at, cluster, term)) else { return false };
         if known.ground <= claim.ground {
             return false;
         }

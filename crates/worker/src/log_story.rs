@@ -13,6 +13,8 @@ use crate::log_files::{LineStarts, LogFiles};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LogStory {
+    /// The longest outage, unless the first sentence of the answer is more important.
+    pub heading: Option<String>,
     /// What somebody who is called at night must know first, in a few sentences.
     pub answer: Vec<String>,
     /// Why there is no leader at the end of the log.
@@ -32,6 +34,8 @@ pub struct LogStory {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeriodLine {
     pub event: usize,
+    /// Its time of day, if it begins before its event.
+    pub earlier_beginning: Option<String>,
     pub what: String,
     pub why: Option<String>,
 }
@@ -45,6 +49,7 @@ impl LogStory {
         let when = |event| files.time(trace, event).unwrap_or_else(|| place(event));
         let (periods, periods_left_out) = leaders::excerpt(leaders::periods(trace));
         let mut story = Self {
+            heading: timeline::heading(trace),
             answer: answer(trace, &when),
             obstacle: leaders::leaderless_end(trace.gaps()).and_then(|gap| leaders::no_progress(trace, gap)),
             periods: periods
@@ -84,6 +89,6 @@ impl PeriodLine {
                 (leaders::no_leader(trace, gap), why)
             }
         };
-        Self { event, what, why }
+        Self { event, earlier_beginning: timeline::earlier_beginning(trace, period), what, why }
     }
 }

@@ -4,12 +4,14 @@ use std::sync::Arc;
 
 use recraft_sim::code::{Reader, Unreadable, write_number};
 use recraft_trace::event::{
-    Cause, Cluster, Config, Connection, Entry, Event, Facts, Kind, Line, Message, MessageId, Miss, Node,
-    NodeSet, Operation, Position, Request, Response, Role, Term, Vote, What,
+    Cause, Cluster, Config, Connection, Entry, Event, Facts, Kind, Line, Message, MessageId, Miss,
+    NewHistory, Node, NodeSet, Operation, Position, Request, Response, Role, Term, Vote, What,
 };
 use recraft_trace::read::{Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
-use recraft_trace::timeline::{Bar, Span, Status, Stretch, Timeline, WithoutLeader, WithoutMajority};
+use recraft_trace::timeline::{
+    Bar, Span, Status, Stretch, Timeline, Unanswered, WithoutLeader, WithoutMajority,
+};
 use recraft_trace::words::timeline::Outages;
 use recraft_trace::{
     Election, Failure, Format, Gap, GapKind, Leadership, Length, Onset, OnsetKind, Reason, Report, Sign,
@@ -173,7 +175,7 @@ records! {
     Facts {
         fresh, is_guessed, cluster, role, term, vote, leader, has_lost_majority, has_lost_leader, old_leader,
         cause, connection, rivals_in, has_reset_timer, log, last, on_disk, commit, commit_before, snapshot, config,
-        cut, has_guessed_author, miss,
+        cut, has_guessed_author, miss, new_history,
     }
     Miss { peer, is_refused, is_late, for_ms }
     Message {
@@ -196,12 +198,13 @@ records! {
     Report { trace, findings }
     Timeline { cluster, span, bars, without_leader, without_majority }
     Span { from_us, until_us }
-    Bar { node, has_log, stretches }
+    Bar { node, has_log, stretches, unanswered }
+    Unanswered { span, peers, asks_for_votes, event }
     Stretch { span, status, event }
     WithoutLeader { gap, certain, possible }
     WithoutMajority { span, down, silent, voters }
-    LogStory { answer, obstacle, periods, periods_left_out, outages, zone, text }
-    PeriodLine { event, what, why }
+    LogStory { heading, answer, obstacle, periods, periods_left_out, outages, zone, text }
+    PeriodLine { event, earlier_beginning, what, why }
     Outages { without_leader, without_majority }
 }
 
@@ -235,6 +238,7 @@ macro_rules! choices {
 choices! {
     Role { 0 Follower, 1 PreCandidate, 2 Candidate, 3 Leader, 4 Learner, 5 NotMember }
     Status { 0 Leads, 1 Follows, 2 Down, 3 Silent, 4 Unknown }
+    NewHistory { 0 Alone, 1 Restored, 2 Forced }
     Vote { 0 NotYet, 1 For(node) }
     Kind {
         0 Vote, 1 VoteResponse, 2 PreVote, 3 PreVoteResponse, 4 Append, 5 AppendResponse, 6 Snapshot, 7 TimeoutNow,

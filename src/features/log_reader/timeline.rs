@@ -371,6 +371,7 @@ const fn class(look: Look) -> &'static str {
         Look::Member(Status::Down) => "is-down",
         Look::Member(Status::Silent) => "is-silent",
         Look::Member(Status::Unknown) => "is-unknown",
+        Look::Unanswered => "is-unanswered",
         Look::PerhapsNoLeader => "perhaps-no-leader",
         Look::NoLeader => "no-leader",
         Look::NoMajority => "no-majority",

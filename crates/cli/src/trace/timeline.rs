@@ -8,7 +8,9 @@ use recraft_scene::palette::Theme;
 use recraft_trace::Trace;
 use recraft_trace::event::Node;
 use recraft_trace::rules::broken;
-use recraft_trace::timeline::{Bar, Span, Status, Stretch, Timeline, WithoutLeader, WithoutMajority};
+use recraft_trace::timeline::{
+    Bar, Span, Status, Stretch, Timeline, Unanswered, WithoutLeader, WithoutMajority,
+};
 use recraft_trace::wall_clock::{WallClock, zone_name};
 use recraft_trace::words::timeline::{self as words, Outages, Sources};
 use serde::Serialize;
@@ -118,6 +120,15 @@ struct MemberJson {
     name: String,
     has_log: bool,
     stretches: Vec<StretchJson>,
+    unanswered: Vec<UnansweredJson>,
+}
+
+#[derive(Serialize)]
+struct UnansweredJson {
+    #[serde(flatten)]
+    span: SpanJson,
+    peers: Vec<String>,
+    evidence: Evidence,
 }
 
 #[derive(Serialize)]
@@ -163,7 +174,6 @@ struct Json<'a> {
 impl Json<'_> {
     fn timeline(&self, timeline: &Timeline, outages: Outages) -> TimelineJson {
         let trace = self.analysis.trace;
-        let names = |nodes: &[Node]| nodes.iter().map(|node| trace.name(*node).to_owned()).collect();
         let without_leader = |(time, text): (&WithoutLeader, String)| WithoutLeaderJson {
             certain: time.certain.map(|span| self.span(span)),
             possible: self.span(time.possible),
@@ -171,8 +181,8 @@ impl Json<'_> {
         };
         let without_majority = |time: &WithoutMajority| WithoutMajorityJson {
             span: self.span(time.span),
-            down: names(&time.down),
-            silent: names(&time.silent),
+            down: self.names(&time.down),
+            silent: self.names(&time.silent),
         };
         TimelineJson {
             cluster: timeline.cluster.map(|cluster| trace.cluster(cluster).to_string()),
@@ -194,7 +204,20 @@ impl Json<'_> {
             name: self.analysis.trace.name(bar.node).to_owned(),
             has_log: bar.has_log,
             stretches: bar.stretches.iter().map(|stretch| self.stretch(stretch)).collect(),
+            unanswered: bar.unanswered.iter().map(|time| self.unanswered(time)).collect(),
         }
+    }
+
+    fn unanswered(&self, time: &Unanswered) -> UnansweredJson {
+        UnansweredJson {
+            span: self.span(time.span),
+            peers: self.names(&time.peers),
+            evidence: self.analysis.evidence(time.event),
+        }
+    }
+
+    fn names(&self, nodes: &[Node]) -> Vec<String> {
+        nodes.iter().map(|node| self.analysis.trace.name(*node).to_owned()).collect()
     }
 
     fn stretch(&self, stretch: &Stretch) -> StretchJson {

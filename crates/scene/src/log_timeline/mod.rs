@@ -74,6 +74,8 @@ impl Piece {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
     Member(Status),
+    /// Lies on the bar of a member that gets no response from others.
+    Unanswered,
     PerhapsNoLeader,
     NoLeader,
     NoMajority,
@@ -81,23 +83,25 @@ pub enum Look {
 
 impl Look {
     /// Where short pieces overlap, a later look covers an earlier one.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Member(Status::Unknown),
         Self::Member(Status::Follows),
         Self::Member(Status::Leads),
         Self::Member(Status::Silent),
         Self::Member(Status::Down),
+        Self::Unanswered,
         Self::PerhapsNoLeader,
         Self::NoLeader,
         Self::NoMajority,
     ];
 
     /// The looks in the order of the legend. The name of its row explains [`Self::NoMajority`].
-    const LEGEND: [Self; 7] = [
+    const LEGEND: [Self; 8] = [
         Self::Member(Status::Leads),
         Self::Member(Status::Follows),
         Self::Member(Status::Down),
         Self::Member(Status::Silent),
+        Self::Unanswered,
         Self::Member(Status::Unknown),
         Self::NoLeader,
         Self::PerhapsNoLeader,
@@ -109,6 +113,7 @@ impl Look {
             Self::Member(status) => {
                 timeline.bars.iter().flat_map(|bar| &bar.stretches).any(|stretch| stretch.status == status)
             }
+            Self::Unanswered => timeline.bars.iter().any(|bar| !bar.unanswered.is_empty()),
             Self::PerhapsNoLeader => times.any(has_doubtful_part),
             Self::NoLeader => times.any(|time| time.certain.is_some()),
             Self::NoMajority => !timeline.without_majority.is_empty(),
@@ -124,7 +129,9 @@ impl Look {
     #[must_use]
     pub fn ink(self) -> Ink {
         match self {
-            Self::Member(Status::Leads | Status::Follows) => Ink::cluster(hue_of_first(0), 0, Tone::Solid),
+            Self::Member(Status::Leads | Status::Follows) | Self::Unanswered => {
+                Ink::cluster(hue_of_first(0), 0, Tone::Solid)
+            }
             Self::Member(Status::Down | Status::Silent) => Ink::Muted,
             Self::Member(Status::Unknown) => Ink::Down,
             Self::PerhapsNoLeader | Self::NoLeader | Self::NoMajority => Ink::PatienceWord,
@@ -135,6 +142,7 @@ impl Look {
     pub fn words(self) -> String {
         match self {
             Self::Member(status) => words::explained(status),
+            Self::Unanswered => t!("gets no response (the fault can be on either side)").into(),
             Self::PerhapsNoLeader => t!("perhaps no leader").into(),
             Self::NoLeader => t!("no leader").into(),
             Self::NoMajority => t!("no majority").into(),
@@ -230,6 +238,13 @@ impl Layout<'_> {
                 Status::Follows | Status::Unknown => None,
             };
         }
+        for time in &bar.unanswered {
+            let text = || with_colon(self.clock.span(time.span), words::unanswered(self.trace, bar, time));
+            if let Some(piece) = pieces.add(Look::Unanswered, time.span, Some(time.event), &text) {
+                piece.label = Some(words::unanswered_label(self.trace, time));
+            }
+        }
+        pieces.list.sort_by_key(|piece| piece.span.from_us);
         let remark = if bar.has_log { None } else { Some(words::without_log()) };
         Row { name: self.trace.name(bar.node).into(), remark, is_member: true, pieces: pieces.list }
     }

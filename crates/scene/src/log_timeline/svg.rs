@@ -249,6 +249,7 @@ fn paint(brush: &mut dyn Brush, look: Look, area: Rect) {
             frame(brush, area, Stroke::new(ink, 1.0));
             dots(brush, area, ink);
         }
+        Look::Unanswered => frame(brush, Rect::centred(area.centre(), area.w, 18.0), Stroke::new(ink, 1.0)),
         Look::PerhapsNoLeader => frame(brush, low(area), Stroke::new(ink, 1.0).dashed(3.0, 3.0)),
         Look::NoLeader | Look::NoMajority => brush.plate(low(area), 0.0, ink, 1.0),
     }
@@ -265,7 +266,8 @@ fn label(brush: &mut dyn Brush, piece: &Piece, area: Rect) {
     if has_pattern {
         brush.plate(plate, 3.0, Ink::Stage, 1.0);
     }
-    brush.text(label, area.centre(), Face::middle(if has_pattern { Ink::Text } else { Ink::Stage }, SIZE));
+    let ink = if has_pattern || piece.look == Look::Unanswered { Ink::Text } else { Ink::Stage };
+    brush.text(label, area.centre(), Face::middle(ink, SIZE));
 }
 
 /// The marks of outages are lower than those of leaders.

@@ -37,6 +37,7 @@ fn trace_with(changes: &[(u64, Status)]) -> Trace {
         cluster: None,
         span: span(&trace, 0, 3 * DAY_S),
         bars: vec![Bar {
+            unanswered: Vec::new(),
             node: Node(0),
             has_log: true,
             stretches: changes.iter().zip(ends).map(stretch).collect(),

@@ -89,6 +89,8 @@ named! {
         ChangesMembers = "changes members",
         /// The line contains the addresses of the first members.
         HasPeers = "has peers",
+        /// The next start of this server has a list of members that an operator has forced.
+        IsForced = "is forced",
         /// See [`Miss`](crate::event::Miss).
         MissesPeer = "misses peer",
         /// The same in a periodic check.
@@ -126,6 +128,7 @@ impl Meaning {
                 | Self::FindsServer
                 | Self::ChangesMembers
                 | Self::HasPeers
+                | Self::IsForced
         )
     }
 }

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use super::{Reign, Successor, are_far_apart};
 use crate::event::Node;
 use crate::gap::{Gap, GapKind, Length};
+use crate::read::System;
 use crate::trace::Trace;
 
 /// The longest election timeout. If the log does not name it, this is enough for the usual settings of all known programs.
@@ -19,6 +20,21 @@ pub(crate) fn timeout_us(trace: &Trace) -> u64 {
 /// A voter that runs and has no leader does not stay quiet for so long.
 pub(crate) fn patience_us(trace: &Trace) -> u64 {
     timeout_us(trace).saturating_mul(2).max(trace.presence.slow_start_us)
+}
+
+/// A leader that has lost its majority steps down within this time.
+pub(crate) fn step_down_us(trace: &Trace) -> u64 {
+    /// Enough for the usual settings of the libraries of etcd and `HashiCorp`.
+    const USUAL_US: u64 = 10_000_000;
+    let has_lease = trace.presence.has_lease
+        || matches!(trace.system, Some(System::Consul | System::Nomad | System::Vault));
+    match trace.timers.or_else(|| trace.system?.default_timers()) {
+        Some(timers) if has_lease => timers.shortest_timeout_us,
+        // A leader of NATS waits longer than its followers.
+        Some(timers) if trace.system != Some(System::Nats) => timers.longest_timeout_us,
+        _ if trace.system.is_none() => USUAL_US,
+        _ => timeout_us(trace),
+    }
 }
 
 impl Reign {

@@ -248,6 +248,9 @@ impl Checker {
                     self.forget(cluster);
                 }
             }
+            if event.is_recovery() {
+                self.forget(cluster);
+            }
             if before.cluster != cluster {
                 let memory = &mut self.memories[node.place()];
                 memory.highest = None;
@@ -303,7 +306,7 @@ impl Checker {
         findings
     }
 
-    /// The data of a cluster was deleted. Its terms and its log begin again.
+    /// Forgets the terms and the log of a cluster, because its data was deleted or replaced.
     fn forget(&mut self, cluster: Option<Cluster>) {
         self.leaders.retain(|(other, ..), _| *other != cluster);
         self.votes.retain(|(other, ..), _| *other != cluster);

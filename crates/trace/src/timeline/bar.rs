@@ -1,16 +1,18 @@
 //! Paints the bar of one member. Each step paints over what the steps before it have shown less certainly.
+//!
+//! Only three things make a member down or silent: its own lines, refused connections, and the complaints of a proven leader.
 
 use super::canvas::Canvas;
 use super::complaints::{About, Complaint, Complaints, REPEAT_US};
 use super::group::Group;
 use super::leaders::Leaders;
 use super::lives::{Life, Lives, Own};
-use super::majority::Lists;
 use super::offices::Office;
 use super::span::touching;
+use super::voters::Membership;
 use super::{Bar, CLOSE_US, Span, Status};
 use crate::event::Node;
-use crate::reign::{patience_us, timeout_us};
+use crate::reign::{patience_us, step_down_us, timeout_us};
 
 /// A leader notices within these times that a member has stopped, and that it is silent.
 const STOP_NOTICED_US: u64 = 2_000_000;
@@ -21,7 +23,7 @@ pub(super) struct Sources<'a> {
     pub(super) lives: &'a Lives,
     pub(super) leaders: &'a Leaders,
     pub(super) complaints: &'a Complaints,
-    pub(super) lists: &'a Lists,
+    pub(super) membership: &'a Membership,
 }
 
 /// The time after a life, or before the first one.
@@ -43,8 +45,13 @@ impl Sources<'_> {
             self.paint_without_role(&mut canvas, node, own);
             self.paint_unknown(&mut canvas, node, own, about);
         }
-        self.paint_silent(&mut canvas, node, about);
+        for complaint in &about.complaints {
+            Self::paint_refused(&mut canvas, own, complaint);
+            self.paint_missed_by_leader(&mut canvas, node, complaint);
+        }
         if let Some(own) = own {
+            self.paint_replaced(&mut canvas, node, own);
+            self.paint_frozen(&mut canvas, node, own, about);
             for absence in self.absences(own) {
                 self.paint_quiet(&mut canvas, own, absence);
                 self.paint_down(&mut canvas, node, about, absence);
@@ -53,7 +60,7 @@ impl Sources<'_> {
         for office in self.offices(node) {
             canvas.paint(office.span, Status::Leads, Some(office.event));
         }
-        Bar { node, has_log: own.is_some(), stretches: canvas.stretches() }
+        Bar { node, has_log: own.is_some(), stretches: canvas.stretches(), unanswered: Vec::new() }
     }
 
     fn offices(&self, node: Node) -> impl Iterator<Item = &Office> {
@@ -62,10 +69,20 @@ impl Sources<'_> {
 
     /// The leaders in this time whose logs would complain about a member that is missing.
     fn watchers(&self, span: Span) -> impl Iterator<Item = &Office> {
-        let is_watchful = self.group.trace.presence.is_watchful;
+        let is_watchful = self.group.is_watchful;
         touching(&self.leaders.offices, span, |office| office.span)
             .iter()
             .filter(move |office| is_watchful && office.is_own)
+    }
+
+    /// The times without a leader in this span that the log of every member covers. A member without a log can have led unseen.
+    fn leaderless(&self, span: Span) -> impl Iterator<Item = &Span> {
+        touching(&self.leaders.leaderless, span, |it| *it).iter().filter(|time| {
+            let has_log =
+                |node: &Node| self.lives.get(node).is_some_and(|own| own.pause_at(time.from_us).is_some());
+            let is_member = |node: &&Node| self.membership.can_be_member(**node, time.from_us);
+            self.group.members.iter().filter(is_member).all(has_log)
+        })
     }
 
     fn absences(&self, own: &Own) -> Vec<Absence> {
@@ -86,7 +103,7 @@ impl Sources<'_> {
     /// It runs between its own lines, and as long as a leader watches it and does not complain.
     fn paint_running(&self, canvas: &mut Canvas, node: Node, own: &Own, about: &About) {
         for life in &own.lives {
-            if self.group.trace.presence.is_watchful {
+            if self.group.is_watchful {
                 canvas.paint(life.span, Status::Follows, Some(life.first_event));
                 continue;
             }
@@ -110,14 +127,15 @@ impl Sources<'_> {
             let mut unwatched_from_us = span.from_us;
             for office in self.watchers(span).filter(|office| office.leader != node) {
                 let mut watched = office.span.within(span);
+                let is_member = self.membership.can_be_member(node, watched.from_us);
                 // The leader reaches it, and it has not started again. So it has also run while there was no leader.
                 let first_look =
                     Span::new(watched.from_us, watched.from_us.saturating_add(SILENCE_NOTICED_US));
-                if watched.length_us() >= SILENCE_NOTICED_US && !about.is_missed_in(first_look) {
+                if is_member && watched.length_us() >= SILENCE_NOTICED_US && !about.is_missed_in(first_look) {
                     watched.from_us = unwatched_from_us;
                     unwatched_from_us = watched.until_us;
                 }
-                for part in self.lists.times_as_member(node, watched) {
+                for part in self.membership.times_as_member(node, watched) {
                     canvas.paint(part, Status::Follows, event);
                 }
             }
@@ -138,7 +156,7 @@ impl Sources<'_> {
 
     /// The times in which its life and a quiet leader prove nothing.
     fn paint_unknown(&self, canvas: &mut Canvas, node: Node, own: &Own, about: &About) {
-        for complaint in &about.complaints {
+        for complaint in about.complaints.iter().filter(|complaint| !self.is_overruled(complaint)) {
             // It can have been missing since its last line, and until it writes again.
             let Span { from_us, until_us } = complaint.span;
             let from_us =
@@ -151,6 +169,13 @@ impl Sources<'_> {
             let end_us = office.left_us.max(office.ended_us);
             let back_us = own.next_line_us(end_us.unwrap_or(office.span.until_us)).unwrap_or(u64::MAX);
             canvas.paint(Span::new(office.span.until_us, back_us), Status::Unknown, None);
+        }
+        if let Some(last) = own.lives.last() {
+            let refusals = about.refusals.iter().map(|refusal| refusal.time_us);
+            let stop = last.stop.map(|_| last.span.until_us);
+            for stopped_us in refusals.filter(|us| *us >= last.span.until_us).chain(stop) {
+                canvas.paint(Span::new(stopped_us, about.next_reached_us(stopped_us)), Status::Unknown, None);
+            }
         }
         for leaderless in &self.leaders.leaderless {
             for quiet in quiet_times(own, *leaderless, patience_us(self.group.trace)) {
@@ -174,18 +199,39 @@ impl Sources<'_> {
         watched_us.saturating_sub(noticed_us)
     }
 
-    fn paint_silent(&self, canvas: &mut Canvas, node: Node, about: &About) {
-        let own = self.lives.get(&node);
-        for complaint in about.complaints.iter().filter(|complaint| self.is_credible(node, about, complaint))
-        {
-            let mut span = complaint.span;
-            if let Some(quiet) = own.and_then(|own| self.quiet_after(own, complaint)) {
-                span = span.with(quiet);
+    /// Its machine refuses connections. While its own log goes on, only a firewall can be the reason.
+    fn paint_refused(canvas: &mut Canvas, own: Option<&Own>, complaint: &Complaint) {
+        let Some(refused) = complaint.refused else { return };
+        let lives = own.map_or(&[][..], |own| touching(&own.lives, refused, |life| life.span));
+        for span in refused.without(lives.iter().map(|life| life.span)) {
+            canvas.paint(span, Status::Silent, Some(complaint.event));
+        }
+    }
+
+    /// A proven leader misses it. A leader that is cut off complains, too, but only until it steps down.
+    fn paint_missed_by_leader(&self, canvas: &mut Canvas, node: Node, complaint: &Complaint) {
+        if complaint.is_request {
+            return;
+        }
+        let offices = touching(&self.leaders.offices, complaint.span, |office| office.span);
+        for office in offices.iter().filter(|it| it.is_own && Some(it.leader) == complaint.witness) {
+            let mut span = complaint.span.within(office.span);
+            let proven_us = span.from_us.saturating_add(step_down_us(self.group.trace));
+            let log_goes_on =
+                self.lives.get(&office.leader).is_some_and(|own| own.next_line_us(proven_us).is_some());
+            if proven_us > office.span.until_us || !log_goes_on {
+                continue;
+            }
+            // When the leader is gone, only the member's own log can show that it stays silent.
+            if let Some(quiet) = self.lives.get(&node).and_then(|own| own.pause_at(span.until_us)) {
+                span.until_us = quiet.until_us.min(complaint.span.until_us);
             }
             canvas.paint(span, Status::Silent, Some(complaint.event));
         }
-        // The others have lost it as their leader, and it has not noticed this.
-        let Some(own) = own else { return };
+    }
+
+    /// The others have replaced it as their leader, and its own log shows that it has not noticed this.
+    fn paint_replaced(&self, canvas: &mut Canvas, node: Node, own: &Own) {
         for office in self.offices(node).filter(|office| office.is_own) {
             let (Some(ended_us), Some(end)) = (office.ended_us, office.end) else { continue };
             if self.group.trace.events()[end].node != node {
@@ -195,17 +241,21 @@ impl Sources<'_> {
         }
     }
 
-    /// If the leader that misses a member fails, the complaints end. But the member would ask for votes if it ran.
-    fn quiet_after(&self, own: &Own, complaint: &Complaint) -> Option<Span> {
-        let until_us = complaint.span.until_us;
-        let back_us = own.next_line_us(until_us)?.min(complaint.back_us.unwrap_or(u64::MAX));
-        let quiet = Span::new(until_us, back_us);
-        let timeout_us = self.group.trace.timers?.longest_timeout_us;
-        let leaderless = touching(&self.leaders.leaderless, quiet, |it| *it).first()?.within(quiet);
-        if leaderless.length_us() > timeout_us && leaderless.from_us - until_us <= REPEAT_US {
-            Some(Span::new(until_us, leaderless.until_us))
-        } else {
-            None
+    /// A voter that runs and has no leader asks for votes. This one is missed, and its own log pauses for more than a timeout.
+    fn paint_frozen(&self, canvas: &mut Canvas, node: Node, own: &Own, about: &About) {
+        for complaint in &about.complaints {
+            let from_us = complaint.span.from_us;
+            let Some(pause) = own.pause_at(from_us) else { continue };
+            let missed = Span::new(from_us, pause.until_us.min(complaint.back_us.unwrap_or(u64::MAX)));
+            let Some(leaderless) = self.leaderless(missed).next() else {
+                continue;
+            };
+            let quiet = leaderless.within(pause);
+            let is_voter = self.membership.voters(from_us).is_some_and(|voters| voters.contains(&node));
+            let is_near = quiet.distance_us(complaint.span) <= REPEAT_US;
+            if is_voter && is_near && quiet.length_us() > timeout_us(self.group.trace) {
+                canvas.paint(quiet.within(missed), Status::Silent, Some(complaint.event));
+            }
         }
     }
 
@@ -215,7 +265,7 @@ impl Sources<'_> {
         if !start.has_start {
             return;
         }
-        for leaderless in touching(&self.leaders.leaderless, span, |it| *it) {
+        for leaderless in self.leaderless(span) {
             // After any other line but those of its start, it has still run.
             let quiet = quiet_times(own, leaderless.within(span), patience_us(self.group.trace));
             let is_last = |quiet: &Span| own.lines_in(Span::new(quiet.until_us, span.until_us)).len() <= 1;
@@ -236,13 +286,19 @@ impl Sources<'_> {
         canvas: &mut Canvas,
         node: Node,
         about: &About,
-        Absence { span, before, .. }: Absence,
+        Absence { span, before, after }: Absence,
     ) {
         let Some(before) = before else { return };
-        if let Some(stop) = before.stop {
-            return canvas.paint(span, Status::Down, Some(stop));
-        }
+        let down_until_us = |stopped_us: u64| {
+            let until_us = about.next_reached_us(stopped_us).min(span.until_us);
+            // A log that ends does not show whether its server has started again.
+            if after.is_some() { until_us } else { until_us.min(about.refused_until_us(stopped_us)) }
+        };
         let mut painted_until_us = 0;
+        if let Some(stop) = before.stop {
+            painted_until_us = down_until_us(span.from_us);
+            canvas.paint(Span::new(span.from_us, painted_until_us), Status::Down, Some(stop));
+        }
         for refusal in touching(&about.refusals, span, |refusal| Span::at(refusal.time_us)) {
             if refusal.time_us < painted_until_us {
                 continue;
@@ -262,41 +318,27 @@ impl Sources<'_> {
                 }
                 _ => refusal.time_us,
             };
-            // Its last messages can arrive after the refusal. If it is reached later, a part of its log is missing.
-            let later =
-                about.reached_us.partition_point(|us| *us <= refusal.time_us.saturating_add(CLOSE_US));
-            painted_until_us = about.reached_us.get(later).map_or(span.until_us, |us| span.until_us.min(*us));
+            painted_until_us = down_until_us(refusal.time_us);
             canvas.paint(Span::new(from_us, painted_until_us), Status::Down, Some(refusal.event));
         }
     }
 
-    /// A member that is cut off complains about healthy ones. Then one of them leads, or a leader reaches them.
-    fn is_credible(&self, node: Node, about: &About, complaint: &Complaint) -> bool {
-        if complaint.witness.is_none() {
+    /// Whether another member than the witness leads during the whole complaint. This leader would complain, too.
+    fn is_overruled(&self, complaint: &Complaint) -> bool {
+        let span = complaint.span;
+        if complaint.witness.is_none() || complaint.refused.is_some() || span.length_us() < SILENCE_NOTICED_US
+        {
             return false;
         }
-        let offices = touching(&self.leaders.offices, complaint.span, |office| office.span);
-        !offices.iter().any(|office| {
-            let both = office.span.within(complaint.span);
-            if both.length_us() < CLOSE_US || complaint.witness == Some(office.leader) {
-                return false;
-            }
-            let is_watching = self.group.trace.presence.is_watchful && office.is_own;
-            let around = Span::new(both.from_us, both.until_us.saturating_add(SILENCE_NOTICED_US));
-            office.leader == node || (is_watching && !about.is_missed_by(office.leader, around))
-        })
+        let leaders = self.watchers(span).filter(|office| Some(office.leader) != complaint.witness);
+        let unwatched = span.without(leaders.map(|office| office.span));
+        unwatched.iter().all(|part| part.length_us() < CLOSE_US)
     }
 }
 
 /// The parts of a span in which a member writes nothing for longer than this.
 fn quiet_times(own: &Own, span: Span, longer_than_us: u64) -> Vec<Span> {
-    let mut quiet = Vec::new();
-    let mut from_us = span.from_us;
-    for line in own.lines_in(span).iter().chain([&Span::at(span.until_us)]) {
-        if line.from_us.saturating_sub(from_us) > longer_than_us {
-            quiet.push(Span::new(from_us, line.from_us));
-        }
-        from_us = line.until_us;
-    }
+    let mut quiet = span.without(own.lines_in(span).iter().copied());
+    quiet.retain(|part| part.length_us() > longer_than_us);
     quiet
 }

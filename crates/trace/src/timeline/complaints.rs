@@ -6,10 +6,11 @@ use super::group::{Group, Timed};
 use super::lives::Lives;
 use super::span::touching;
 use super::{CLOSE_US, Span, joined};
-use crate::event::{Connection, Kind, Miss, Node, What};
+use crate::event::{Connection, Kind, Miss, Node, Role, What};
+use crate::reign::LATE_US;
 
 /// A member repeats a complaint within this time, as long as it is true.
-pub(super) const REPEAT_US: u64 = 11_000_000;
+pub(crate) const REPEAT_US: u64 = 11_000_000;
 
 /// A time in which one member has missed another one.
 #[derive(Clone, Copy, Debug)]
@@ -22,6 +23,24 @@ pub(super) struct Complaint {
     pub(super) has_beginning: bool,
     /// When the member has started again, or the witness has reached it.
     pub(super) back_us: Option<u64>,
+    /// Whether these are only requests for votes without a response. A healthy voter can ignore them on purpose.
+    pub(super) is_request: bool,
+    /// The part in which the machine of the peer refused the connection.
+    pub(super) refused: Option<Span>,
+}
+
+impl Complaint {
+    const fn new(link: Link, span: Span, event: usize) -> Self {
+        Self {
+            witness: link.witness,
+            span,
+            event,
+            has_beginning: false,
+            back_us: None,
+            is_request: false,
+            refused: None,
+        }
+    }
 }
 
 /// No program listened at the address of a member, or its machine has closed a connection.
@@ -39,29 +58,33 @@ pub(super) struct About {
     pub(super) refusals: Vec<Refusal>,
     /// When another member has reached it.
     pub(super) reached_us: Vec<u64>,
-    /// The times of the complaints of each witness, and of all of them, in order.
-    by_witness: BTreeMap<Node, Vec<Span>>,
+    /// The times of all complaints, in order.
     by_all: Vec<Span>,
+    /// The times in which connections were refused, in order.
+    refused: Vec<Span>,
 }
 
 impl About {
-    pub(super) fn is_missed_by(&self, witness: Node, span: Span) -> bool {
-        self.by_witness.get(&witness).is_some_and(|spans| !touching(spans, span, |it| *it).is_empty())
-    }
-
     pub(super) fn is_missed_in(&self, span: Span) -> bool {
         !touching(&self.by_all, span, |it| *it).is_empty()
     }
 
+    /// When a member that has stopped at this moment is reached again, or `u64::MAX`. Its last messages do not count, because
+    /// they can arrive a little later.
+    pub(super) fn next_reached_us(&self, stopped_us: u64) -> u64 {
+        let later = self.reached_us.partition_point(|us| *us <= stopped_us.saturating_add(CLOSE_US));
+        self.reached_us.get(later).copied().unwrap_or(u64::MAX)
+    }
+
+    /// Until when the machine of a member that has stopped at this moment refuses connections.
+    pub(super) fn refused_until_us(&self, stopped_us: u64) -> u64 {
+        let soon = Span::new(stopped_us, stopped_us.saturating_add(LATE_US));
+        let until_us = touching(&self.refused, soon, |it| *it).first().map_or(0, |span| span.until_us);
+        until_us.max(stopped_us.saturating_add(CLOSE_US))
+    }
+
     fn sort(&mut self) {
-        for complaint in &self.complaints {
-            if let Some(witness) = complaint.witness {
-                self.by_witness.entry(witness).or_default().push(complaint.span);
-            }
-        }
-        for spans in self.by_witness.values_mut() {
-            *spans = joined(spans.iter().copied(), 0);
-        }
+        self.refused = joined(self.complaints.iter().filter_map(|complaint| complaint.refused), CLOSE_US);
         self.by_all = joined(self.complaints.iter().map(|complaint| complaint.span), 0);
     }
 }
@@ -81,6 +104,22 @@ struct Open {
     complaint: Complaint,
     /// The witness has lost its connection, and will say when it is back.
     is_held: bool,
+    /// Whether the last attempt was refused.
+    is_refused: bool,
+    longest_pause_us: u64,
+}
+
+impl Open {
+    /// Whether the witness would have repeated its complaint before this moment.
+    fn is_over_at(&self, time_us: u64) -> bool {
+        let span = self.complaint.span;
+        let mut limit_us = REPEAT_US;
+        if self.is_refused && span.length_us() >= CLOSE_US {
+            // The refusals so far show how often it tries. Some programs double the pause after each attempt.
+            limit_us = limit_us.min(self.longest_pause_us.saturating_mul(2).saturating_add(CLOSE_US));
+        }
+        !self.is_held && time_us.saturating_sub(span.until_us) > limit_us
+    }
 }
 
 struct Reader<'a> {
@@ -88,6 +127,8 @@ struct Reader<'a> {
     lives: &'a Lives,
     found: Complaints,
     open: BTreeMap<Link, Open>,
+    /// The requests for votes that have had no response so far.
+    requests: BTreeMap<Link, Complaint>,
     connected: BTreeSet<Link>,
     /// When each member has started, or was reached, for the last time.
     seen_us: BTreeMap<Node, u64>,
@@ -103,6 +144,7 @@ impl Complaints {
             lives,
             found: Self::default(),
             open: BTreeMap::new(),
+            requests: BTreeMap::new(),
             connected: BTreeSet::new(),
             seen_us: BTreeMap::new(),
             logs_responses: group.events.iter().any(is_response),
@@ -110,9 +152,19 @@ impl Complaints {
         for &timed in &group.events {
             reader.read(timed);
         }
-        for link in reader.links(|_| true) {
-            reader.close(link, reader.last_known_us(link, group.span.until_us), false);
+        // The log can end between two attempts.
+        for open in reader.open.values_mut().filter(|open| open.is_refused) {
+            let span = &mut open.complaint.span;
+            if group.span.until_us.saturating_sub(span.until_us)
+                <= open.longest_pause_us.clamp(CLOSE_US, REPEAT_US)
+            {
+                span.until_us = group.span.until_us;
+            }
         }
+        for link in reader.links(|_| true) {
+            reader.close(link, group.span.until_us, false);
+        }
+        reader.end_requests(|_| true);
         reader.found.0.values_mut().for_each(About::sort);
         reader.found
     }
@@ -133,17 +185,21 @@ impl Reader<'_> {
             What::Sent(id) => {
                 let message = self.group.trace.message(id);
                 if let (Kind::Vote | Kind::PreVote, Some(peer)) = (&message.kind, message.to)
-                    && self.stays_unanswered(peer, time_us)
+                    && self.logs_responses
                 {
-                    // The witness would log a response, so the silence goes on.
-                    let written_us = self.lives.get(&peer).and_then(|own| own.next_line_us(time_us));
-                    let known_us =
-                        self.last_known_us(link(peer), time_us).min(time_us.saturating_add(REPEAT_US));
-                    let span = &mut self.complain(link(peer), timed, 0).complaint.span;
-                    span.until_us = span.until_us.max(written_us.unwrap_or(u64::MAX).min(known_us));
+                    self.request(link(peer), timed);
                 }
             }
             _ => {}
+        }
+        if event.facts.role == Some(Role::Leader) {
+            self.end_requests(|link| link.witness == witness);
+        } else if let Some(leader) = event.facts.leader
+            && !event.facts.is_guessed
+        {
+            // The member's own word that it hears its leader ends the complaint of this leader.
+            self.close(Link { peer: event.node, witness: Some(leader) }, time_us, true);
+            self.end_requests(|link| link.witness == witness);
         }
         match event.facts.connection {
             Some(Connection::Opened(peer)) => {
@@ -159,13 +215,28 @@ impl Reader<'_> {
         }
     }
 
-    /// A request without a response counts only if the log of the peer shows that it did nothing. A voter that runs can
-    /// ignore a request on purpose.
-    fn stays_unanswered(&self, peer: Node, time_us: u64) -> bool {
-        let around = Span::new(time_us, time_us.saturating_add(CLOSE_US));
-        self.logs_responses
-            && around.until_us <= self.group.span.until_us
-            && self.lives.get(&peer).is_some_and(|own| own.lines_in(around).is_empty())
+    fn request(&mut self, link: Link, Timed { at, time_us, .. }: Timed<'_>) {
+        let now = Span::at(time_us);
+        if self.requests.get(&link).is_some_and(|open| open.span.distance_us(now) > REPEAT_US) {
+            self.end_requests(|other| *other == link);
+        }
+        let first = Complaint { is_request: true, ..Complaint::new(link, now, at) };
+        self.requests.entry(link).or_insert(first).span.until_us = time_us;
+    }
+
+    /// Ends these series of requests. A single request is no complaint if its peer has done something just after it.
+    fn end_requests(&mut self, is_it: impl Fn(&Link) -> bool) {
+        let links: Vec<Link> = self.requests.keys().copied().filter(is_it).collect();
+        for link in links {
+            let Some(complaint) = self.requests.remove(&link) else { continue };
+            let span = complaint.span;
+            let after = Span::new(span.from_us, span.until_us.saturating_add(CLOSE_US));
+            let is_quiet = after.until_us <= self.group.span.until_us
+                && self.lives.get(&link.peer).is_some_and(|own| own.lines_in(after).is_empty());
+            if is_quiet || span.length_us() >= CLOSE_US {
+                self.found.0.entry(link.peer).or_default().complaints.push(complaint);
+            }
+        }
     }
 
     fn miss(&mut self, link: Link, timed: Timed<'_>, miss: Miss) {
@@ -175,15 +246,14 @@ impl Reader<'_> {
             return;
         }
         self.connected.remove(&link);
-        if miss.is_refused {
-            self.refuse(link.peer, timed);
+        let mut waited_us = u64::from(miss.for_ms) * 1_000;
+        if !self.was_awake(link, timed.time_us, waited_us) {
+            waited_us = 0;
         }
-        let waited_us = u64::from(miss.for_ms) * 1_000;
-        self.complain(
-            link,
-            timed,
-            if self.was_awake(link, timed.time_us, waited_us) { waited_us } else { 0 },
-        );
+        self.complain(link, timed, waited_us).is_refused = false;
+        if miss.is_refused {
+            self.refuse(link, timed);
+        }
     }
 
     /// A member that was frozen says at once that all others were silent for this time.
@@ -199,37 +269,37 @@ impl Reader<'_> {
 
     fn lose(&mut self, link: Link, timed: Timed<'_>, is_closed: bool) {
         self.connected.remove(&link);
-        if is_closed {
-            self.refuse(link.peer, timed);
-        }
         let open = self.complain(link, timed, 0);
         open.is_held = true;
         open.complaint.has_beginning |= is_closed && open.complaint.event == timed.at;
+        if is_closed {
+            self.refuse(link, timed);
+        }
     }
 
-    fn refuse(&mut self, peer: Node, timed: Timed<'_>) {
-        self.found
-            .0
-            .entry(peer)
-            .or_default()
-            .refusals
-            .push(Refusal { time_us: timed.time_us, event: timed.at });
+    fn refuse(&mut self, link: Link, Timed { at, time_us, .. }: Timed<'_>) {
+        self.found.0.entry(link.peer).or_default().refusals.push(Refusal { time_us, event: at });
+        if let Some(open) = self.open.get_mut(&link) {
+            open.is_refused = true;
+            open.complaint.refused.get_or_insert(Span::at(time_us)).until_us = time_us;
+        }
     }
 
     /// `waited_us` is for how long the peer has been silent already.
     fn complain(&mut self, link: Link, Timed { at, time_us, .. }: Timed<'_>, waited_us: u64) -> &mut Open {
         let seen_us = self.seen_us.get(&link.peer).copied().unwrap_or(0);
         let span = Span::new(time_us.saturating_sub(waited_us).max(seen_us).min(time_us), time_us);
-        if self
-            .open
-            .get(&link)
-            .is_some_and(|open| !open.is_held && open.complaint.span.distance_us(span) > REPEAT_US)
-        {
+        if self.open.get(&link).is_some_and(|open| open.is_over_at(span.from_us)) {
             self.close(link, time_us, false);
         }
-        let complaint =
-            Complaint { witness: link.witness, span, event: at, has_beginning: false, back_us: None };
-        let open = self.open.entry(link).or_insert(Open { complaint, is_held: false });
+        let complaint = Complaint::new(link, span, at);
+        let open = self.open.entry(link).or_insert(Open {
+            complaint,
+            is_held: false,
+            is_refused: false,
+            longest_pause_us: 0,
+        });
+        open.longest_pause_us = open.longest_pause_us.max(open.complaint.span.distance_us(span));
         open.complaint.has_beginning |= waited_us > 0;
         open.complaint.span = open.complaint.span.with(span);
         open
@@ -239,13 +309,15 @@ impl Reader<'_> {
         self.seen_us.insert(link.peer, time_us);
         self.found.0.entry(link.peer).or_default().reached_us.push(time_us);
         self.close(link, time_us, true);
+        self.end_requests(|other| *other == link);
     }
 
     fn restart(&mut self, node: Node, time_us: u64) {
+        self.end_requests(|link| link.witness == Some(node) || link.peer == node);
         self.seen_us.insert(node, time_us);
         self.connected.retain(|link| link.witness != Some(node));
         for link in self.links(|link| link.witness == Some(node)) {
-            self.close(link, self.last_known_us(link, time_us.saturating_sub(1)), false);
+            self.close(link, time_us, false);
         }
         for link in self.links(|link| link.peer == node) {
             self.close(link, time_us, true);
@@ -264,13 +336,18 @@ impl Reader<'_> {
 
     /// `is_back` means that the peer is there again at this moment.
     fn close(&mut self, link: Link, time_us: u64, is_back: bool) {
-        let Some(Open { mut complaint, is_held }) = self.open.remove(&link) else { return };
+        let Some(Open { mut complaint, is_held, is_refused, .. }) = self.open.remove(&link) else { return };
         if is_held {
-            complaint.span.until_us = complaint.span.until_us.max(time_us);
+            // A complaint ends with its witness.
+            let held_us = self.last_known_us(link, complaint.span.until_us).min(time_us);
+            complaint.span.until_us = complaint.span.until_us.max(held_us);
         }
         if is_back {
             complaint.span.until_us = complaint.span.until_us.min(time_us);
             complaint.back_us = Some(time_us);
+        }
+        if is_refused && let Some(refused) = &mut complaint.refused {
+            refused.until_us = complaint.span.until_us;
         }
         self.found.0.entry(link.peer).or_default().complaints.push(complaint);
     }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Span;
-use crate::event::{Cluster, Event, Node, NodeSet};
+use crate::event::{Cluster, Connection, Event, Node, NodeSet, What};
 use crate::trace::Trace;
 
 /// A log with more groups has no timelines. No reader looks at so many pictures.
@@ -17,6 +17,8 @@ pub(super) struct Group<'a> {
     pub(super) members: Vec<Node>,
     /// Only those with a time.
     pub(super) events: Vec<Timed<'a>>,
+    /// Whether the log would show a start, or a member that is missing. Then a quiet log is a good sign.
+    pub(super) is_watchful: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -45,6 +47,8 @@ impl<'a> Group<'a> {
             };
             events.entry(cluster).or_default().push(Timed { at, time_us, event });
         }
+        // A log without any such line may have been filtered.
+        let is_watchful = trace.presence.is_watchful && trace.events().iter().any(is_about_presence);
         let mut groups = Vec::new();
         for (cluster, events) in events {
             let nodes = if has_several {
@@ -56,7 +60,7 @@ impl<'a> Group<'a> {
                 let mut by_name = BTreeSet::new();
                 by_name.extend(nodes.into_iter().map(|node| (trace.name(node), node)));
                 let members = by_name.into_iter().map(|(_, node)| node).collect();
-                groups.push(Self { trace, cluster, span, members, events });
+                groups.push(Self { trace, cluster, span, members, events, is_watchful });
             }
         }
         groups
@@ -66,6 +70,11 @@ impl<'a> Group<'a> {
     pub(super) fn has(&self, cluster: Option<Cluster>) -> bool {
         self.trace.clusters().len() <= 1 || cluster == self.cluster
     }
+}
+
+fn is_about_presence(event: &Event) -> bool {
+    let is_about_peer = event.facts.connection.is_some_and(|it| it != Connection::LeaderClosed);
+    is_about_peer || event.facts.miss.is_some() || event.what == What::Restarted
 }
 
 /// From the first line of the log to the last one.

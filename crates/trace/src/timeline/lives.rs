@@ -88,6 +88,11 @@ impl Own {
         self.lines_in(Span::new(0, until_us)).last().map(|line| line.until_us.min(until_us))
     }
 
+    /// The time between its lines before and after this moment. `None` outside of its log, where lines can be missing.
+    pub(super) fn pause_at(&self, time_us: u64) -> Option<Span> {
+        Some(Span::new(self.last_line_us(time_us)?, self.next_line_us(time_us)?))
+    }
+
     /// The life that has begun last before this moment.
     pub(super) fn life_at(&self, time_us: u64) -> Option<&Life> {
         self.lives[..self.lives.partition_point(|life| life.span.from_us <= time_us)].last()

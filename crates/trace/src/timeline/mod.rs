@@ -2,7 +2,8 @@
 //!
 //! A member's own lines show when it ran ([`lives`]). The others show when they missed it ([`complaints`]), and the story
 //! shows who led ([`leaders`]). [`bar`] paints these over each other, the most certain last. What none of them shows stays
-//! unknown. [`majority`] then counts the voters that were missing.
+//! unknown, and a complaint that proves nothing goes to its witness ([`unanswered`]). [`majority`] then counts the missing
+//! [`voters`].
 
 mod bar;
 mod canvas;
@@ -13,12 +14,15 @@ mod lives;
 mod majority;
 mod offices;
 mod span;
+mod unanswered;
+mod voters;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::event::{Cluster, Node};
 use crate::trace::Trace;
 
+pub(crate) use complaints::REPEAT_US;
 use group::Group;
 pub use span::Span;
 pub(crate) use span::joined;
@@ -32,7 +36,7 @@ pub(crate) struct Presence {
     /// When each node has written lines of any kind, in order.
     pub(crate) lines: BTreeMap<Node, Vec<Span>>,
     pub(crate) member_lists: Vec<MemberList>,
-    /// Whether the program logs each start, and complains about a member that is missing. Then a quiet log is a good sign.
+    /// Whether the program logs each start, and complains about a member that is missing.
     pub(crate) is_watchful: bool,
     /// Whether a leader without a majority steps down long before a follower times out.
     pub(crate) has_lease: bool,
@@ -60,11 +64,17 @@ impl Timeline {
         let lives = lives::of(group);
         let leaders = leaders::Leaders::of(group, &lives)?;
         let complaints = complaints::Complaints::of(group, &lives);
-        let lists = majority::Lists::of(group);
-        let sources =
-            bar::Sources { group, lives: &lives, leaders: &leaders, complaints: &complaints, lists: &lists };
-        let bars: Vec<Bar> = group.members.iter().map(|node| sources.bar(*node)).collect();
-        let without_majority = majority::missing(&bars, &lists, &leaders);
+        let membership = voters::Membership::of(group);
+        let sources = bar::Sources {
+            group,
+            lives: &lives,
+            leaders: &leaders,
+            complaints: &complaints,
+            membership: &membership,
+        };
+        let mut bars: Vec<Bar> = group.members.iter().map(|node| sources.bar(*node)).collect();
+        unanswered::add(&mut bars, &complaints);
+        let without_majority = majority::missing(group, &bars, &membership, &leaders);
         Some(Self {
             cluster: group.cluster,
             span: group.span,
@@ -95,6 +105,27 @@ pub struct Bar {
     pub has_log: bool,
     /// They follow each other without holes, and cover the whole timeline.
     pub stretches: Vec<Stretch>,
+    /// In the order of time. They do not overlap.
+    pub unanswered: Vec<Unanswered>,
+}
+
+impl Bar {
+    #[must_use]
+    pub fn status_at(&self, time_us: u64) -> Status {
+        let index = self.stretches.partition_point(|stretch| stretch.span.until_us <= time_us);
+        self.stretches.get(index).map_or(Status::Unknown, |stretch| stretch.status)
+    }
+}
+
+/// A time in which a member got no response from others. The log does not show which side had the fault.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unanswered {
+    pub span: Span,
+    pub peers: Vec<Node>,
+    /// Whether the member had no leader, and asked for votes.
+    pub asks_for_votes: bool,
+    /// Its first complaint.
+    pub event: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -112,10 +143,18 @@ pub enum Status {
     Follows,
     /// It does not run, or has not started Raft yet.
     Down,
-    /// Other members get no response from it. It can be frozen, cut off or down.
+    /// The cluster gets no response from it. It can be frozen, cut off or down.
     Silent,
     /// The log does not show which of the others is true.
     Unknown,
+}
+
+impl Status {
+    /// Whether the member does not take part in the cluster.
+    #[must_use]
+    pub const fn is_missing(self) -> bool {
+        matches!(self, Self::Down | Self::Silent)
+    }
 }
 
 /// Where a [gap](crate::Gap) is on the timeline.

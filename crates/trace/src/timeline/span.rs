@@ -34,6 +34,20 @@ impl Span {
         Self::new(from_us, self.until_us.min(other.until_us).max(from_us))
     }
 
+    /// The parts that remain without these spans, which must be in order.
+    pub(crate) fn without(self, holes: impl Iterator<Item = Self>) -> Vec<Self> {
+        let mut parts = Vec::new();
+        let mut from_us = self.from_us;
+        for hole in holes.chain([Self::at(self.until_us)]) {
+            let part = Self::new(from_us, hole.from_us.min(self.until_us));
+            if part.length_us() > 0 {
+                parts.push(part);
+            }
+            from_us = from_us.max(hole.until_us);
+        }
+        parts
+    }
+
     /// The time between the two. It is 0 if they touch.
     pub(crate) fn distance_us(self, other: Self) -> u64 {
         self.from_us.max(other.from_us).saturating_sub(self.until_us.min(other.until_us))

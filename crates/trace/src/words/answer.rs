@@ -1,5 +1,5 @@
-//! The answer for somebody who is called at night: is there a leader, since when, who answers, what the log complains
-//! about, and what to check first.
+//! The answer for somebody who is called at night: is there a leader, since when, who answers, and what the log
+//! complains about.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::event::{Cause, Connection, Event, Node, Role, What};
 use crate::gap::{GapKind, Length};
 use crate::trace::Trace;
 use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, length, periods};
-use crate::words::members::{Members, names};
+use crate::words::members::Members;
 
 /// How many terms are named.
 const TERMS: usize = 10;
@@ -29,28 +29,18 @@ pub fn answer(trace: &Trace, when: &dyn Fn(usize) -> String) -> Vec<String> {
         ));
         said.extend(trace.unread.lines.iter().map(|line| t!("“{line}”", line)));
     }
+    said.extend(super::history::beginnings(trace, when));
     said.extend(outages(trace));
     said.extend(super::majority::main_time(trace, when));
     let last = periods(trace).last().map(|(event, _)| *event);
     let members =
         if trace.clusters().len() > 1 { Members::default() } else { Members::of(trace, last.unwrap_or(0)) };
     said.extend(members.sentences(trace));
-    let missing = members.missing();
     let mut causes = complaints(trace, last);
-    if !missing.is_empty() || members.all_answer || has_recovered(trace, last) {
+    if members.is_any_missed() || members.all_answer || has_recovered(trace, last) {
         causes.remove(&Cause::NoConnection);
     }
-    said.extend(causes.iter().map(|cause| complaint(*cause).0.to_owned()));
-    let has_trouble = leaderless_end(gaps).is_some() && !trace.is_test();
-    said.extend(match causes.first() {
-        // A slow disk or a wrong clock does not explain why a member is missing.
-        Some(cause) if missing.is_empty() || *cause < Cause::SlowDisk => Some(complaint(*cause).1.to_owned()),
-        _ if !missing.is_empty() => {
-            Some(t!("Check first whether {nodes} can be reached.", nodes = names(trace, &missing)))
-        }
-        _ if has_trouble => Some(t!("Check first what the logs of the other servers say.").into()),
-        _ => None,
-    });
+    said.extend(causes.iter().map(|cause| complaint(*cause).to_owned()));
     said.extend(super::messages::questions(trace, when));
     said.extend(super::waiting::waiting(trace, when));
     said.extend(super::messages::unclear(trace));
@@ -218,40 +208,18 @@ fn set_of<T: Ord>(items: impl Iterator<Item = T>) -> BTreeSet<T> {
     set
 }
 
-/// What the log complains about, and what to check.
-fn complaint(cause: Cause) -> (&'static str, &'static str) {
+/// What the log complains about.
+fn complaint(cause: Cause) -> &'static str {
     match cause {
-        Cause::NoMemory => (
-            t!("A machine had no memory left, and killed the server."),
-            t!("Check first which program on this machine needs so much memory."),
-        ),
-        Cause::LostLog => (
-            t!("A server has stopped, because it has lost entries that the leader has committed."),
-            t!("Check first whether its data was deleted. If so, remove this member, and add it again."),
-        ),
-        Cause::BadCertificate => (
-            t!("The log complains about a certificate."),
-            t!("Check first the names and dates in the certificates of the servers."),
-        ),
-        Cause::OtherCluster => (
-            t!("The log complains that a server has another cluster ID."),
-            t!("Check first whether this server has started with old data, or as a new cluster."),
-        ),
-        Cause::RemovedMember => (
-            t!("Members were removed from the cluster."),
-            t!("Check first whether all servers have the same list of members."),
-        ),
-        Cause::SlowDisk => (
-            t!("The log complains about a slow disk or processor."),
-            t!("Check first how long the disk of the leader needs to save data."),
-        ),
-        Cause::OtherClock => (
-            t!("The log complains that the clocks of the machines differ."),
-            t!("Check first whether the machines take their time from the same source."),
-        ),
-        Cause::NoConnection => (
-            t!("The log complains that servers cannot be reached."),
-            t!("Check first whether all servers run, and the network between them."),
-        ),
+        Cause::NoMemory => t!("A machine had no memory left, and killed the server."),
+        Cause::LostLog => {
+            t!("A server has stopped, because it has lost entries that the leader has committed.")
+        }
+        Cause::BadCertificate => t!("The log complains about a certificate."),
+        Cause::OtherCluster => t!("The log complains that a server has another cluster ID."),
+        Cause::RemovedMember => t!("Members were removed from the cluster."),
+        Cause::SlowDisk => t!("The log complains about a slow disk or processor."),
+        Cause::OtherClock => t!("The log complains that the clocks of the machines differ."),
+        Cause::NoConnection => t!("The log complains that servers cannot be reached."),
     }
 }

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use recraft_words::punctuation::{signs, two_sentences};
+use recraft_words::punctuation::{two_sentences, with_full_stop};
 use recraft_words::{t, tn};
 
 use crate::event::{Event, Ground, Node, What};
 use crate::gap::{Gap, Length};
-use crate::timeline::{Span, Timeline, WithoutMajority};
+use crate::timeline::{Span, Status, Timeline, WithoutMajority};
 use crate::trace::Trace;
 use crate::words::leaders::length;
+use crate::words::members::with_and;
 
 /// Why this gap lasted, if too many members were missing in it.
 pub(super) fn in_gap(trace: &Trace, gap: &Gap) -> Option<String> {
@@ -21,12 +22,28 @@ pub(super) fn in_gap(trace: &Trace, gap: &Gap) -> Option<String> {
     let during = later.iter().take_while(|time| time.span.from_us < span.until_us);
     match during.max_by_key(|time| time.span.within(span).length_us()) {
         Some(time) => Some(cause(trace, timeline, time)),
-        None => restarts(trace, timeline, gap),
+        None => many_down(trace, timeline, span).or_else(|| restarts(trace, timeline, gap)),
     }
 }
 
 fn timeline_of<'a>(trace: &'a Trace, gap: &Gap) -> Option<&'a Timeline> {
     trace.timelines.iter().find(|timeline| trace.clusters().len() <= 1 || timeline.cluster == gap.cluster)
+}
+
+/// Names the members if several were down in the middle of a gap. Without known voters, the lab can say no more.
+fn many_down(trace: &Trace, timeline: &Timeline, gap: Span) -> Option<String> {
+    let middle_us = gap.from_us.midpoint(gap.until_us);
+    let down = timeline.bars.iter().filter(|bar| bar.status_at(middle_us) == Status::Down);
+    let down: Vec<Node> = down.map(|bar| bar.node).collect();
+    if down.len() < 2 || down.len() * 2 < timeline.bars.len() {
+        return None;
+    }
+    Some(with_full_stop(&tn!(
+        down.len(),
+        "{nodes} was down",
+        "{nodes} were down",
+        nodes = with_and(trace, &down)
+    )))
 }
 
 /// If all members stop at once, none of them can log this. Only their starts show it.
@@ -116,15 +133,4 @@ fn missing(trace: &Trace, time: &WithoutMajority) -> String {
             silent = tn!(silent_count, "{nodes} was silent", "{nodes} were silent", nodes = silent)
         ),
     }
-}
-
-/// `m1, m2 and m3`
-fn with_and(trace: &Trace, nodes: &[Node]) -> String {
-    let mut sorted = BTreeSet::new();
-    sorted.extend(nodes.iter().map(|node| trace.name(*node)));
-    let last = sorted.pop_last().unwrap_or_default();
-    if sorted.is_empty() {
-        return last.to_owned();
-    }
-    t!("{others} and {last}", others = Vec::from_iter(sorted).join(signs().list), last)
 }

@@ -7,20 +7,23 @@ use recraft_words::{t, tn};
 
 use crate::event::{Cause, Connection, Event, Kind, Node, What};
 use crate::read::Notice;
-use crate::timeline::Status;
+use crate::timeline::{Bar, REPEAT_US, Status};
 use crate::trace::Trace;
 
 /// A node that works responds within this time.
 const PATIENCE_US: u64 = 1_000_000;
 
+/// The answer names the complaints of at most so many members. The timeline has all of them.
+const WITNESSES_MAX: usize = 5;
+
 /// The members at the end of a log, as far as it shows them.
 #[derive(Default)]
 pub(super) struct Members {
     count: usize,
-    /// Other members miss them, and they have logged nothing since.
+    /// They have stopped, or their bars prove that they are missing.
     silent: Vec<Node>,
-    /// They run, but they and most other members miss each other.
-    cut_off: Vec<Node>,
+    /// The other complaints, by their witnesses. They do not show which side has the fault.
+    unanswered: BTreeMap<Node, Vec<Node>>,
     /// The connection to them is lost in the last moment, so the log cannot show more.
     lost_at_end: Vec<Node>,
     pub(super) all_answer: bool,
@@ -94,6 +97,9 @@ impl Evidence {
         if let Some(peer) = event.facts.leader
             && !event.facts.is_guessed
         {
+            if peer != node {
+                self.asked.retain(|link| link.node != node);
+            }
             self.missed.remove(&Link { node, peer });
             self.missed.remove(&Link { node: peer, peer: node });
         }
@@ -136,18 +142,51 @@ impl Evidence {
         self.lost_at_end.remove(&link.peer);
     }
 
-    /// A node that is cut off complains about healthy members. But then they miss it, too.
-    fn cut_off(&self, members: &BTreeSet<Node>) -> BTreeSet<Node> {
-        let mut apart: BTreeMap<Node, BTreeSet<Node>> = BTreeMap::new();
-        let mut missed = BTreeSet::new();
-        for link in self.missed.keys().chain(&self.asked) {
-            missed.insert(link.peer);
-            apart.entry(link.node).or_default().insert(link.peer);
+    /// The status of a member at the end of the log.
+    fn last_status(&self, trace: &Trace, bar: &Bar) -> Status {
+        let Some((last, earlier)) = bar.stretches.split_last() else { return Status::Unknown };
+        let heard_us = self.heard.get(&bar.node).and_then(|event| trace.time_us(*event));
+        let is_missed = self.missed.keys().any(|link| link.peer == bar.node);
+        // The very last line can show that it is back.
+        if last.status.is_missing() && heard_us >= Some(last.span.until_us) && !is_missed {
+            return Status::Unknown;
         }
-        apart.retain(|node, peers| {
-            peers.len() * 2 >= members.len() && missed.contains(node) && !self.crashed.contains(node)
-        });
-        apart.into_keys().collect()
+        // The log can end between two complaints.
+        if let Some(before) = earlier.last()
+            && before.status.is_missing()
+            && last.status == Status::Unknown
+            && last.span.length_us() <= REPEAT_US
+            && heard_us < Some(last.span.from_us)
+            && is_missed
+        {
+            return before.status;
+        }
+        last.status
+    }
+
+    /// The complaints that still hold at the end of the log. The bars show that the nodes in `running` run.
+    fn open_complaints(&self, trace: &Trace, from: usize, running: &BTreeSet<Node>) -> BTreeSet<Link> {
+        let mut open = BTreeSet::new();
+        for (link, event) in &self.missed {
+            if Some(event) > self.heard.get(&link.peer) {
+                open.insert(*link);
+            }
+        }
+        open.extend(self.asked.iter().filter(|link| self.heard.get(&link.peer) < Some(&from)));
+        // A complaint about a member that runs is over, unless its witness still repeats it.
+        open.retain(|link| !running.contains(&link.peer));
+        for timeline in &trace.timelines {
+            for bar in &timeline.bars {
+                let Some(last) = bar.unanswered.last() else { continue };
+                if timeline.span.until_us.saturating_sub(last.span.until_us) <= REPEAT_US {
+                    let links = last.peers.iter().map(|peer| Link { node: bar.node, peer: *peer });
+                    open.extend(
+                        links.filter(|link| self.missed.contains_key(link) || self.asked.contains(link)),
+                    );
+                }
+            }
+        }
+        open
     }
 }
 
@@ -173,42 +212,42 @@ impl Members {
         if all.len() < 2 || trace.notices.contains(&Notice::PerhapsTwice) {
             return Self::default();
         }
-        // A test cuts off and stops its nodes on purpose.
-        let cut_off = if trace.is_test() { BTreeSet::new() } else { evidence.cut_off(&all) };
-        let mut silent = if trace.is_test() { BTreeSet::new() } else { evidence.crashed.clone() };
-        for (link, event) in &evidence.missed {
-            if !cut_off.contains(&link.node) && Some(event) > evidence.heard.get(&link.peer) {
-                silent.insert(link.peer);
-            }
-        }
-        for link in &evidence.asked {
-            if !cut_off.contains(&link.node) && !is_heard(&link.peer) {
-                silent.insert(link.peer);
-            }
-        }
-        // A complaint that is no longer repeated is over.
+        let mut silent = BTreeSet::new();
+        let mut running = BTreeSet::new();
         for bar in trace.timelines.iter().flat_map(|timeline| &timeline.bars) {
-            if bar.stretches.last().is_some_and(|last| matches!(last.status, Status::Leads | Status::Follows))
-            {
-                silent.remove(&bar.node);
+            match evidence.last_status(trace, bar) {
+                Status::Down | Status::Silent => _ = silent.insert(bar.node),
+                Status::Leads | Status::Follows => _ = running.insert(bar.node),
+                Status::Unknown => {}
             }
         }
+        let mut open = evidence.open_complaints(trace, from, &running);
+        if trace.is_test() {
+            // A test stops its nodes on purpose, and its log has the lines of all of them.
+            silent.extend(open.iter().map(|link| link.peer));
+        } else {
+            silent.extend(evidence.crashed.iter().filter(|node| !running.contains(node)));
+        }
+        open.retain(|link| {
+            all.contains(&link.peer) && !silent.contains(&link.peer) && !silent.contains(&link.node)
+        });
         let among = |nodes: &BTreeSet<Node>| Vec::from_iter(all.intersection(nodes).copied());
         let mut members = Self {
             count: all.len(),
-            silent: among(&(&silent - &cut_off)),
-            cut_off: among(&cut_off),
-            lost_at_end: among(&(&(&evidence.lost_at_end - &silent) - &cut_off)),
-            all_answer: false,
+            silent: among(&silent),
+            lost_at_end: among(&(&evidence.lost_at_end - &silent)),
+            ..Self::default()
         };
-        let is_any_missed = !members.missing().is_empty() || !members.lost_at_end.is_empty();
+        for link in open {
+            members.unanswered.entry(link.node).or_default().push(link.peer);
+        }
+        let is_any_missed = members.is_any_missed() || !members.lost_at_end.is_empty();
         members.all_answer = !trace.is_test() && has_config && !is_any_missed && all.iter().all(is_heard);
         members
     }
 
-    /// The members that the others cannot reach.
-    pub(super) fn missing(&self) -> Vec<Node> {
-        [&self.silent[..], &self.cut_off].concat()
+    pub(super) fn is_any_missed(&self) -> bool {
+        !self.silent.is_empty() || !self.unanswered.is_empty()
     }
 
     pub(super) fn sentences(&self, trace: &Trace) -> Vec<String> {
@@ -222,8 +261,9 @@ impl Members {
                 nodes = names(trace, &self.silent)
             ));
         }
-        if !self.cut_off.is_empty() {
-            said.push(t!("Cut off from most other members: {nodes}.", nodes = names(trace, &self.cut_off)));
+        for (witness, peers) in self.unanswered.iter().take(WITNESSES_MAX) {
+            let node = trace.full_name(*witness);
+            said.push(t!("{node} gets no response from {nodes}.", node, nodes = names(trace, peers)));
         }
         if !self.lost_at_end.is_empty() {
             let nodes = names(trace, &self.lost_at_end);
@@ -236,7 +276,7 @@ impl Members {
     }
 }
 
-pub(super) fn names(trace: &Trace, nodes: &[Node]) -> String {
+fn names(trace: &Trace, nodes: &[Node]) -> String {
     nodes.iter().map(|node| trace.full_name(*node)).collect::<Vec<_>>().join(signs().list)
 }
 
@@ -249,4 +289,15 @@ fn voters(trace: &Trace, from: usize) -> Option<BTreeSet<Node>> {
     let mut voters = BTreeSet::new();
     voters.extend(&config.voters);
     Some(voters)
+}
+
+/// `m1, m2 and m3`
+pub(super) fn with_and(trace: &Trace, nodes: &[Node]) -> String {
+    let mut sorted = BTreeSet::new();
+    sorted.extend(nodes.iter().map(|node| trace.name(*node)));
+    let last = sorted.pop_last().unwrap_or_default();
+    if sorted.is_empty() {
+        return last.to_owned();
+    }
+    t!("{others} and {last}", others = Vec::from_iter(sorted).join(signs().list), last)
 }

@@ -11,10 +11,11 @@ use crate::elections::Election;
 use crate::event::Node;
 use crate::gap::Length;
 use crate::rules::Broken;
-use crate::timeline::{Bar, Span, Status, Timeline, WithoutLeader, WithoutMajority};
+use crate::timeline::{Bar, Span, Status, Timeline, Unanswered, WithoutLeader, WithoutMajority};
 use crate::trace::Trace;
 use crate::wall_clock::WallClock;
-use crate::words::leaders::{length, no_leader, no_progress, reason};
+use crate::words::leaders::{Period, length, no_leader, no_progress, reason};
+use crate::words::members::with_and;
 
 /// How many times [`brief`] lists.
 const BRIEF_MAX: usize = 12;
@@ -130,6 +131,37 @@ pub fn title(trace: &Trace, timeline: &Timeline) -> String {
     }
 }
 
+/// The longest outage, as the heading of a timeline. `None` if there was none, or if the end of the log is more urgent.
+#[must_use]
+pub fn heading(trace: &Trace) -> Option<String> {
+    let [timeline] = &trace.timelines[..] else { return None };
+    if trace.gaps().iter().any(|gap| gap.until.is_none()) {
+        return None;
+    }
+    // Every cluster begins without a leader.
+    let first_leader = trace.elections().iter().filter_map(|election| Some(election.leader?.1)).min();
+    let is_outage =
+        |time: &&WithoutLeader| time.certain.is_some() && trace.gaps()[time.gap].until > first_leader;
+    let outages = timeline.without_leader.iter().filter(is_outage);
+    let longest = outages.clone().max_by_key(|time| time.shown(trace).length_us())?;
+    let time = time_without_leader(trace, longest)?;
+    let end = WallClock::of(trace).time(longest.possible.until_us);
+    if outages.count() == 1 {
+        Some(t!("The cluster had no leader for {time}, until {end}.", time, end))
+    } else {
+        Some(t!("The longest time without a leader lasted {time}, until {end}.", time, end))
+    }
+}
+
+/// When a period begins on the timeline, if this is before its first line. A timeout shows a failure only afterwards.
+#[must_use]
+pub fn earlier_beginning(trace: &Trace, period: Period<'_>) -> Option<String> {
+    let Period::NoLeader(gap) = period else { return None };
+    let mut times = trace.timelines.iter().flat_map(|timeline| &timeline.without_leader);
+    let from_us = times.find(|time| trace.gaps()[time.gap] == *gap)?.shown(trace).from_us;
+    if from_us < trace.time_us(gap.from)? { Some(WallClock::of(trace).time(from_us)) } else { None }
+}
+
 /// The date and the times of a span, with the [zone](crate::wall_clock::zone_name).
 #[must_use]
 pub fn period(clock: WallClock, span: Span, zone: Option<&str>) -> String {
@@ -196,6 +228,28 @@ fn of_member(trace: &Trace, bar: &Bar, place: usize) -> String {
     format!("{} {}", trace.name(bar.node), status_and_length(bar, place))
 }
 
+/// A few words about a time in which a member got no response, for its bar.
+#[must_use]
+pub fn unanswered_label(trace: &Trace, time: &Unanswered) -> String {
+    t!("no response from {nodes}", nodes = with_and(trace, &time.peers))
+}
+
+/// The same as a sentence, with its length.
+#[must_use]
+pub fn unanswered(trace: &Trace, bar: &Bar, time: &Unanswered) -> String {
+    let node = trace.name(bar.node);
+    let nodes = with_and(trace, &time.peers);
+    let said = if time.asks_for_votes {
+        t!("{node} had no leader, and got no response from {nodes}", node, nodes)
+    } else {
+        t!("{node} got no response from {nodes}", node, nodes)
+    };
+    match length(Length { min_us: time.span.length_us(), max_us: None }) {
+        Some(length) => with_brackets(said, length),
+        None => said,
+    }
+}
+
 /// The sentences that go with a text or a picture. A broken rule is more important than the answer.
 #[must_use]
 pub fn story(broken: Option<&Broken>, answer: &[String]) -> Vec<String> {
@@ -245,6 +299,10 @@ fn write_bar(out: &mut String, trace: &Trace, clock: WallClock, bar: &Bar, place
         }
         out.push('\n');
     }
+    for time in &bar.unanswered {
+        let said = with_colon(clock.span(time.span), unanswered(trace, bar, time));
+        let _ = writeln!(out, "- {said}{}{}", signs().semicolon, place(time.event));
+    }
 }
 
 /// A few lines, however long the log is: the longest times in which members were missing, in the order of time.
@@ -260,10 +318,13 @@ pub fn brief(trace: &Trace) -> Vec<String> {
         };
         for bar in &timeline.bars {
             for (place, stretch) in bar.stretches.iter().enumerate() {
-                if matches!(stretch.status, Status::Down | Status::Silent) {
+                if stretch.status.is_missing() {
                     times.push((stretch.span, in_group(of_member(trace, bar, place))));
                 }
             }
+            times.extend(
+                bar.unanswered.iter().map(|time| (time.span, in_group(unanswered(trace, bar, time)))),
+            );
         }
         let majorities = timeline.without_majority.iter();
         times.extend(majorities.map(|time| (time.span, in_group(without_majority(trace, time)))));

@@ -101,10 +101,7 @@ fn a_member_that_is_cut_off_is_named_and_not_the_members_that_it_misses() {
         "17 c3 became pre-candidate at term 2",
     ];
     let said = said(&[&leader, &quiet, &cut_off]);
-    assert!(
-        said.ends_with("Cut off from most other members: c3. Check first whether c3 can be reached."),
-        "{said}"
-    );
+    assert!(said.ends_with("10:00:11.000. c3 gets no response from a1, b2."), "{said}");
     assert!(!said.contains("not answer"), "{said}");
 }
 
@@ -257,10 +254,7 @@ fn only_a_member_that_is_still_away_is_missed() {
         said(&[&leader("20 peer c3 became active")]),
         "The leader is a1, since 10:00:00.000. All 3 members answer."
     );
-    assert!(
-        said(&[&leader("20 nothing")])
-            .ends_with("does not answer: c3. Check first whether c3 can be reached.")
-    );
+    assert!(said(&[&leader("20 nothing")]).ends_with("does not answer: c3."));
 }
 
 #[test]

@@ -230,5 +230,5 @@ fn a_lost_log_and_members_without_an_answer_are_named() {
         "raft: Failed to make RequestVote RPC to 10.0.0.1:4004: dial tcp: refused",
         "raft: failed to make requestVote RPC: target=\"{Voter c 10.0.0.1:4006}\" error=EOF",
     ]);
-    assert!(silent.contains("do not answer: 10.0.0.1:4004, 10.0.0.1:4006."), "{silent}");
+    assert!(silent.contains("10.0.0.1:4002 gets no response from 10.0.0.1:4004, 10.0.0.1:4006."), "{silent}");
 }

@@ -152,11 +152,7 @@ fn the_answer_names_what_the_log_complains_about() {
 ";
     assert_eq!(
         said(&[log]),
-        [
-            "The leader is a1, since event 2.",
-            "The log complains about a slow disk or processor.",
-            "Check first how long the disk of the leader needs to save data."
-        ]
+        ["The leader is a1, since event 2.", "The log complains about a slow disk or processor.",]
     );
 }
 
@@ -175,8 +171,7 @@ Jan 01 10:00:07 one etcd[12]: a1 received MsgVoteResp rejection from b2 at term 
         said(&[log]),
         [
             "No leader is known since event 1. The last one was one (a1).",
-            "1 of 3 known members does not answer: c3.",
-            "Check first whether c3 can be reached."
+            "one (a1) gets no response from c3."
         ]
     );
 }

@@ -9,10 +9,10 @@ use crate::read::production::roster::{Listed, listed};
 use crate::read::sentence::Said;
 use crate::timeline::MemberList;
 
-/// Adds the list that a line contains, if each of its servers can be a node.
-pub(super) fn add_list(said: &Said<'_>, text: &str, writer: Writer, out: &mut Records) {
+/// Adds the list that a line contains, if each of its servers can be a node. A forced start changes the members.
+pub(super) fn add_list(said: &Said<'_>, text: &str, writer: Writer, is_forced: bool, out: &mut Records) {
     let Some(time_us) = out.time_us else { return };
-    let is_change = said.interpretation.meaning == Meaning::ChangesMembers;
+    let is_change = is_forced || said.interpretation.meaning == Meaning::ChangesMembers;
     let mut servers: Vec<Listed<'_>> = listed(text).collect();
     if said.interpretation.meaning == Meaning::HasPeers
         && let Some((_, rest)) = text.split_once(" peers=")

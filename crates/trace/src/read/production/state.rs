@@ -2,13 +2,17 @@
 
 use std::sync::Arc;
 
-use crate::event::{Config, Connection, Facts, Kind, Message, Node, Role, Term, Vote, What};
+use crate::event::{Config, Connection, Facts, Kind, Message, NewHistory, Node, Role, Term, Vote, What};
 use crate::read::meaning::{Interpretation, Meaning};
 use crate::read::sentence::{Hole, Said, Values};
 use crate::read::{Found, Notice, Record, Records};
+use crate::reign::LATE_US;
 
 use super::nodes::{list, node};
 use super::{Production, Subject};
+
+/// Each new server starts this group with itself as the only member.
+const GROUP_THAT_STARTS_ALONE: &str = "RabbitMQ metadata store";
 
 impl Production {
     /// Adds the event of a sentence about the state of its writer.
@@ -34,6 +38,11 @@ impl Production {
             // A complaint of a leader says that it leads. This is new only if nothing else is known.
             Meaning::Leader if cause.is_some() => {
                 facts.role = if memory.is_known { None } else { Some(Role::Leader) };
+            }
+            Meaning::Leader
+                if values.get(Hole::Group) == Some(GROUP_THAT_STARTS_ALONE) && term == Some(Term::new(1)) =>
+            {
+                return start_alone(me, out);
             }
             Meaning::Leader => {
                 facts.role = Some(Role::Leader);
@@ -159,16 +168,57 @@ impl Production {
     fn start(&mut self, values: &Values<'_>, me: Node, mut facts: Facts, out: &mut Records) {
         // The node has no data: it is new, or its disk is.
         let is_empty = values.number(Hole::Last) == Some(0) && facts.term.is_none_or(|term| term.term == 0);
+        if self.memory(me).is_forced {
+            facts.new_history = Some(NewHistory::Forced);
+        }
+        let is_restored = is_restored(&facts);
+        if is_restored {
+            facts.new_history = Some(NewHistory::Restored);
+        }
         if facts.term.is_none() {
-            let facts = Facts { fresh: is_empty, cluster: out.cluster, ..Facts::default() };
+            let facts = Facts {
+                fresh: is_empty,
+                new_history: facts.new_history,
+                cluster: out.cluster,
+                ..Facts::default()
+            };
             *out.push(me, Found::Other(What::Restarted)) = facts;
             return;
         }
         facts.role = Some(Role::Follower);
         facts.commit = values.number(Hole::Commit);
         self.memory(me).role = facts.role;
-        started(me, is_empty, facts, out);
+        started(me, is_empty || is_restored, facts, out);
     }
+}
+
+/// Whether a node starts with what etcd's restore writes: a snapshot of term 1, with one entry for each member.
+fn is_restored(start: &Facts) -> bool {
+    let (Some(Some(config)), Some(last)) = (&start.config, start.last) else { return false };
+    start.term == Some(Term::new(1)) && last.index == config.voters.len() as u64
+}
+
+/// Adds the event of a server that elects itself in an empty cluster. It does not lead the cluster of the others.
+///
+/// To join them, it first leaves its own cluster, and wins there once more. So its roles just before do not count either.
+fn start_alone(me: Node, out: &mut Records) {
+    let cluster = out.cluster;
+    let now_us = out.time_us;
+    let is_recent = |record: &&mut Record| {
+        record.time_us.zip(now_us).is_some_and(|(then, now)| then.abs_diff(now) <= LATE_US)
+    };
+    for record in out.list.iter_mut().rev().take_while(is_recent).filter(|record| record.node == me) {
+        if record.facts.new_history.is_some() {
+            break;
+        }
+        if record.facts.role.is_some() {
+            record.what = Found::Other(What::Noted);
+            record.facts = Facts { cluster, ..Facts::default() };
+        }
+    }
+    let facts = out.push(me, Found::Other(What::Noted));
+    facts.fresh = true;
+    facts.new_history = Some(NewHistory::Alone);
 }
 
 fn named_node(values: &Values<'_>, hole: Hole, out: &mut Records) -> Option<Node> {
@@ -190,7 +240,7 @@ fn configuration(said: &Said<'_>, out: &mut Records) -> Option<Option<Arc<Config
 }
 
 /// Adds the start of a node. The library of etcd logs the configuration and the role of a new node just before.
-fn started(node: Node, is_empty: bool, facts: Facts, out: &mut Records) {
+fn started(node: Node, is_fresh: bool, mut facts: Facts, out: &mut Records) {
     const START_US: u64 = 1_000_000;
     let is_near = |record: &Record, back: u32| match (record.time_us, out.time_us) {
         (Some(then), Some(now)) => then.abs_diff(now) < START_US,
@@ -205,8 +255,10 @@ fn started(node: Node, is_empty: bool, facts: Facts, out: &mut Records) {
     let back = first.last().map_or(0, |(_, back)| back as usize);
     let first = out.list.len() - back;
     let cluster = out.cluster;
+    let new_history = facts.new_history.take();
     *out.push(node, Found::Other(What::Changed)) = Facts { cluster, ..facts };
     let record = &mut out.list[first];
     record.what = Found::Other(What::Restarted);
-    record.facts.fresh = is_empty;
+    record.facts.fresh = is_fresh;
+    record.facts.new_history = new_history;
 }

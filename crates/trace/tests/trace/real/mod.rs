@@ -6,6 +6,8 @@
 mod etcd;
 mod faults;
 mod forms;
+mod hard_runs;
+mod parts;
 mod truth;
 
 use std::io::Read;

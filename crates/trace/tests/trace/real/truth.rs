@@ -183,7 +183,7 @@ fn judge(place: &str, trace: &Trace, truth: &Truth) -> u64 {
     unknown_us * 100 / (timeline.span.length_us() * timeline.bars.len() as u64)
 }
 
-fn open(name: &str) -> Trace {
+pub(super) fn open(name: &str) -> Trace {
     read(&logs_in("timelines", name))
 }
 
@@ -232,7 +232,7 @@ fn causes(trace: &Trace) -> String {
     trace.gaps().iter().filter_map(|gap| no_progress(trace, gap)).collect::<Vec<_>>().join("\n")
 }
 
-fn said(trace: &Trace) -> String {
+pub(super) fn said(trace: &Trace) -> String {
     answer(trace, &|event| format!("event {event}")).join(" ")
 }
 
@@ -246,7 +246,8 @@ fn the_story_names_the_members_that_were_missing_for_a_majority() {
         ("consul-5", "m2 and m4 were down and m1 was silent, so there was no majority."),
         ("nomad-1.11", "m3.global was down and m1.global was silent, so there was no majority."),
         ("vault", "m1 and m2 were down, so there was no majority."),
-        ("nats", "m1 and m2 were down, so there was no majority."),
+        // Its log does not list the voters.
+        ("nats", "m1 and m2 were down."),
     ] {
         let causes = causes(&open(name));
         assert!(
@@ -256,7 +257,7 @@ fn the_story_names_the_members_that_were_missing_for_a_majority() {
     }
     let said = said(&open("etcd-two-down"));
     assert!(said.contains("so there was no majority. This lasted at least 12.5 s"), "{said}");
-    for name in ["consul-json", "consul-frozen-follower", "vault-one-kill"] {
+    for name in ["consul-json", "consul-frozen-follower", "vault-one-kill", "nats"] {
         assert_eq!(open(name).timelines[0].without_majority, [], "{name}");
     }
 }
