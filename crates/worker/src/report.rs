@@ -7,7 +7,7 @@ use recraft_trace::event::{
     Cause, Cluster, Config, Connection, Entry, Event, Facts, Kind, Line, Message, MessageId, Miss,
     NewHistory, Node, NodeSet, Operation, Position, Request, Response, Role, Term, Vote, What,
 };
-use recraft_trace::read::{Notice, Unread};
+use recraft_trace::read::{Dropped, Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
 use recraft_trace::timeline::{
     Bar, Span, Status, Stretch, Timeline, Unanswered, WithoutLeader, WithoutMajority,
@@ -184,6 +184,7 @@ records! {
     Request { client, id, key, operation }
     Response { client, id, ok, value }
     Line { file, number }
+    Dropped { events, fields, file, line, field, uncertain_from }
     Unread { count, lines }
     Event { line, time_us, node, what, facts }
     Broken { rule, what, events }
@@ -250,7 +251,7 @@ choices! {
         7 Answered(response), 8 Noted,
     }
     Notice {
-        0 Skipped(name), 1 ArrivalUnknown, 2 ClocksDiffer, 3 Torn(lines), 4 OnlyLeader, 5 NotUnderstood(lines, line),
+        0 Skipped(name), 1 ArrivalUnknown, 2 ClocksDiffer, 3 Dropped(dropped), 4 OnlyLeader, 5 NotUnderstood(lines, line),
         6 UnusedPhrase(phrase), 7 FullWidth(sign), 8 Merged(name), 9 Copy(name), 10 PerhapsTwice,
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }

@@ -202,9 +202,9 @@ fn facts<'a>(of: &dyn Fn(&[&str]) -> Option<&'a Value>, config: &Arc<Config>, ou
         role,
         vote,
         last,
-        term: of(TERM).and_then(Value::as_u64).map(Term::new),
+        term: of(TERM).and_then(json::unsigned).map(Term::new),
         log: log.unwrap_or_default(),
-        commit: of(COMMIT).and_then(Value::as_u64),
+        commit: of(COMMIT).and_then(json::unsigned),
         config: Some(Some(config.clone())),
         ..Facts::default()
     }

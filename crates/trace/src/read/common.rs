@@ -9,7 +9,10 @@ use crate::event::{
     Role, Term, Vote, What,
 };
 use crate::format::VERSION;
+use crate::read::dropped::Loss;
 use crate::read::{Found, Problem, ReadLine, Records, json};
+
+const EVENTS: [&str; 8] = ["state", "crash", "restart", "send", "receive", "lose", "request", "response"];
 
 #[derive(Clone, Debug)]
 pub(crate) struct Common {
@@ -29,10 +32,10 @@ impl ReadLine for Common {
         if let Some(version) = json::number(&line, &["raft-trace"]) {
             return self.header(&line, version, out);
         }
-        let mut line = Fields { line: &line, wrong: None };
+        let mut line = Fields::of(&line);
         let node = line.name("node").ok_or_else(|| json::missing("node"))?;
         let event = line.name("event").ok_or_else(|| json::missing("event"))?;
-        out.time_us = json::micros(line.line.get("t"), self.unit_us);
+        out.time_us = line.get("t", |time| json::micros(Some(time), self.unit_us));
         let node = out.node(&node);
         let mut facts = Facts::default();
         let what = match &*event {
@@ -54,51 +57,106 @@ impl ReadLine for Common {
                 })
             }
         };
-        if let Some(name) = line.wrong {
-            return Err(Problem::Field(name.to_owned()));
-        }
+        line.report(out);
         *out.push(node, what) = facts;
         Ok(())
+    }
+
+    fn looks_like_event(&self, line: &str) -> bool {
+        let Ok(object) = json::parse(line) else { return json::is_fragment(line, "event") };
+        let has_any = |fields: &[&str]| json::field(&object, fields).is_some();
+        if json::text(&object, "event").is_some_and(|event| EVENTS.contains(&event)) {
+            return true;
+        }
+        // A structured logger can add the node and its term to each sentence.
+        let has_facts = has_any(&["role", "term", "vote", "commit", "log", "last"]);
+        (has_any(&["node"]) || has_facts) && !has_any(&["msg", "message", "level"])
     }
 }
 
 impl Common {
     fn header(&mut self, line: &Value, version: u64, out: &mut Records) -> Result<(), Problem> {
         if version > VERSION.into() {
+            out.drop_field("raft-trace", Loss::HarmlessField);
             return Err(Problem::Version(version));
         }
-        self.unit_us = match line["unit"].as_str() {
-            Some("s") => 1e6,
-            Some("ms") => 1e3,
-            Some("ns") => 1e-3,
-            _ => 1.0,
-        };
-        out.complete = line["complete"] == true;
+        let mut line = Fields::of(line);
+        self.unit_us = line.get("unit", unit_us).unwrap_or(1.0);
+        out.complete = line.flag("complete");
         out.durable = out.complete;
-        out.only_messages = line["only-messages"] == true;
-        out.index_shift = line["first-index"].as_i64().map_or(0, |first| first.saturating_sub(1));
-        for name in json::items(line.get("nodes")).iter().filter_map(name) {
+        out.only_messages = line.flag("only-messages");
+        out.index_shift = line.get("first-index", json::signed).map_or(0, |first| first.saturating_sub(1));
+        for name in line.get("nodes", names).unwrap_or_default() {
             let node = out.node(&name);
             out.listed.insert(node);
         }
+        line.report(out);
         Ok(())
     }
 }
 
-/// The fields of a line. A missing field is unknown.
-struct Fields<'a> {
-    line: &'a Value,
-    /// The last field with a value that is not valid.
-    wrong: Option<&'static str>,
+fn unit_us(unit: &Value) -> Option<f64> {
+    match unit.as_str()? {
+        "s" => Some(1e6),
+        "ms" => Some(1e3),
+        "us" | "µs" => Some(1.0),
+        "ns" => Some(1e-3),
+        _ => None,
+    }
 }
 
-impl Fields<'_> {
+/// The fields of a line. A missing or invalid field is unknown.
+struct Fields<'a> {
+    line: &'a Value,
+    invalid: Vec<&'static str>,
+}
+
+impl<'a> Fields<'a> {
+    const fn of(line: &'a Value) -> Self {
+        Self { line, invalid: Vec::new() }
+    }
+
+    /// Notes the invalid fields for the user.
+    fn report(&self, out: &mut Records) {
+        for field in &self.invalid {
+            out.drop_field(field, self.loss(field));
+        }
+    }
+
+    fn loss(&self, field: &str) -> Loss {
+        match field {
+            "t" | "unit" | "nodes" | "first-index" | "leader" | "cut" | "own" => Loss::HarmlessField,
+            // It can mean “none” or “unknown”. Neither hides any progress.
+            "commit" | "match" if self.is_minus_one(field) => Loss::HarmlessField,
+            _ => Loss::Field,
+        }
+    }
+
+    fn is_minus_one(&self, field: &str) -> bool {
+        self.line.get(field).and_then(json::signed) == Some(-1)
+    }
+
+    fn flag(&mut self, field: &'static str) -> bool {
+        self.get(field, json::boolean) == Some(true)
+    }
+
+    /// The node that a field names. Many programs write -1 for “no node”.
+    fn node(&mut self, field: &'static str, out: &mut Records) -> Option<Node> {
+        let name = self.name(field)?;
+        if self.is_minus_one(field) { out.find(&name) } else { Some(out.node(&name)) }
+    }
+
+    /// A field that is only compared and shown, so it can be any JSON value.
+    fn opaque(&mut self, field: &'static str) -> Option<Arc<str>> {
+        self.get(field, |value| Some(name(value).unwrap_or_else(|| json::as_text(value))))
+    }
+
     /// The value of a field, unless the field is missing or null.
     fn get<T>(&mut self, field: &'static str, read: impl FnOnce(&Value) -> Option<T>) -> Option<T> {
         let value = self.line.get(field).filter(|value| !value.is_null())?;
         let read = read(value);
         if read.is_none() {
-            self.wrong = Some(field);
+            self.invalid.push(field);
         }
         read
     }
@@ -108,7 +166,7 @@ impl Fields<'_> {
     }
 
     fn number(&mut self, field: &'static str) -> Option<u64> {
-        self.get(field, Value::as_u64)
+        self.get(field, json::unsigned)
     }
 
     fn position(&mut self, field: &'static str) -> Option<Position> {
@@ -125,21 +183,25 @@ impl Fields<'_> {
     }
 
     fn facts(&mut self, out: &mut Records) -> Facts {
-        let vote = self.name("vote").map(|name| Vote::For(out.node(&name)));
+        let vote = match self.node("vote", out) {
+            Some(candidate) => Some(Vote::For(candidate)),
+            None if self.is_null("vote") || self.is_minus_one("vote") => Some(Vote::NotYet),
+            None => None,
+        };
         let config = self.get("config", |value| config(value, out)).map(Arc::new);
         Facts {
-            cluster: self.name("cluster").map(|name| out.cluster(&name)),
-            role: self.get("role", |role| Role::named(role.as_str()?)),
+            cluster: self.opaque("cluster").map(|name| out.cluster(&name)),
+            role: self.get("role", |role| Role::named(&role.as_str()?.to_ascii_lowercase())),
             term: self.get("term", term),
-            vote: vote.or(self.is_null("vote").then_some(Vote::NotYet)),
-            leader: self.name("leader").map(|name| out.node(&name)),
+            vote,
+            leader: self.node("leader", out),
             log: self.entries("log").unwrap_or_default(),
             last: self.position("last"),
             commit: self.number("commit"),
             snapshot: self.position("snapshot"),
             config: (config.is_some() || self.is_null("config")).then_some(config),
             cut: self.get("cut", |list| {
-                let others = list.as_array()?.iter().filter_map(name);
+                let others = names(list)?.into_iter();
                 Some(others.fold(NodeSet::default(), |cut, other| cut.with(out.node(&other))))
             }),
             ..Facts::default()
@@ -151,21 +213,22 @@ impl Fields<'_> {
         let other = self.name(if sends { "to" } else { "from" }).map(|name| out.node(&name));
         let (from, to) = if sends { (Some(node), other) } else { (other, Some(node)) };
         let kind = Kind::named(&self.name("type").unwrap_or_else(|| "?".into()));
-        let message = Message {
+        let mut message = Message {
             previous: self.position("prev"),
             entries: self.entries("entries"),
             last: self.position("last").or_else(|| self.position("snapshot")),
             commit: self.number("commit"),
-            ok: self.get("ok", Value::as_bool),
+            ok: self.get("ok", json::boolean),
             matched: self.number("match"),
             until: self.number("until"),
             request: self.name("in-reply-to").and_then(|id| out.messages.find(&id)).map(MessageId),
-            is_unclear: self.line["unclear"] == true,
+            is_unclear: self.flag("unclear"),
             own: self.name("own"),
             ..Message::new(kind, from, to, self.get("term", term))
         };
         let id = self.name("id").map(|id| out.messages.number(&id));
         let id = id.unwrap_or_else(|| out.unnamed(&message));
+        message.is_unclear |= self.invalid.iter().any(|field| self.loss(field) == Loss::Field);
         (message, id)
     }
 
@@ -190,7 +253,7 @@ impl Fields<'_> {
         };
         let value = self.name("value");
         let value = (value.is_some() || self.is_null("value")).then_some(value);
-        What::Answered(Box::new(Response { client, id, ok: self.get("ok", Value::as_bool), value }))
+        What::Answered(Box::new(Response { client, id, ok: self.get("ok", json::boolean), value }))
     }
 }
 
@@ -206,6 +269,10 @@ fn name(value: &Value) -> Option<Arc<str>> {
     }
 }
 
+fn names(list: &Value) -> Option<Vec<Arc<str>>> {
+    list.as_array()?.iter().map(name).collect()
+}
+
 /// A term is a number, or a string such as "1.3" with an epoch.
 fn term(value: &Value) -> Option<Term> {
     let name = name(value)?;
@@ -214,27 +281,25 @@ fn term(value: &Value) -> Option<Term> {
 }
 
 fn entry(value: &Value) -> Option<Entry> {
-    let mut fields = Fields { line: value, wrong: None };
+    let mut fields = Fields::of(value);
     let index = fields.number("index")?;
     let term = fields.get("term", term);
-    let value = fields.name("value");
-    fields.wrong.is_none().then_some(Entry { index, term, value })
+    let value = fields.opaque("value");
+    if fields.invalid.is_empty() { Some(Entry { index, term, value }) } else { None }
 }
 
 /// The members of a cluster: a list of nodes, or an object with more details.
 fn config(value: &Value, out: &mut Records) -> Option<Config> {
-    let mut nodes = |list: Option<&Value>| {
-        let names: Vec<Arc<str>> = json::items(list).iter().filter_map(name).collect();
-        out.nodes(names.iter().map(|name| &**name))
-    };
+    let mut nodes = |list: &Value| Some(out.nodes(names(list)?.iter().map(|name| &**name)));
     if value.is_array() {
-        return Some(Config { voters: nodes(Some(value)), ..Config::default() });
+        return Some(Config { voters: nodes(value)?, ..Config::default() });
     }
-    let voters = value.get("voters")?;
-    Some(Config {
-        voters: nodes(Some(voters)),
-        outgoing: nodes(value.get("outgoing")),
-        learners: nodes(value.get("learners")),
-        quorum: value["quorum"].as_u64().and_then(|quorum| usize::try_from(quorum).ok()),
-    })
+    let mut fields = Fields::of(value);
+    let config = Config {
+        voters: fields.get("voters", &mut nodes).unwrap_or_default(),
+        outgoing: fields.get("outgoing", &mut nodes).unwrap_or_default(),
+        learners: fields.get("learners", &mut nodes).unwrap_or_default(),
+        quorum: fields.number("quorum").and_then(|quorum| usize::try_from(quorum).ok()),
+    };
+    if value.get("voters").is_some() && fields.invalid.is_empty() { Some(config) } else { None }
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use crate::event::{Config, Entry, Facts, Kind, Message, Node, Position, Role, Term, Vote, What};
+use crate::read::dropped::Loss;
 use crate::read::{Found, Problem, ReadLine, Records, json};
 
 /// More entries than this in one message are a sign of a damaged line.
@@ -52,8 +53,47 @@ impl ReadLine for EtcdTrace {
             // Messages have no ids. Equal messages arrive in the order in which they were sent.
             what = Found::message(sends, message, out.messages.number(&json::as_text(msg)));
         }
+        check(&event["state"], &["term", "commit"], is_number, out);
+        check(&event["state"], &["vote"], Value::is_string, out);
+        check(event, &["log"], is_number, out);
+        check(event, &["role"], |name| role(name).is_some(), out);
+        check(event, &["state"], Value::is_object, out);
+        check(event, &["conf"], Value::is_array, out);
         *out.push(node, what) = facts;
         Ok(())
+    }
+
+    fn looks_like_event(&self, line: &str) -> bool {
+        match json::parse(line) {
+            Ok(object) => object["event"].is_object(),
+            Err(_) => json::is_fragment(line, "nid"),
+        }
+    }
+}
+
+/// Reports those of the fields that have an invalid value. Returns whether there are none.
+fn check(object: &Value, fields: &[&str], is_valid: fn(&Value) -> bool, out: &mut Records) -> bool {
+    let mut are_valid = true;
+    for field in fields {
+        if !object[field].is_null() && !is_valid(&object[field]) {
+            out.drop_field(field, Loss::Field);
+            are_valid = false;
+        }
+    }
+    are_valid
+}
+
+fn is_number(value: &Value) -> bool {
+    json::unsigned(value).is_some()
+}
+
+fn role(name: &Value) -> Option<Role> {
+    match name.as_str()? {
+        "StateFollower" => Some(Role::Follower),
+        "StatePreCandidate" => Some(Role::PreCandidate),
+        "StateCandidate" => Some(Role::Candidate),
+        "StateLeader" => Some(Role::Leader),
+        _ => None,
     }
 }
 
@@ -62,13 +102,7 @@ fn facts(event: &Value, loading: bool, out: &mut Records) -> Facts {
     if loading {
         return facts;
     }
-    facts.role = match json::text(event, "role") {
-        Some("StateFollower") => Some(Role::Follower),
-        Some("StatePreCandidate") => Some(Role::PreCandidate),
-        Some("StateCandidate") => Some(Role::Candidate),
-        Some("StateLeader") => Some(Role::Leader),
-        _ => None,
-    };
+    facts.role = role(&event["role"]);
     let state = &event["state"];
     facts.term = json::term(state, &["term"]);
     facts.commit = json::number(state, &["commit"]);
@@ -87,10 +121,16 @@ fn message(msg: &Value, out: &mut Records) -> Result<Message, Problem> {
     let mut node = |name| json::text(msg, name).map(|id| out.node(id)).ok_or_else(|| json::missing(name));
     let (from, to) = (node("from")?, node("to")?);
     let kind = json::text(msg, "type").ok_or_else(|| json::missing("type"))?;
+    let has_valid_numbers = check(msg, &["term", "index", "logTerm", "entries", "commit"], is_number, out);
+    let has_valid_answer = check(msg, &["reject"], |reject| json::boolean(reject).is_some(), out);
+    if !has_valid_numbers || !has_valid_answer {
+        // The defaults below would invent the content of this message.
+        return Ok(Message::new(Kind::Other(kind.into()), Some(from), Some(to), None));
+    }
     let number = |name| json::number(msg, &[name]).unwrap_or(0);
     let index = number("index");
     let entries = number("entries");
-    let accepted = msg["reject"] != true;
+    let accepted = json::boolean(&msg["reject"]) != Some(true);
     let position = Some(Position { index, term: Some(Term::new(number("logTerm"))) });
     let term = Some(Term::new(number("term")));
     let mut message = Message::new(Kind::Other(kind.into()), Some(from), Some(to), term);

@@ -1,5 +1,6 @@
 //! Reads fields of JSON objects.
 
+use std::str::FromStr;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -21,7 +22,45 @@ pub(super) fn field<'a>(object: &'a Value, names: &[&str]) -> Option<&'a Value> 
 }
 
 pub(super) fn number(object: &Value, names: &[&str]) -> Option<u64> {
-    field(object, names)?.as_u64()
+    unsigned(field(object, names)?)
+}
+
+/// A number, also if it is written as a string.
+fn float(value: &Value) -> Option<f64> {
+    match value {
+        Value::String(text) => text.trim().parse().ok(),
+        _ => value.as_f64(),
+    }
+}
+
+/// An integer in any of its usual spellings: `1`, `1.0`, `"1"` or `"1.0"`.
+fn integer<T: FromStr>(value: &Value) -> Option<T> {
+    let text = as_text(value);
+    let text = text.trim();
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    if fraction.bytes().all(|digit| digit == b'0') { whole.parse().ok() } else { None }
+}
+
+pub(super) fn unsigned(value: &Value) -> Option<u64> {
+    value.as_u64().or_else(|| integer(value))
+}
+
+pub(super) fn signed(value: &Value) -> Option<i64> {
+    value.as_i64().or_else(|| integer(value))
+}
+
+/// A boolean, also if it is written as a string, or as 0 or 1.
+pub(super) fn boolean(value: &Value) -> Option<bool> {
+    value.as_bool().or_else(|| match as_text(value).to_ascii_lowercase().as_str() {
+        "true" | "1" => Some(true),
+        "false" | "0" => Some(false),
+        _ => None,
+    })
+}
+
+/// Whether a line that is not valid JSON is a part of an object: its beginning, or a piece with this key.
+pub(super) fn is_fragment(line: &str, key: &str) -> bool {
+    line.starts_with("{\"") || line.contains(&format!("\"{key}\":")) || line.contains(&format!("'{key}':"))
 }
 
 pub(super) fn text<'a>(object: &'a Value, name: &str) -> Option<&'a str> {
@@ -48,7 +87,7 @@ pub(super) fn items(value: Option<&Value>) -> &[Value] {
 
 /// A time in microseconds. `unit_us` is the length of its unit. Returns `None` if the time is not possible.
 pub(super) fn micros(time: Option<&Value>, unit_us: f64) -> Option<u64> {
-    let us = time?.as_f64()? * unit_us;
+    let us = float(time?)? * unit_us;
     #[expect(
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,

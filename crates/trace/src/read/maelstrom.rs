@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use crate::event::{Message, Operation, Request, Response, What};
 use crate::names::Names;
+use crate::read::dropped::Loss;
 use crate::read::json::{self, as_text};
 use crate::read::{Found, Notice, Problem, ReadLine, Records};
 use crate::wire::{Dialect, Envelope};
@@ -41,12 +42,55 @@ fn is_client(name: &str) -> bool {
 
 /// There can be other text before the message.
 fn parse(line: &str) -> Result<Value, Problem> {
-    json::parse(&line[line.find('{').ok_or(Problem::Other)?..])
+    let mut message = json::parse(&line[line.find('{').ok_or(Problem::Other)?..])?;
+    normalise_numbers(&mut message);
+    Ok(message)
 }
 
-fn parts(message: &Value) -> Option<Parts<'_>> {
-    let body = message.get("body").filter(|body| body.is_object())?;
-    Some(Parts { src: json::text(message, "src")?, dest: json::text(message, "dest")?, body })
+/// Turns terms and indexes such as `"1"` and `1.0` into integers, because [`Dialect`] also knows a field by its type.
+fn normalise_numbers(value: &mut Value) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(normalise_numbers),
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                if (field.is_string() || field.is_f64())
+                    && names_number(name)
+                    && let Some(number) = json::signed(field)
+                {
+                    *field = number.into();
+                }
+                normalise_numbers(field);
+            }
+        }
+        _ => {}
+    }
+}
+
+fn names_number(field: &str) -> bool {
+    let field = field.to_ascii_lowercase();
+    ["term", "index", "idx", "commit", "match"].iter().any(|end| field.ends_with(end))
+}
+
+/// Reports the terms and indexes that [`normalise_numbers`] could not read.
+fn report_invalid_numbers(body: &Value, out: &mut Records) {
+    for (name, field) in body.as_object().into_iter().flatten() {
+        if (field.is_string() || field.is_f64()) && names_number(name) {
+            // The dialect marks a message as unclear if it needs the field.
+            out.drop_field(name, Loss::HarmlessField);
+        }
+    }
+}
+
+fn parts(message: &Value) -> Result<Parts<'_>, Problem> {
+    if json::field(message, &["src", "dest"]).is_none() {
+        return Err(Problem::Other);
+    }
+    let name = |field| json::text(message, field).ok_or_else(|| json::missing(field));
+    let body = &message["body"];
+    if !body.is_object() {
+        return Err(json::missing("body"));
+    }
+    Ok(Parts { src: name("src")?, dest: name("dest")?, body })
 }
 
 impl Parts<'_> {
@@ -93,13 +137,14 @@ impl ReadLine for Maelstrom {
         out.only_messages = true;
         // Messages without an id can be equal, so they count only if there are no others.
         let mut counts = [(Names::default(), Vec::new()), (Names::default(), Vec::new())];
-        let mut torn = 0;
+        let mut is_torn = false;
         for line in text.lines() {
-            let Ok(message) = parse(line) else {
-                torn += usize::from(line.contains("\"src\"") || line.contains("\"body\""));
+            let message = parse(line).unwrap_or_default();
+            let Ok(parts) = parts(&message) else {
+                is_torn |= self.looks_like_event(line);
                 continue;
             };
-            if let Some(parts) = parts(&message).filter(Parts::is_between_nodes) {
+            if parts.is_between_nodes() {
                 let response = parts.responds_to();
                 let has_id = response.is_some() || parts.body.get("msg_id").is_some();
                 let (names, copies) = &mut counts[usize::from(has_id)];
@@ -114,14 +159,10 @@ impl ReadLine for Maelstrom {
         let all: usize = copies.iter().sum();
         // Many messages can be lost, and then they are there only once.
         self.twice = names.list.len() * 11 < all * 10;
-        if torn > 0 {
-            out.is_damaged = true;
-            out.notice(Notice::Torn(torn));
-            if self.twice {
-                let single = names.list.iter().zip(&copies).filter(|(_, copies)| **copies == 1);
-                self.single.clear();
-                self.single.extend(single.map(|(name, _)| name.clone()));
-            }
+        if is_torn && self.twice {
+            let single = names.list.iter().zip(&copies).filter(|(_, copies)| **copies == 1);
+            self.single.clear();
+            self.single.extend(single.map(|(name, _)| name.clone()));
         }
         self.waiting.resize(self.answered.list.len(), None);
         if !self.twice && all > 0 {
@@ -129,9 +170,18 @@ impl ReadLine for Maelstrom {
         }
     }
 
+    fn looks_like_event(&self, line: &str) -> bool {
+        match parse(line) {
+            Ok(object) => {
+                ["src", "dest", "body"].iter().filter(|field| object.get(field).is_some()).count() > 1
+            }
+            Err(_) => line.contains("\"src\"") || line.contains("\"body\""),
+        }
+    }
+
     fn line(&mut self, line: &str, out: &mut Records) -> Result<(), Problem> {
         let message = parse(line)?;
-        let parts = parts(&message).ok_or(Problem::Other)?;
+        let parts = parts(&message)?;
         if is_client(parts.src) {
             let node = out.node(parts.dest);
             out.push(node, Found::Other(asked(&parts)));
@@ -153,6 +203,7 @@ impl ReadLine for Maelstrom {
         let message = if second {
             Message { from: Some(src), to: Some(dest), ..Message::default() }
         } else {
+            report_invalid_numbers(parts.body, out);
             self.dialect.read(src, dest, &Envelope::of_maelstrom(parts.body), parts.body, id)
         };
         out.index_shift = self.dialect.index_shift();

@@ -5,6 +5,7 @@
 
 mod clients;
 mod commits;
+pub(crate) mod dropped;
 mod elections;
 mod groups;
 mod messages;
@@ -94,7 +95,8 @@ impl Broken {
 pub enum Outcome {
     /// It was broken. This is the first time.
     Broken(Broken),
-    /// It looks as if it was broken. But the meaning of these lines was guessed, or a safe program can do the same.
+    /// It looks as if it was broken. But the meaning of these lines was guessed, other lines were left out, or a safe
+    /// program can do the same.
     Suspected(Broken),
     Holds {
         /// How often the trace contained enough facts to check it.
@@ -335,7 +337,9 @@ impl Checker {
             let event = &trace.events()[event];
             event.ground(event.node) == Ground::Guess
         };
-        let is_guess = is_guessed(at) || earlier.iter().any(|&event| is_guessed(event));
+        let is_guess = is_guessed(at)
+            || earlier.iter().any(|&event| is_guessed(event))
+            || dropped::can_explain(trace, rule, earlier, at);
         let outcome = &self.outcomes[rule as usize];
         if matches!(outcome, Outcome::Broken(_)) || (is_guess && matches!(outcome, Outcome::Suspected(_))) {
             return;

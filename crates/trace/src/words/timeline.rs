@@ -272,6 +272,9 @@ pub struct Sources<'a> {
 pub fn text(trace: &Trace, sources: &Sources<'_>) -> String {
     let clock = WallClock::of(trace);
     let mut out = sources.story.join("\n") + "\n";
+    for notice in &trace.notices {
+        let _ = writeln!(out, "{}", super::notice(notice));
+    }
     for (timeline, outages) in trace.timelines.iter().zip(sources.outages) {
         let _ = writeln!(out, "\n{}\n{}", title(trace, timeline), period(clock, timeline.span, sources.zone));
         let notes = outages.notes(trace, timeline);

@@ -2,6 +2,7 @@
 
 mod courses;
 mod damaged;
+mod dropped;
 mod formats;
 mod grounds;
 mod guessed;
