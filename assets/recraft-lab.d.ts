@@ -77,6 +77,8 @@ export interface State extends Clock {
   /** Only for a log: the line of the file, and what happened there. */
   line?: number;
   text?: string;
+  /** Only for a log: how it was read, and what was left out. Show these sentences beside `violations`. */
+  notices?: string[];
 }
 
 export interface Cluster {

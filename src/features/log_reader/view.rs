@@ -32,7 +32,7 @@ pub fn log(shown: &LogSession, reader: &LogReader, page: &Page, stage: Element, 
         shows_events: shown.shows_events(),
         on: on.clone(),
     };
-    let log = div("trace").child(heading(&shown.log));
+    let log = div("trace").child(heading(&shown.log)).child(verdict::caveats(&shown.log));
     if !is_embedded && let Some(view) = shown.timeline_view() {
         return log
             .child(verdict::proof(&shown.log, on).map(|proof| div("trace-verdict").child(proof)))

@@ -46,6 +46,9 @@ fn timers(text: &str) -> Result<Timers, &'static str> {
 
 pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String, String> {
     let trace = analysis.trace;
+    for caveat in recraft_trace::words::caveats(trace) {
+        eprintln!("{}", crate::files::printable(&caveat));
+    }
     let all = incidents(trace);
     let place = choose(analysis, &all, options.outage.as_deref())?;
     let incident = &all[place];

@@ -23,6 +23,31 @@ fn the_broken_rule_and_its_lines_are_reported() {
     );
 }
 
+#[test]
+fn what_was_left_out_appears_beside_the_verdict() {
+    let leader = r#"{"node":"n1","event":"state","role":"leader","term":1}"#;
+    let log = file("dropped-event", &format!("{leader}\n{}\n", leader.replace("node", "nod")));
+    assert!(out(&recraft(&["trace", &log])).contains("✓ In what was read: Each term"));
+    let quiet = out(&recraft(&["trace", &log, "--quiet"]));
+    assert!(
+        quiet.contains("! 1 event was left out.") && quiet.contains("broken in what was read"),
+        "{quiet}"
+    );
+    let document: Value =
+        serde_json::from_str(&out(&recraft(&["trace", &log, "--json"]))).expect("it is JSON");
+    let expected = serde_json::json!({"events": 1, "fields": 0, "file": log, "line": 2, "field": "node"});
+    assert_eq!(document["dropped"], expected);
+}
+
+#[test]
+fn a_saved_timeline_names_a_skipped_file() {
+    let picture = file("skipped.svg", "");
+    recraft(&["trace", &file("not-skipped", SERVER_LOG), &file("skipped", ""), "--timeline", &picture]);
+    let picture = std::fs::read_to_string(picture).expect("it was saved");
+    let (description, drawing) = picture.split_once("</desc>").expect("it has a description");
+    assert!(description.contains("skipped,") && drawing.contains("skipped,"));
+}
+
 /// A leader steps down, and another one follows after 10 seconds.
 const SERVER_LOG: &str = "\
 2026-01-01T10:00:00.1Z a1 became leader at term 2

@@ -2,6 +2,7 @@
 
 use recraft_trace::timeline::{Span, Status, Timeline};
 use recraft_trace::wall_clock::WallClock;
+use recraft_trace::words::notice;
 use recraft_trace::words::timeline::{self as words, Note, Outages};
 use recraft_trace::{Trace, short};
 use recraft_words::punctuation::{paragraph, with_colon};
@@ -60,7 +61,9 @@ pub fn svg(content: &Document<'_>) -> String {
         height = sheet.y + MARGIN;
     });
     let title = escape(t!("Who was down when"));
-    let story = escape(&paragraph(content.story));
+    let mut sentences = content.story.to_vec();
+    sentences.extend(content.trace.notices.iter().map(notice));
+    let story = escape(&paragraph(&sentences));
     let ground = ground(content.theme);
     document(WIDTH, height.ceil(), &format!("<title>{title}</title><desc>{story}</desc>{ground}{marks}"))
 }
@@ -83,6 +86,9 @@ impl Sheet<'_> {
         }
         self.paragraph(t!("Summary of the whole log"), face(Ink::Text, TEXT).bold());
         self.paragraph(&paragraph(self.content.story), face(Ink::Text, TEXT));
+        for text in self.content.trace.notices.iter().map(notice) {
+            self.paragraph(&text, face(Ink::Text, TEXT));
+        }
     }
 
     fn group(&mut self, group: Group<'_>) {
