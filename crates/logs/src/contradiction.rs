@@ -50,6 +50,8 @@ pub struct Election {
     /// The nodes whose last entry had the same term, and which had more entries.
     pub longer: NodeSet,
     pub members: NodeSet,
+    /// The log of the leader at the election, if it has appended entries since then.
+    pub earlier_log: Option<Vec<Term>>,
 }
 
 /// # Errors
@@ -125,11 +127,13 @@ fn not_leader(leader: &Member, members: &[Member]) -> Option<NotLeader> {
 impl Election {
     fn of(leader: &Member, members: &[Member]) -> Self {
         let last_term = |member: &Member| rank(before(&member.log, leader.term)).term;
+        let inherited = before(&leader.log, leader.term);
         let mut election = Self {
             votes: NodeSet::new(),
             later: NodeSet::new(),
             longer: NodeSet::new(),
             members: members.iter().map(|member| member.id).collect(),
+            earlier_log: if inherited.len() < leader.log.len() { Some(inherited.to_vec()) } else { None },
         };
         for member in members {
             if last_term(member) > last_term(leader) {

@@ -8,7 +8,9 @@ use recraft_sim::setup::SetupError;
 use recraft_sim::stage::{STAGED_ENTRIES_MAX, StageFault};
 use recraft_telling::chances::Prospect;
 use recraft_telling::words::outside::command_error;
+use recraft_telling::words::past::log_at_election;
 use recraft_words::node_names::{BadName, NODE_NAME_MAX, NameFault};
+use recraft_words::punctuation::two_sentences;
 use recraft_words::{NUMBERS, t};
 
 /// Why a run cannot start with this setup.
@@ -167,8 +169,8 @@ fn not_leader(node: NodeId, why: &NotLeader) -> String {
             )
         }
         NotLeader::NoMajority(election) => {
-            let Election { votes, later, longer, members } = (**election).clone();
-            Prospect {
+            let Election { votes, later, longer, members, earlier_log } = (**election).clone();
+            let account = Prospect {
                 candidate: node,
                 votes,
                 later,
@@ -176,7 +178,11 @@ fn not_leader(node: NodeId, why: &NotLeader) -> String {
                 loyal: Default::default(),
                 quorum: Quorum(vec![Count::majority(&members)]),
             }
-            .account(NUMBERS)
+            .account(NUMBERS);
+            match earlier_log {
+                Some(log) => two_sentences(log_at_election(node, &log), account),
+                None => account,
+            }
         }
     }
 }

@@ -300,3 +300,14 @@ fn the_history_of_each_offer_of_more_nodes_plays() {
         crate::histories::must_lead_to(&larger);
     }
 }
+
+#[test]
+fn a_lost_election_names_the_log_that_the_leader_had_then() {
+    let why = |text: &str| {
+        let slide = Slide::read(text).expect(text);
+        slide.setup(slide.least_term()).expect_err(text).why
+    };
+    let said = why("S1: 4 5 5\nS2: 4 6 6 6 leader");
+    assert!(said.contains("term 6. At the election, S2 had only [4]. S2 can get 1 vote"), "{said}");
+    assert!(!why("S1: 4 5 5\nS2: 4 leader").contains("had only"));
+}

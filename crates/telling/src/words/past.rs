@@ -3,7 +3,7 @@
 //! The reader has typed these logs with the numbers of their nodes, and the history becomes a scenario. So there are no names.
 
 use recraft_logs::{Cell, Delivery, History, LostElection, Reason, Reign};
-use recraft_protocol::types::Term;
+use recraft_protocol::types::{NodeId, Term};
 use recraft_words::punctuation::{signs, two_sentences, with_brackets};
 use recraft_words::{NUMBERS, t, tn};
 
@@ -94,6 +94,17 @@ fn quoted(log: &[Term]) -> String {
     let left_out = log.len().saturating_sub(QUOTED_MAX);
     let terms: Vec<String> = log[left_out..].iter().map(Term::to_string).collect();
     format!("[{}{}]", if left_out > 0 { "… " } else { "" }, terms.join(" "))
+}
+
+/// The log with which a leader asked for votes. Its voters did not see the entries that it has appended since then.
+#[must_use]
+pub fn log_at_election(leader: NodeId, log: &[Term]) -> String {
+    let node = NUMBERS.of(leader);
+    if log.is_empty() {
+        t!("At the election, the log of {node} was empty.", node)
+    } else {
+        t!("At the election, {node} had only {log}.", node, log = quoted(log))
+    }
 }
 
 /// The election of a leader, and what it appends.
