@@ -12,10 +12,10 @@
 //! That is the plain form. People paste many others, so the lab reads the table first, and then the logs:
 //!
 //! 1. `grid` turns the text into lines with cells. `markup` removes Markdown and LaTeX for it, and `packed` finds the rows in
-//!    lists of lists. `stacked` reads slides that have three rows for each log.
+//!    lists of lists. `stacked` reads slides that have three rows for each log. `decimals` turns `2.0` into `2`.
 //! 2. `columns` says what each column is, and `pairs` finds the terms in entries such as `(2,1)`.
 //! 3. `row_reader` makes a `row` of the `words` of each line. `sheet` joins the rows that belong together.
-//! 4. `fit` compares the `name` of each row with the others, and says which rows are logs.
+//! 4. `fit` compares the `name` of each row with the others, and says which rows are logs. `holes` checks their first cells.
 //! 5. `numbering` counts terms and indexes as the lab does.
 //!
 //! Each guess is a [`Reading`], and a [`Change`] writes the text for another one. `more_nodes` looks for a larger cluster in
@@ -23,9 +23,12 @@
 
 mod change;
 mod columns;
+mod correction;
+mod decimals;
 mod fit;
 mod grid;
 mod history;
+mod holes;
 mod markup;
 mod more_nodes;
 mod name;
@@ -92,13 +95,18 @@ pub struct Unreadable {
     /// A whole sentence.
     pub what: String,
     pub wrong: String,
-    /// A similar line that can be read.
+    /// A line that says the same, and can be read. `None` if only the user knows what is right.
     pub right: Option<String>,
 }
 
 impl Unreadable {
     fn new(line: usize, written: &str, what: String, right: Option<&str>) -> Self {
-        Self { line, what, wrong: shortened(written.trim()), right: right.map(shortened) }
+        let right = match right {
+            // A shortened correction would lack entries.
+            Some(right) if right.chars().count() <= SHOWN_MAX => Some(right.to_owned()),
+            _ => None,
+        };
+        Self { line, what, wrong: shortened(written.trim()), right }
     }
 }
 

@@ -28,6 +28,7 @@ pub fn question(draft: &Draft, is_answered: bool, can_edit: bool, on: &Callback<
         .child(ask("ask-history", t!("How did we get here?")));
     if is_answered {
         answer = answer.child(draft.problem.as_ref().map(|found| problem(found, draft)));
+        answer = answer.children(draft.slide.readings.iter().map(|reading| p("dim").child(reading.words())));
         if let Some(more) = &draft.more_nodes {
             answer = answer.child(p("").child(more.words())).child(el("pre").child(more.lines.join("\n")));
         }

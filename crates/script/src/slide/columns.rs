@@ -11,8 +11,8 @@ use super::name::Shape;
 use super::reading::Reading;
 use super::row_reader::one_line_for_each_node;
 use super::words::{
-    is_number, looks_like_term, means, means_empty, means_index, means_log, means_node, means_role,
-    means_state, means_term, words,
+    is_number, looks_like_term, means, means_empty, means_index, means_log, means_names, means_node,
+    means_role, means_state, means_term, words,
 };
 use super::{NODES_MAX, Unreadable};
 
@@ -119,6 +119,7 @@ fn indexes_of(line: &Line) -> Vec<String> {
     }
     let is_corner = (corner.is_empty() && line.separator != Separator::Blanks)
         || means(corner, means_node)
+        || (means(corner, means_names) && !corner.ends_with(':'))
         || means(corner, means_index);
     let is_heading = line.is_heading && line.separator.is_certain() && !is_name(corner);
     let has_role = words(&line.text).iter().any(|word| word.means(means_role));

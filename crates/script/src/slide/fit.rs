@@ -9,7 +9,7 @@ use recraft_words::t;
 use super::name::Shape;
 use super::reading::{Place, Reading};
 use super::row::{Part, Row};
-use super::words::{means, means_state};
+use super::words::{means, means_names, means_state};
 use super::{NODES_MAX, Unreadable, shortened};
 
 /// Without any names, a first row that counts from 1 has the indexes if it has at least so many numbers.
@@ -167,7 +167,8 @@ fn find_indexes(rows: &mut [Row]) -> bool {
         };
         let is_long =
             below.first().is_some_and(|next| row.stage.log.len() >= LEAST_INDEXES.max(next.stage.log.len()));
-        let is_likely = above.is_empty() && row.is_bare() && row.stage.log[0].term == 1 && is_long;
+        let is_ruler = row.is_bare() && row.stage.log[0].term == 1 && is_long;
+        let is_likely = above.is_empty() && (is_ruler || is_header(row, &below));
         if is_certain || is_likely {
             let row = &mut rows[place];
             row.part = Part::Indexes;
@@ -179,6 +180,19 @@ fn find_indexes(rows: &mut [Row]) -> bool {
         }
     }
     false
+}
+
+/// Whether a row that counts up begins with a title, and not with a name. An unknown word is a title if it differs from all names
+/// in its case or its alphabet: `Rechner` above `berlin` and `paris`.
+fn is_header(row: &Row, logs: &[&Row]) -> bool {
+    let has_all_indexes = row.stage.log[0].term <= 1 && covers(row, logs);
+    if !row.shape().is_words() || row.written.contains(':') || !has_all_indexes || logs.len() < 2 {
+        return false;
+    }
+    let is_capitalised = |row: &Row| row.name.starts_with(char::is_uppercase);
+    let is_latin = |row: &Row| row.name.contains(|c: char| c.is_ascii_alphabetic());
+    let differs = |log: &&Row| is_capitalised(log) != is_capitalised(row) || is_latin(log) != is_latin(row);
+    means(&row.name, means_names) || logs.iter().all(differs)
 }
 
 fn all_have_labels(logs: &[&Row]) -> bool {

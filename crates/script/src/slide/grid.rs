@@ -5,8 +5,10 @@ use crate::typed;
 use super::markup::{ESCAPED_BAR, is_rule, without_markup};
 use super::name::Shape;
 use super::reading::Reading;
-use super::words::{is_number, looks_like_term, means, means_empty, means_log, means_state, words};
-use super::{packed, plain};
+use super::words::{
+    can_be_name, is_number, looks_like_term, means, means_empty, means_log, means_state, words,
+};
+use super::{decimals, packed, plain};
 
 /// What stands between the cells of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,6 +64,7 @@ pub(super) fn lines(text: &str, readings: &mut Vec<Reading>) -> Vec<Line> {
     let written = typed::lines(text);
     let mut bare: Vec<String> = written.iter().map(|line| without_markup(line)).collect();
     remove_dashes_of_list(&mut bare);
+    decimals::to_integers(&mut bare, readings);
     if let Some(items) = packed::items(&bare) {
         return items;
     }
@@ -219,7 +222,7 @@ pub(super) fn can_name_empty_log(text: &str) -> bool {
 pub(super) fn is_label(cell: &str) -> bool {
     let words = words(cell);
     let Some((first, rest)) = words.split_first() else { return false };
-    if !first.text.starts_with(char::is_alphabetic) || first.is_command() || first.means(means_empty) {
+    if !can_be_name(first.text) || first.is_command() || first.means(means_empty) {
         return false;
     }
     match rest {

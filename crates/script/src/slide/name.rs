@@ -3,7 +3,7 @@
 use recraft_protocol::types::NodeId;
 use recraft_words::node_names::NODE_NAME_MAX;
 
-use super::words::is_number;
+use super::words::{is_ip_address, is_number};
 
 /// What the names of rows that belong together have in common.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,6 +31,9 @@ impl Shape {
             name.contains(char::is_lowercase) && name.chars().skip(1).any(char::is_uppercase);
         if name.is_empty() {
             Self::Unnamed
+        } else if is_ip_address(name) {
+            // The nodes of one cluster can be in different subnets.
+            Self::Numbered(String::new())
         } else if stem.len() < name.len() {
             Self::Numbered(key(stem))
         } else if let Some(stem) = before_roman_numeral(name).or_else(|| before_letter(name)) {

@@ -47,6 +47,12 @@ pub enum Reading {
     WordsLeftOut(String),
     /// Bars separate cells, although the table has no frame.
     Borders,
+    /// The extra tabs after the name in this line only align its entries.
+    Aligned {
+        line: usize,
+    },
+    /// `2.0` is term 2, and not a pair.
+    Decimals,
     Transposed,
     /// Each log has three rows.
     Stacked,
@@ -112,6 +118,10 @@ impl Reading {
             Self::Borders => {
                 t!("The bars are read as borders of cells. They do not mark committed entries.").into()
             }
+            Self::Aligned { line } => {
+                t!("Line {line} has empty cells before its first entry. The lab ignores them.", line)
+            }
+            Self::Decimals => t!("Numbers such as 2.0 are read as whole numbers.").into(),
             Self::Transposed => t!("Each column is read as a log.").into(),
             Self::Stacked => t!("Each log is read as three rows: indexes, terms and commands.").into(),
             Self::NamesAbove => t!("The numbers below a name are read as its log.").into(),

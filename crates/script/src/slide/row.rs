@@ -7,7 +7,7 @@ use recraft_words::t;
 
 use super::name::{self, Shape};
 use super::words::is_plain;
-use super::{LEADER, TERM_MAX, Unreadable};
+use super::{LEADER, TERM_MAX, Unreadable, correction};
 
 /// A longer number whose digits never go down is probably several terms.
 const DIGITS_MAX: usize = 4;
@@ -143,40 +143,51 @@ impl Row {
         Unreadable::new(self.line, &self.written, what, None)
     }
 
-    /// Checks that it can be a log. The error has the nearest row that is right.
+    /// Checks that it can be a log.
     pub(super) fn check(&self) -> Result<(), Unreadable> {
         if self.stage.log.len() > STAGED_ENTRIES_MAX {
             return Err(self.refuse(too_long()));
         }
-        let mut right = self.clone();
-        let mut flaw = self.flaw.clone();
-        if !self.has_log() {
-            flaw.get_or_insert(t!("This line has no entries. If the log is empty, write “empty”.").into());
-        }
-        let is_glued = |digits: &Digits| digits.text.len() > DIGITS_MAX || digits.text.starts_with("00");
-        if self.stage.log.len() == 1 && self.digits.as_ref().is_some_and(|it| is_glued(it) && !it.is_whole) {
-            right.separate_digits();
-            flaw.get_or_insert(t!("Put a space between the terms.").into());
-        }
-        let mut before = 0;
-        for StagedEntry { term, .. } in &mut right.stage.log {
-            if *term > TERM_MAX {
-                flaw.get_or_insert(t!("A term can be at most {limit}.", limit = TERM_MAX));
-                *term = before.max(1);
-            } else if *term < before {
-                flaw.get_or_insert(t!(
-                    "Term {term} comes after term {before}. In a log, terms never go down.",
-                    term = *term,
-                    before
-                ));
-                *term = before;
+        match self.fault() {
+            Some(what) => {
+                Err(Unreadable::new(self.line, &self.written, what, correction::of(self).as_deref()))
             }
-            before = *term;
-        }
-        match flaw {
-            Some(what) => Err(Unreadable::new(self.line, &self.written, what, Some(&right.text()))),
             None => Ok(()),
         }
+    }
+
+    /// Whether its only entry is probably several terms without spaces.
+    pub(super) fn is_glued(&self) -> bool {
+        let Some(Digits { text, is_whole: false }) = &self.digits else { return false };
+        self.stage.log.len() == 1 && (text.len() > DIGITS_MAX || text.starts_with("00"))
+    }
+
+    /// The first reason why it cannot be a log, in whole sentences.
+    pub(super) fn fault(&self) -> Option<String> {
+        if self.flaw.is_some() {
+            return self.flaw.clone();
+        }
+        if !self.has_log() {
+            return Some(t!("This line has no entries. If the log is empty, write “empty”.").into());
+        }
+        if self.is_glued() {
+            return Some(t!("Put a space between the terms.").into());
+        }
+        let mut before = 0;
+        for &StagedEntry { term, .. } in &self.stage.log {
+            if term > TERM_MAX {
+                return Some(t!("A term can be at most {limit}.", limit = TERM_MAX));
+            }
+            if term < before {
+                return Some(t!(
+                    "Term {term} comes after term {before}. In a log, terms never go down.",
+                    term,
+                    before
+                ));
+            }
+            before = term;
+        }
+        None
     }
 
     /// The row as a plain line.

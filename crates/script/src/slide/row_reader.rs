@@ -1,5 +1,5 @@
 //! Reads the words of one row. It never refuses a row, because only the other rows show whether this one is a log at all.
-//! After a flaw, it goes on with the nearest thing that is right, so that an error can suggest a whole line.
+//! After a flaw, it goes on, because the rest of the row helps to decide that.
 
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{Index, Term};
@@ -10,8 +10,8 @@ use super::grid::Line;
 use super::name::{self, Shape};
 use super::row::{Digits, Row, hole};
 use super::words::{
-    Word, is_number, is_preposition, looks_like_term, means_down, means_empty, means_follower, means_index,
-    means_leader, means_log, means_node, means_role, means_term, words,
+    Word, can_be_name, is_number, is_preposition, looks_like_term, means_down, means_empty, means_follower,
+    means_index, means_leader, means_log, means_node, means_role, means_term, words,
 };
 use super::{TERM_MAX, shortened};
 
@@ -238,14 +238,13 @@ impl Reader<'_> {
         }
         // `1 1 2 S1`
         let is_numbered = matches!(Shape::of(word.text), Shape::Numbered(_));
-        self.name.is_empty() && is_numbered && word.text.starts_with(char::is_alphabetic)
+        self.name.is_empty() && is_numbered && can_be_name(word.text)
     }
 
     /// `s1`, `1:`, `1.`, `1)` or `[1]` before the entries. But `[1] [1] [2]` are three entries.
     fn is_name_before(&self, word: &Word<'_>, rest: &[Word<'_>]) -> bool {
         if !is_number(word.text) {
-            return word.text.starts_with(char::is_alphabetic)
-                || word.text.strip_suffix('.').is_some_and(is_number);
+            return can_be_name(word.text) || word.text.strip_suffix('.').is_some_and(is_number);
         }
         let Some(next) = rest.first() else { return word.ends_name() };
         let is_closed = matches!(word.followed_by, Some(')' | ']'));
@@ -296,7 +295,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// Adds an entry, or else the nearest thing that is right.
+    /// Adds an entry. An unreadable command gets a placeholder, so that its row is refused and not taken for the indexes.
     fn add_entry(&mut self, word: &Word<'_>, digits: &str) -> Result<(), String> {
         if self.row.has_ended {
             return Err(hole());
@@ -308,8 +307,8 @@ impl Reader<'_> {
         if word.brackets.is_none() && Digits::can_be_terms(word.text) && is_number(word.text) {
             self.row.digits = Some(Digits { text: digits.into(), is_whole: word.preceded_by == Some('[') });
         }
-        let example = || Operation::Put { key: "x".into(), value: "3".into() };
-        let operation = word.brackets.map(|_| word.operation().unwrap_or_else(example));
+        let placeholder = || Operation::Get { key: "?".into() };
+        let operation = word.brackets.map(|_| word.operation().unwrap_or_else(placeholder));
         self.row.stage.log.push(StagedEntry { term: digits.parse().unwrap_or(Term::MAX), operation });
         if word.brackets.is_some() && word.operation().is_none() {
             return Err(t!("Write a key, an arrow and a value in the brackets.").into());

@@ -9,7 +9,7 @@ use super::name::Shape;
 use super::reading::Reading;
 use super::row::{Part, Row};
 use super::words::is_number;
-use super::{NODES_MAX, Unreadable, columns, fit, pairs, row_reader, stacked};
+use super::{NODES_MAX, Unreadable, columns, correction, fit, holes, pairs, row_reader, stacked};
 
 /// The most rows and columns. A table can have one of them for each of 1,000 entries, and text around it.
 const GRID_MAX: usize = 2_500;
@@ -24,7 +24,14 @@ pub(super) struct Sheet {
 
 impl Sheet {
     pub(super) fn read(text: &str) -> Result<Self, Unreadable> {
-        Self::read_pairs(text, false)
+        let mut sheet = Self::read_pairs(text, false)?;
+        for reading in &mut sheet.readings {
+            if let Reading::Pairs { can_swap, .. } = reading {
+                // In the other order, the terms of a log can go down.
+                *can_swap = *can_swap && Self::read_pairs(text, true).is_ok();
+            }
+        }
+        Ok(sheet)
     }
 
     /// If pairs fit in both orders, `is_swapped` takes the less likely one.
@@ -61,6 +68,8 @@ impl Sheet {
         );
         sheet.find_glued_digits();
         sheet.check_logs()?;
+        let guesses = holes::check_first_cells(&sheet, &lines)?;
+        sheet.readings.extend(guesses);
         Ok(sheet)
     }
 
@@ -205,10 +214,7 @@ impl Sheet {
                 return Err(row.refuse(t!("There can be at most {limit} nodes.", limit = NODES_MAX)));
             }
             if row.stage.leads && has_leader {
-                let mut right = row.clone();
-                right.stage.leads = false;
-                let what = t!("Only one node can start as leader.").into();
-                return Err(Unreadable::new(row.line, &row.written, what, Some(&right.text())));
+                return Err(row.refuse(t!("Only one node can start as leader.").into()));
             }
             has_leader |= row.stage.leads;
         }
@@ -227,7 +233,8 @@ fn check_comments(text: &str) -> Result<(), Unreadable> {
             && rest.split_once(':').is_some_and(|(label, _)| is_number(label))
         {
             let what = t!("A # begins a comment. Remove it if this line is a log.").into();
-            return Err(Unreadable::new(line, written, what, Some(rest)));
+            let right = if correction::valid_row(rest).is_some() { Some(rest) } else { None };
+            return Err(Unreadable::new(line, written, what, right));
         }
     }
     Ok(())

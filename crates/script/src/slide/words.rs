@@ -1,9 +1,11 @@
 //! The words of a line, and the commands among them.
 
+use std::net::Ipv4Addr;
+
 use recraft_protocol::machine::Operation;
 
 /// Slides from PowerPoint have the arrow of its own font.
-const ARROWS: [&str; 6] = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];
+pub(super) const ARROWS: [&str; 6] = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];
 /// Only such a short word before an arrow is a key. So `x=3` is a write, and `term=3` is not.
 const KEY_MAX: usize = 2;
 
@@ -73,7 +75,25 @@ fn length_of_word(text: &str) -> usize {
     }
     let ends_word =
         |&(at, c): &(usize, char)| separates(c) || c == '|' || chinese_word(&text[at..]).is_some();
-    text.char_indices().find(ends_word).map_or(text.len(), |(at, _)| at.max(1))
+    let length = text.char_indices().find(ends_word).map_or(text.len(), |(at, _)| at.max(1));
+    if is_ip_address(&text[..length]) { length + length_of_port(&text[length..]) } else { length }
+}
+
+/// The length of the `:2380` with which a text begins, or 0. A short number is more likely the first term.
+fn length_of_port(text: &str) -> usize {
+    let Some(rest) = text.strip_prefix(':') else { return 0 };
+    let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
+    if (3..=5).contains(&digits) { 1 + digits } else { 0 }
+}
+
+/// `10.0.0.1` or `10.0.0.1:2380`.
+pub(super) fn is_ip_address(word: &str) -> bool {
+    let host = word.split_once(':').map_or(word, |(host, _port)| host);
+    host.parse::<Ipv4Addr>().is_ok()
+}
+
+pub(super) fn can_be_name(word: &str) -> bool {
+    word.starts_with(char::is_alphabetic) || is_ip_address(word)
 }
 
 /// The text from the value on, if this word is the key of a write.
@@ -146,6 +166,13 @@ pub(super) fn means_node(word: &str) -> bool {
     matches!(word, "server" | "node" | "peer" | "replica" | "servidor" | "nodo" | "服务器" | "节点")
 }
 
+/// Whether the word is a usual title for the column of names.
+pub(super) fn means_names(word: &str) -> bool {
+    means_node(word.trim_end_matches('s'))
+        || matches!(word, "host" | "hostname" | "name" | "id" | "ip" | "member" | "machine" | "instance")
+        || matches!(word, "réplica" | "nombre" | "miembro" | "máquina" | "副本" | "主机" | "名称" | "成员")
+}
+
 pub(super) fn means_log(word: &str) -> bool {
     matches!(word, "log" | "logs" | "entry" | "entries" | "registro" | "日志")
 }
@@ -178,6 +205,7 @@ pub(super) fn means_down(word: &str) -> bool {
             | "dead"
             | "failed"
             | "offline"
+            | "unavailable"
             | "caído"
             | "caido"
             | "宕机"

@@ -152,27 +152,64 @@ fn a_value_in_one_row_is_the_value_of_that_entry_in_all_rows() {
 }
 
 #[test]
-fn a_wrong_row_gets_a_right_one_beside_it() {
+fn a_correction_keeps_all_that_the_row_says() {
+    let parts = [
+        "",
+        "1",
+        "3",
+        "11122",
+        "x",
+        "-",
+        "|",
+        "2(jmp)",
+        "(old)",
+        "leader",
+        "down",
+        "1111111111222222222233333333334",
+    ];
+    let content = |row: &str| row.replace([' ', '#'], "");
+    let mut corrections = 0;
+    for name in ["", "s2:", "#2:", "s11122 (old):"] {
+        for number in 0..parts.len().pow(3) {
+            let words = [0, 1, 2].map(|digit| parts[number / parts.len().pow(digit) % parts.len()]);
+            let wrong = format!("{name} {}", words.join(" "));
+            let Err(Unreadable { right: Some(right), .. }) = Slide::read(&format!("s1: 1 1 leader\n{wrong}"))
+            else {
+                continue;
+            };
+            corrections += 1;
+            assert_eq!(content(right.trim_end_matches(" empty")), content(&wrong));
+            assert!(right.starts_with(name.trim_start_matches('#')), "{right}");
+            assert!(Slide::read(&right).is_ok(), "{right}");
+        }
+    }
+    assert!(corrections > 50, "{corrections}");
+}
+
+#[test]
+fn a_wrong_row_gets_a_right_one_only_if_its_meaning_is_clear() {
     for (wrong, right) in [
-        ("1 1 x 2", "1 1 2"),
-        ("1 3 2 leader", "1 3 3 leader"),
-        ("1 0", "1 1"),
-        ("1 1 - 2 2", "1 1"),
-        ("- 2", "empty"),
-        ("1 1 term 2 2", "(term 2): 1 1 2"),
-        ("s2: x 1 2", "s2: 1 2"),
-        ("1 2:2", "1 2"),
-        ("1 1 2 get(x)", "1 1 2"),
-        ("1 2(jmp)", "1 2(x←3)"),
-        ("1 2(x←", "1 2(x←3)"),
-        ("1 | 1 | 2", "1 | 1 2"),
-        ("s2:", "s2: empty"),
-        ("1 99999999999", "1 1"),
+        ("1 1 x 2", None),
+        ("1 3 2 leader", None),
+        ("1 0", None),
+        ("1 1 - 2 2", None),
+        ("- 2", None),
+        ("1 1 term 2 2", None),
+        ("s2: x 1 2", None),
+        ("1 2:2", None),
+        ("1 1 2 get(x)", None),
+        ("1 2(jmp)", None),
+        ("1 2(x←", None),
+        ("1 | 1 | 2", None),
+        ("1 99999999999", None),
+        ("3 3 (new leader) 4", None),
+        ("S1: 4 5 5       4 4 4        4", None),
+        ("s2:", Some("s2: empty")),
+        ("#2: 1 1", Some("2: 1 1")),
     ] {
         let Unreadable { line, wrong: shown, right: offered, .. } =
             Slide::read(&format!("1\n{wrong}")).expect_err(wrong);
-        assert_eq!((line, shown.as_str(), offered.as_deref()), (2, wrong, Some(right)));
-        assert!(Slide::read(right).is_ok(), "{right}");
+        assert_eq!((line, shown.as_str(), offered.as_deref()), (2, wrong, right));
     }
     assert!(Slide::read("n1: 1 1 | 2\nn2: 1 | 1 | 2").is_err(), "these bars are no borders");
     assert_eq!(Slide::read("1 1\n11122").expect_err("it is glued").right.as_deref(), Some("1 1 1 2 2"));
