@@ -5,9 +5,8 @@ use std::sync::Arc;
 
 use recraft_words::t;
 
-use crate::elections::{Election, Reason};
 use crate::event::{Cluster, Config, Connection, Kind, Node, Role, What};
-use crate::gap::{Gap, GapKind, Length, Onset, OnsetKind, Timers};
+use crate::leadership::{Election, Gap, GapKind, Length, Onset, OnsetKind, Reason, Timers};
 use crate::read::System;
 use crate::trace::Trace;
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::event::{Event, Kind, Message, Node, Position, Role, Term, What};
-use crate::gap::Gap;
+use crate::leadership::Gap;
 use crate::trace::Trace;
 use crate::wire::ballots::tally;
 

@@ -5,10 +5,8 @@ use std::sync::{Arc, OnceLock};
 
 use crate::change::Change;
 use crate::clock::{clock, shown};
-use crate::crowns::Crowns;
-use crate::elections::{Election, Leadership};
 use crate::event::{Cluster, Event, Ground, Line, Message, MessageId, Node, What};
-use crate::gap::{Gap, Timers};
+use crate::leadership::{Crowns, Election, Gap, Leadership, Timers};
 use crate::read::{Format, Found, Notice, Record, Records, System, Unread};
 use crate::state::{Edit, NodeState};
 use crate::timeline::{Presence, Timeline};

@@ -1,6 +1,6 @@
 //! Which program wrote a log. Several programs share one Raft library, so the lines about Raft do not show it.
 
-use crate::gap::Timers;
+use crate::leadership::Timers;
 use crate::read::{File, Format};
 
 /// A program that runs Raft in production.

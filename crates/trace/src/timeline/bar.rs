@@ -5,14 +5,13 @@
 use super::canvas::Canvas;
 use super::complaints::{About, Complaint, Complaints, REPEAT_US};
 use super::group::Group;
-use super::leaders::Leaders;
+use super::leaders::{Leaders, Office};
 use super::lives::{Life, Lives, Own};
-use super::offices::Office;
 use super::span::touching;
 use super::voters::Membership;
 use super::{Bar, CLOSE_US, Span, Status};
 use crate::event::Node;
-use crate::reign::{patience_us, step_down_us, timeout_us};
+use crate::leadership::{patience_us, step_down_us, timeout_us};
 
 /// A leader notices within these times that a member has stopped, and that it is silent.
 const STOP_NOTICED_US: u64 = 2_000_000;

@@ -7,7 +7,7 @@ use super::lives::Lives;
 use super::span::touching;
 use super::{CLOSE_US, Span, joined};
 use crate::event::{Connection, Kind, Miss, Node, Role, What};
-use crate::reign::LATE_US;
+use crate::leadership::LATE_US;
 
 /// A member repeats a complaint within this time, as long as it is true.
 pub(crate) const REPEAT_US: u64 = 11_000_000;

@@ -8,7 +8,7 @@ use super::span::touching;
 use super::voters::Membership;
 use super::{Bar, CLOSE_US, Span, Status, WithoutMajority};
 use crate::event::Node;
-use crate::reign::timeout_us;
+use crate::leadership::timeout_us;
 
 /// Servers that are stopped together, or started together, are not exactly in step.
 const SHORTEST_US: u64 = 500_000;

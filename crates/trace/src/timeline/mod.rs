@@ -12,7 +12,6 @@ mod group;
 mod leaders;
 mod lives;
 mod majority;
-mod offices;
 mod span;
 mod unanswered;
 mod voters;

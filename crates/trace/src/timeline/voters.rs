@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::group::{Group, Timed};
 use super::{CLOSE_US, MemberList, Span};
 use crate::event::{Kind, Node, What};
-use crate::reign::LATE_US;
+use crate::leadership::LATE_US;
 
 /// The members from each of these moments on. Before the first list, they are unknown.
 pub(super) struct Membership(BTreeMap<u64, MemberList>);

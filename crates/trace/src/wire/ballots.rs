@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::event::{Kind, Message, Node, NodeSet, Term, What};
-use crate::gap::Gap;
+use crate::leadership::Gap;
 use crate::trace::Trace;
 
 /// A candidate in a term. Moments are places in the trace.

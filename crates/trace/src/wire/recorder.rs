@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use crate::elections::Leadership;
 use crate::event::{
     Config, Event, Facts, Kind, Line, MessageId, Node, NodeSet, Operation, Position, Request, Response, Role,
     What,
 };
 use crate::format::{self, Header, VERSION};
+use crate::leadership::Leadership;
 use crate::read::Format;
 use crate::rules::{Checker, Finding};
 use crate::trace::Trace;

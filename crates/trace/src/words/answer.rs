@@ -6,9 +6,8 @@ use std::collections::BTreeSet;
 use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{t, tn};
 
-use crate::elections::{Leadership, Sign};
 use crate::event::{Cause, Connection, Event, Node, Role, What};
-use crate::gap::{GapKind, Length};
+use crate::leadership::{GapKind, Leadership, Length, Sign};
 use crate::trace::Trace;
 use crate::words::leaders::{Doubt, doubt, is_leaderless, leaderless_end, length, periods};
 use crate::words::members::Members;

@@ -6,7 +6,7 @@ use recraft_words::punctuation::{two_sentences, with_full_stop};
 use recraft_words::{t, tn};
 
 use crate::event::{Event, Ground, Node, What};
-use crate::gap::{Gap, Length};
+use crate::leadership::{Gap, Length};
 use crate::timeline::{Span, Status, Timeline, WithoutMajority};
 use crate::trace::Trace;
 use crate::words::leaders::length;

@@ -7,9 +7,8 @@ use std::fmt::Write as _;
 use recraft_words::punctuation::{signs, with_brackets, with_colon, with_full_stop};
 use recraft_words::{t, tn};
 
-use crate::elections::Election;
 use crate::event::Node;
-use crate::gap::Length;
+use crate::leadership::{Election, Length};
 use crate::rules::Broken;
 use crate::timeline::{Bar, Span, Status, Timeline, Unanswered, WithoutLeader, WithoutMajority};
 use crate::trace::Trace;

@@ -5,7 +5,7 @@ use recraft_words::punctuation::two_sentences;
 use recraft_words::{t, tn};
 
 use crate::event::{Kind, Message, Node, NodeSet, Role, Term, What};
-use crate::gap::Gap;
+use crate::leadership::Gap;
 use crate::state::NodeState;
 use crate::trace::Trace;
 use crate::wire::ballots::{ballots, majority, tally};

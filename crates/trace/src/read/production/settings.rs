@@ -1,6 +1,6 @@
 //! The settings that servers log when they start.
 
-use crate::gap::Timers;
+use crate::leadership::Timers;
 use crate::read::sentence::{Hole, Values};
 
 /// If the servers have different settings, these are the values that prove the least.

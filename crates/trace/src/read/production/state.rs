@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use crate::event::{Config, Connection, Facts, Kind, Message, NewHistory, Node, Role, Term, Vote, What};
+use crate::leadership::LATE_US;
 use crate::read::meaning::{Interpretation, Meaning};
 use crate::read::sentence::{Hole, Said, Values};
 use crate::read::{Found, Notice, Record, Records};
-use crate::reign::LATE_US;
 
 use super::nodes::{list, node};
 use super::{Production, Subject};

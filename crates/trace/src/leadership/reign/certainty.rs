@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use super::{Reign, Successor, are_far_apart};
 use crate::event::Node;
-use crate::gap::{Gap, GapKind, Length};
+use crate::leadership::{Gap, GapKind, Length};
 use crate::read::System;
 use crate::trace::Trace;
 

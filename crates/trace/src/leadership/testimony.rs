@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
+use super::reign::are_far_apart;
 use crate::event::{Cluster, Ground, Node, Role, Term, What};
-use crate::reign::are_far_apart;
 use crate::trace::Trace;
 
 /// An event says that a node leads.

@@ -10,8 +10,8 @@ pub(crate) use certainty::{patience_us, step_down_us, timeout_us};
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::elections::Reason;
 use crate::event::{Config, Connection, Event, Facts, Ground, Kind, Message, Node, Role, Term, What};
+use crate::leadership::Reason;
 use crate::state::NodeState;
 use crate::trace::Trace;
 use crate::wire::timing::still_hears;

@@ -1,17 +1,56 @@
-//! Who is shown as the leader at each event of an excerpt.
+//! The events during which each leader is in office.
 //!
 //! The last line of a node is not enough. A killed leader never says that it has stopped, and the log of a leader can be
-//! missing. So the stage follows the story of the leaders, and cannot contradict it.
+//! missing. So the stage and the timeline both follow these tenures, and cannot contradict each other.
 
 use std::collections::BTreeMap;
 
-use crate::elections::{Election, Sign};
-use crate::event::{Cluster, Node, Role, Term};
-use crate::gap::Gap;
+use crate::event::{Node, Role, Term};
+use crate::leadership::{Election, Sign};
 use crate::state::NodeState;
 use crate::trace::Trace;
 
-/// The events in which a node is leader.
+/// One leader of a cluster, until the next one.
+#[derive(Clone, Copy)]
+pub(crate) struct Tenure<'a> {
+    pub(crate) election: &'a Election,
+    pub(crate) leader: Node,
+    /// The first event that shows this leader, and the first one that shows the next leader.
+    pub(crate) from: usize,
+    pub(crate) next: Option<usize>,
+    /// The index in [`Trace::gaps`] of the time without a leader between the two.
+    pub(crate) gap: Option<usize>,
+}
+
+impl<'a> Tenure<'a> {
+    /// The tenures of all clusters. Those of each cluster are in order.
+    pub(crate) fn all(trace: &'a Trace) -> Vec<Self> {
+        // If a log names only one cluster, its other lines are about that cluster, too.
+        let group = |cluster| if trace.clusters().len() > 1 { cluster } else { None };
+        let mut beginnings = BTreeMap::new();
+        for election in trace.elections().iter().filter(|election| election.sign != Sign::Past) {
+            if let Some((leader, from)) = election.leader {
+                beginnings.insert((group(election.cluster), from), (leader, election));
+            }
+        }
+        let mut gap_ends = BTreeMap::new();
+        for (index, gap) in trace.gaps().iter().enumerate() {
+            gap_ends.entry((group(gap.cluster), gap.until.unwrap_or(usize::MAX))).or_insert(index);
+        }
+        let mut tenures = Vec::new();
+        for (&(cluster, from), &(leader, election)) in &beginnings {
+            // A gap that ends with the first event of a leader is before this leader.
+            let after = (cluster, from + 1);
+            let next = beginnings.range(after..=(cluster, usize::MAX)).next().map(|((_, next), _)| *next);
+            let gap =
+                gap_ends.range(after..=(cluster, next.unwrap_or(usize::MAX))).next().map(|(_, index)| *index);
+            tenures.push(Self { election, leader, from, next, gap });
+        }
+        tenures
+    }
+}
+
+/// The events in which the stage shows a node as leader.
 #[derive(Clone, Copy, Debug)]
 struct Crown {
     from: usize,
@@ -26,35 +65,13 @@ struct Crown {
 #[derive(Clone, Debug)]
 pub(crate) struct Crowns(Vec<Vec<Crown>>);
 
-/// What ends the time of the leaders in one cluster, in the order of the events.
-#[derive(Default)]
-struct Ends {
-    leaders: Vec<usize>,
-    gaps: Vec<Gap>,
-}
-
 impl Crowns {
     pub(crate) fn of(trace: &Trace) -> Self {
-        let mut clusters: BTreeMap<Option<Cluster>, Ends> = BTreeMap::new();
-        let mut leaders: BTreeMap<usize, (Node, &Election)> = BTreeMap::new();
-        for election in trace.elections().iter().filter(|election| election.sign != Sign::Past) {
-            leaders.extend(election.leader.map(|(node, event)| (event, (node, election))));
-        }
-        for (event, (_, election)) in &leaders {
-            clusters.entry(election.cluster).or_default().leaders.push(*event);
-        }
-        for &gap in trace.gaps() {
-            clusters.entry(gap.cluster).or_default().gaps.push(gap);
-        }
         let mut crowns = vec![BTreeMap::new(); trace.nodes().len()];
-        for (from, (node, election)) in leaders {
-            let ends = &clusters[&election.cluster];
-            let next = ends.leaders.get(ends.leaders.partition_point(|event| *event <= from));
-            let next = next.copied().unwrap_or(usize::MAX);
-            let gap =
-                ends.gaps.get(ends.gaps.partition_point(|gap| gap.until.is_some_and(|until| until <= from)));
+        for Tenure { election, leader: node, from, next, gap } in Tenure::all(trace) {
+            let next = next.unwrap_or(usize::MAX);
             let mut crown = Crown { from, sure_until: next, until: next, term: election.term };
-            if let Some(gap) = gap {
+            if let Some(gap) = gap.map(|index| trace.gaps()[index]) {
                 crown.sure_until = next.min(gap.from);
                 if !gap.is_open_doubt() {
                     crown.until = crown.sure_until;

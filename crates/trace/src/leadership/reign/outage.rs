@@ -6,7 +6,7 @@
 
 use super::{Doubt, End, EndKind, IN_FLIGHT_US, Reign, Successor, are_far_apart};
 use crate::event::{Event, Node, What};
-use crate::gap::{Failure, Gap, GapKind, Length, Onset, OnsetKind};
+use crate::leadership::{Failure, Gap, GapKind, Length, Onset, OnsetKind};
 use crate::trace::Trace;
 
 /// A time without a leader, and the first event that can belong to it.

@@ -1,70 +1,14 @@
-//! The leaders of a trace: when each of them began, why it replaced the one before, and the times without a
-//! leader.
+//! Reads the events in order, and finds the leaders, their elections, and the times without a leader.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::reign::{Reign, Successor, are_far_apart, patience_us};
+use super::testimony::{Claim, Testimony};
+use super::{Election, Gap, GapKind, Leadership, Length, Sign};
 use crate::event::{Cluster, Event, Ground, Kind, Message, Node, Role, Term, What};
-use crate::gap::{Gap, GapKind, Length};
 use crate::read::Format;
-use crate::reign::{Reign, Successor, are_far_apart, patience_us};
 use crate::state::NodeState;
-use crate::testimony::{Claim, Testimony};
 use crate::trace::Trace;
-
-/// Who led when.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Leadership {
-    /// In the order in which they began.
-    pub elections: Vec<Election>,
-    /// The times without a leader.
-    pub gaps: Vec<Gap>,
-}
-
-/// What the trace shows about a term.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Election {
-    /// The cluster, if the trace names it.
-    pub cluster: Option<Cluster>,
-    /// `None` if the trace shows a leader, but not its term.
-    pub term: Option<Term>,
-    /// The candidates, each with its first event.
-    pub candidates: Vec<(Node, usize)>,
-    /// The leader, with the first event that shows it. This can be an event of a follower.
-    pub leader: Option<(Node, usize)>,
-    pub sign: Sign,
-    /// Other nodes that say that they are the leader of this term. This breaks a rule.
-    pub rivals: Vec<(Node, usize)>,
-    /// The leader before, if the trace shows why it was replaced.
-    pub replaced: Option<(Node, Reason)>,
-}
-
-/// What the log shows about a leader.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Sign {
-    /// It leads from this event on.
-    #[default]
-    Begins,
-    /// It led until this event. Its beginning is not in the log.
-    Ends,
-    /// A node that has voted for it has heard from a leader.
-    Vote,
-    /// A late line names it, when a later leader is already known.
-    Past,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reason {
-    Removed,
-    /// It asked the new leader to take over.
-    Transferred,
-    Stopped,
-    /// It started again without its data.
-    Emptied,
-    /// A majority did not respond to it.
-    NoMajority,
-    /// It still believed to be the leader, but the new leader received nothing from it.
-    Unreachable,
-}
 
 /// What is known about the leader of a cluster, while the trace is read.
 #[derive(Clone, Default)]
