@@ -7,6 +7,7 @@ mod formats;
 mod grounds;
 mod guessed;
 mod incidents;
+mod journals;
 mod leaders;
 mod messages;
 mod other_formats;

@@ -39,16 +39,22 @@ impl Production {
         envelope: Envelope<'_>,
         undated: &mut Undated,
     ) -> Option<u64> {
-        let in_json = ["\"@timestamp\":", "\"@timestamp\\\":"].iter().find_map(|name| line.split_once(name));
-        let dated = match in_json {
-            Some((_, rest)) => time::dated_within(rest, 0),
-            None => time::dated_within(envelope.content.trim_start(), WORDS_BEFORE),
-        };
-        let dated = dated.or_else(|| time::dated_within(line, 0));
-        if dated.is_some() || self.is_dated {
-            return dated;
+        // A few lines with a year must not be decades away from all others.
+        if !self.is_dated
+            && let Some(time_us) = undated.read(|year| time::undated(line, year))
+        {
+            return Some(time_us);
         }
-        undated.read(|year| time::undated(line, year))
+        own_time(envelope).or_else(|| time::dated(envelope.stamp)).or_else(|| time::dated_within(line, 0))
+    }
+}
+
+/// The date and time that the program itself has written into a line.
+pub(super) fn own_time(envelope: Envelope<'_>) -> Option<u64> {
+    const FIELDS: [&str; 4] = ["\"ts\":", "\"ts\\\":", "\"@timestamp\":", "\"@timestamp\\\":"];
+    match FIELDS.iter().find_map(|name| envelope.content.split_once(name)) {
+        Some((_, rest)) => time::dated_within(rest.trim_start(), 0),
+        None => time::dated_within(envelope.content.trim_start(), WORDS_BEFORE),
     }
 }
 
@@ -80,7 +86,7 @@ pub(crate) struct Undated {
 }
 
 impl Undated {
-    fn read(&mut self, time_in: impl Fn(i64) -> Option<u64>) -> Option<u64> {
+    pub(super) fn read(&mut self, time_in: impl Fn(i64) -> Option<u64>) -> Option<u64> {
         const HALF_YEAR_US: u64 = 183 * 86_400_000_000;
         let (year, last) = self.last.unwrap_or((time::YEAR, 0));
         let now = time_in(year)?;

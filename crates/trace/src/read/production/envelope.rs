@@ -1,6 +1,12 @@
 //! What other tools write before a line of a server: the name of its machine or container, and their own time.
 
-use super::text::field;
+use super::text::json_field;
+
+/// The fields in which collectors of logs name the machine, the most specific one first.
+const MACHINE_FIELDS: &[&str] = &["_HOSTNAME", "host"];
+/// The fields in which they keep the line of the server, and their own time.
+const CONTENT_FIELDS: &[&str] = &["MESSAGE", "line", "log", "textPayload", "message"];
+const STAMP_FIELDS: &[&str] = &["__REALTIME_TIMESTAMP", "@timestamp", "timestamp", "time"];
 
 /// A line without what other tools have put before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -9,6 +15,9 @@ pub(super) struct Envelope<'a> {
     pub(super) machine: &'a str,
     /// The system log has the lines of all programs of a machine, and names each of them. Otherwise this is empty.
     pub(super) sender: &'a str,
+    /// The time at which the tool got the line. Empty if it writes none.
+    pub(super) stamp: &'a str,
+    /// If it comes from JSON, it still has its escapes.
     pub(super) content: &'a str,
 }
 
@@ -21,15 +30,16 @@ impl<'a> Envelope<'a> {
         if !outer.machine.is_empty() || !line.starts_with('{') {
             return outer;
         }
-        // A tool that collects logs can name the machine in a field.
         let inner = Self::of(text);
-        let in_field = field(text, "_HOSTNAME=").or_else(|| field(text, "host="));
-        let sender = field(text, "SYSLOG_IDENTIFIER=").unwrap_or(inner.sender);
-        Self { machine: in_field.unwrap_or(inner.machine), sender, content: line }
+        let sender = if outer.sender.is_empty() { inner.sender } else { outer.sender };
+        Self { machine: inner.machine, sender, ..outer }
     }
 
     pub(super) fn of(line: &'a str) -> Self {
-        let from = |machine, content| Self { machine, sender: "", content };
+        if line.starts_with('{') {
+            return collector(line);
+        }
+        let from = |machine, content| Self { machine, sender: "", stamp: "", content };
         if let Some((machine, content)) = container(line).or_else(|| pod(line)) {
             return from(machine, content);
         }
@@ -60,6 +70,20 @@ fn first_word(text: &str) -> Option<(&str, &str)> {
     text.trim_start().split_once(char::is_whitespace)
 }
 
+/// `{"_HOSTNAME":"one","MESSAGE":"…"}`
+fn collector(line: &str) -> Envelope<'_> {
+    let machine = json_field(line, MACHINE_FIELDS).unwrap_or_default();
+    let Some(content) = json_field(line, CONTENT_FIELDS) else {
+        return Envelope { machine, sender: "", stamp: "", content: line };
+    };
+    if let Some(inner) = system_log(content) {
+        return Envelope { machine: if machine.is_empty() { inner.machine } else { machine }, ..inner };
+    }
+    let sender = json_field(line, &["SYSLOG_IDENTIFIER"]).unwrap_or_default();
+    let stamp = json_field(line, STAMP_FIELDS).unwrap_or_default();
+    Envelope { machine, sender, stamp, content }
+}
+
 /// Docker Compose: `etcd-0  | …`
 fn container(line: &str) -> Option<(&str, &str)> {
     let (name, content) = line.split_once('|')?;
@@ -83,13 +107,14 @@ fn system_log(line: &str) -> Option<Envelope<'_>> {
     } else if first.as_bytes().get(10) != Some(&b'T') {
         return None;
     }
+    let stamp = line[..line.len() - rest.len()].trim();
     let (machine, rest) = first_word(rest)?;
     let (program, content) = first_word(rest)?;
     // Some tools name no program. Then the level or the time of the server follows: `!INFO | …`, `[INFO] …`, `2026/…`
     let is_id = machine.bytes().all(|c| c.is_ascii_hexdigit());
     let begins_line = program.starts_with(|c: char| c.is_ascii_digit() || "![{".contains(c));
     if begins_line && is_name(machine) && !is_level(machine) && !is_id && first.len() > 3 {
-        return Some(Envelope { machine, sender: "", content: rest });
+        return Some(Envelope { machine, sender: "", stamp, content: rest });
     }
     let is_program =
         program.ends_with([':', ']']) && program.starts_with(|c: char| c.is_alphanumeric() || c == '/');
@@ -97,7 +122,7 @@ fn system_log(line: &str) -> Option<Envelope<'_>> {
         return None;
     }
     let sender = program.split(['[', ':']).next()?;
-    Some(Envelope { machine, sender, content })
+    Some(Envelope { machine, sender, stamp, content })
 }
 
 /// `stern` and other tools for Kubernetes: `vault-0 vault 2020-01-16T18:06:00.829Z …`
@@ -139,6 +164,14 @@ mod tests {
     #[test]
     fn the_system_log_names_the_program() {
         let envelope = Envelope::of("Jan  1 10:00:09 one systemd[1]: Stopped etcd.");
-        assert_eq!(envelope, Envelope { machine: "one", sender: "systemd", content: "Stopped etcd." });
+        assert_eq!(
+            envelope,
+            Envelope {
+                machine: "one",
+                sender: "systemd",
+                stamp: "Jan  1 10:00:09",
+                content: "Stopped etcd."
+            }
+        );
     }
 }

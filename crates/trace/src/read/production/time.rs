@@ -54,6 +54,16 @@ pub(in crate::read) fn undated(text: &str, year: i64) -> Option<u64> {
     })
 }
 
+/// The time in a text. If it has no year, it gets the one that brings it closest to `near_us`.
+pub(super) fn near(text: &str, near_us: u64) -> Option<u64> {
+    const AVERAGE_YEAR_US: u64 = 31_556_952_000_000;
+    if let Some(time_us) = dated(text) {
+        return Some(time_us);
+    }
+    let year = 1970 + (near_us / AVERAGE_YEAR_US).cast_signed();
+    (year - 1..=year + 1).filter_map(|year| undated(text, year)).min_by_key(|us| us.abs_diff(near_us))
+}
+
 fn starts_in_number(bytes: &[u8], place: usize) -> bool {
     place > 0 && bytes[place - 1].is_ascii_digit()
 }
