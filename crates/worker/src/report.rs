@@ -253,6 +253,7 @@ choices! {
     Notice {
         0 Skipped(name), 1 ArrivalUnknown, 2 ClocksDiffer, 3 Dropped(dropped), 4 OnlyLeader, 5 NotUnderstood(lines, line),
         6 UnusedPhrase(phrase), 7 FullWidth(sign), 8 Merged(name), 9 Copy(name), 10 PerhapsTwice,
+        11 OtherProcess(name),
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }
     Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable }

@@ -1,7 +1,7 @@
 //! The system log has the lines of a server between those of systemd, the kernel and other programs.
 
 use recraft_trace::event::What;
-use recraft_trace::{Source, Trace};
+use recraft_trace::{Source, Trace, words};
 use serde_json::json;
 
 use crate::story;
@@ -11,6 +11,10 @@ const KILLED: &str = "Main process exited, code=killed, status=9/KILL";
 
 fn read(lines: &[String]) -> Trace {
     story::open(&[Source { name: "log", text: &lines.join("\n") }]).unwrap()
+}
+
+fn notices(trace: &Trace) -> String {
+    trace.notices.iter().map(words::notice).collect()
 }
 
 /// The time from the first event to the stop, which must be the second one.
@@ -73,5 +77,30 @@ fn lines_with_and_without_a_year_are_never_decades_apart() {
     undated.push(format!("Mar 02 10:00:09 one etcd[7]: {LEADS}"));
     for lines in [dated, undated] {
         assert_eq!(read(&lines).timelines[0].span.length_us(), 9_000_000);
+    }
+}
+
+fn with_line(sender: &str, line: &str) -> Trace {
+    read(&[
+        format!("Mar 02 10:00:00 one {sender}[7]: | etcdserver: {LEADS}"),
+        format!("Mar 02 10:00:09 one {line}"),
+    ])
+}
+
+#[test]
+fn only_the_end_of_its_own_process_stops_a_member() {
+    for (sender, unit) in [("server", "server"), ("db-start.sh", "db"), ("db", "db@1"), ("docker", "etcd")] {
+        let trace = with_line(sender, &format!("systemd[1]: {unit}.service: {KILLED}"));
+        assert_eq!(ms_until_stop(&trace), 9_000, "{unit}");
+    }
+    for (name, line) in [
+        ("backup", format!("systemd[1]: backup.service: {KILLED}")),
+        ("etcd-backup", format!("systemd[1]: etcd-backup.service: {KILLED}")),
+        ("consul", "kernel: Out of memory: Killed process 12 (consul) total-vm:8400kB".to_owned()),
+        ("backup", "backup[9]: [FATAL] no space".to_owned()),
+    ] {
+        let trace = with_line("etcd", &line);
+        assert_eq!(trace.events().len(), 1, "{line}");
+        assert!(notices(&trace).contains(&format!("“{name}”")), "{line}");
     }
 }

@@ -44,7 +44,7 @@ pub(super) struct Part {
     last_us: Option<u64>,
     /// When each [sender](super::envelope::Envelope::sender) has written lines, and the senders of lines about Raft.
     lines: BTreeMap<String, Vec<Span>>,
-    servers: BTreeSet<String>,
+    pub(super) servers: BTreeSet<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
