@@ -73,6 +73,9 @@ pub struct Trace {
     pub unread: Unread,
     /// One for each Raft group. Only the log of a server has them, and only if its lines have times.
     pub timelines: Vec<Timeline>,
+    /// For each file that is one long line of JSON, the byte offsets of its entries. Each entry counts as a line. For other
+    /// files, the list is empty.
+    pub entry_starts: Vec<Vec<usize>>,
     /// Only the analysis needs this, so a restored trace does not have it.
     pub(crate) presence: Presence,
     nodes: Vec<Arc<str>>,
@@ -292,6 +295,15 @@ impl Trace {
             .enumerate()
             .filter(|(_, event)| event.line.file == line.file && event.line <= line);
         before.max_by_key(|(place, event)| (event.line, std::cmp::Reverse(*place))).map(|(place, _)| place)
+    }
+
+    /// The byte offsets at which the lines of a file begin, as the events count them.
+    #[must_use]
+    pub fn line_starts(&self, file: usize, text: &str) -> Vec<usize> {
+        match self.entry_starts.get(file) {
+            Some(starts) if !starts.is_empty() => starts.clone(),
+            _ => std::iter::once(0).chain(text.match_indices('\n').map(|(offset, _)| offset + 1)).collect(),
+        }
     }
 
     /// Adds what a reader has found.

@@ -13,11 +13,8 @@ pub struct LineStarts(Vec<Vec<usize>>);
 
 impl LineStarts {
     #[must_use]
-    pub fn of(files: &[LogFile]) -> Self {
-        let starts = |file: &LogFile| {
-            std::iter::once(0).chain(file.text.match_indices('\n').map(|(at, _)| at + 1)).collect()
-        };
-        Self(files.iter().map(starts).collect())
+    pub fn of(files: &[LogFile], trace: &Trace) -> Self {
+        Self(files.iter().enumerate().map(|(index, file)| trace.line_starts(index, &file.text)).collect())
     }
 }
 
@@ -40,7 +37,7 @@ impl<'a> LogFiles<'a> {
         let starts = &self.starts.0[file as usize];
         let Some(&from) = starts.get((number as usize).saturating_sub(1)) else { return "" };
         let to = starts.get(number as usize).copied().unwrap_or(text.len());
-        text[from..to].trim_end()
+        text.get(from..to).unwrap_or_default().trim_end()
     }
 
     /// A line in words. With several files, it includes the file name.

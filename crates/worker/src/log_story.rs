@@ -42,7 +42,7 @@ pub struct PeriodLine {
 
 impl LogStory {
     pub(crate) fn of(Report { trace, findings }: &Report, files: &[LogFile]) -> Self {
-        let files = LogFiles { files, starts: &LineStarts::of(files) };
+        let files = LogFiles { files, starts: &LineStarts::of(files, trace) };
         let line =
             |event: usize| trace.events().get(event).map_or(Line { file: 0, number: 1 }, |event| event.line);
         let place = |event| files.place(line(event));

@@ -253,7 +253,7 @@ choices! {
     Notice {
         0 Skipped(name), 1 ArrivalUnknown, 2 ClocksDiffer, 3 Dropped(dropped), 4 OnlyLeader, 5 NotUnderstood(lines, line),
         6 UnusedPhrase(phrase), 7 FullWidth(sign), 8 Merged(name), 9 Copy(name), 10 PerhapsTwice,
-        11 OtherProcess(name),
+        11 OtherProcess(name), 12 OneLine(name),
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }
     Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable }
@@ -284,6 +284,7 @@ impl Pack for Trace {
         self.lines_ignored.pack(out);
         self.unread.pack(out);
         self.timelines.pack(out);
+        self.entry_starts.pack(out);
         pack_all(self.nodes(), out);
         pack_all(self.full_names(), out);
         pack_all(self.clusters(), out);
@@ -309,6 +310,7 @@ impl Pack for Trace {
         trace.lines_ignored = Pack::unpack(from)?;
         trace.unread = Pack::unpack(from)?;
         trace.timelines = Pack::unpack(from)?;
+        trace.entry_starts = Pack::unpack(from)?;
         let names = [Pack::unpack(from)?, Pack::unpack(from)?, Pack::unpack(from)?];
         trace.restore(names, Pack::unpack(from)?, Pack::unpack(from)?, Pack::unpack(from)?);
         Ok(trace)

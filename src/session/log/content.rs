@@ -58,7 +58,7 @@ impl Log {
             incidents: incidents(&trace),
             marks: marks(&trace, evidence),
             stretches: stretches(&trace),
-            starts: LineStarts::of(&files),
+            starts: LineStarts::of(&files, &trace),
             trace,
             findings,
             files,

@@ -3,6 +3,7 @@
 mod courses;
 mod damaged;
 mod dropped;
+mod exports;
 mod formats;
 mod grounds;
 mod guessed;

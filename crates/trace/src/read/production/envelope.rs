@@ -3,7 +3,19 @@
 use super::text::json_field;
 
 /// The fields in which collectors of logs name the machine, the most specific one first.
-const MACHINE_FIELDS: &[&str] = &["_HOSTNAME", "host"];
+const MACHINE_FIELDS: &[&str] = &[
+    "pod",
+    "pod_name",
+    "k8s_pod_name",
+    "k8s.pod.name",
+    "kubernetes.pod_name",
+    "kubernetes.pod.name",
+    "_HOSTNAME",
+    "host",
+    "hostname",
+    "host.name",
+    "instance",
+];
 /// The fields in which they keep the line of the server, and their own time.
 const CONTENT_FIELDS: &[&str] = &["MESSAGE", "line", "log", "textPayload", "message"];
 const STAMP_FIELDS: &[&str] = &["__REALTIME_TIMESTAMP", "@timestamp", "timestamp", "time"];

@@ -1,0 +1,60 @@
+//! Tools such as Grafana export the lines of all servers as one JSON document or one table, the latest line first.
+
+use recraft_trace::{Source, Trace, words};
+use serde_json::{Value, json};
+
+use crate::story;
+
+/// No line of NATS about the leader names its writer.
+const NATS: [(&str, &str); 6] = [
+    ("m1", "[7] 2026/03/02 10:00:00.100000 [INF]   Name:     m1"),
+    ("m2", "[7] 2026/03/02 10:00:00.200000 [INF]   Name:     m2"),
+    ("m1", "[7] 2026/03/02 10:00:05.100000 [INF] Self is new JetStream cluster metadata leader"),
+    ("m2", "[7] 2026/03/02 10:00:06.100000 [INF] A \"quoted\" word, and pod=other; host=other"),
+    ("m1", "[7] 2026/03/02 10:00:10.100000 [INF] Server Exiting.."),
+    ("m2", "[7] 2026/03/02 10:00:15.100000 [INF] Self is new JetStream cluster metadata leader"),
+];
+
+fn read(text: &str) -> Trace {
+    story::open(&[Source { name: "all", text }]).unwrap()
+}
+
+fn notices(trace: &Trace) -> String {
+    trace.notices.iter().map(words::notice).collect()
+}
+
+fn events(trace: &Trace) -> Vec<String> {
+    let all = trace.events().iter();
+    all.map(|it| format!("{} {:?} {:?} {:?}", trace.name(it.node), it.time_us, it.what, it.facts.role))
+        .collect()
+}
+
+fn plain_events() -> Vec<String> {
+    let log = |name| NATS.map(|(pod, line)| if pod == name { line } else { "" }).join("\n");
+    let files = [Source { name: "m1", text: &log("m1") }, Source { name: "m2", text: &log("m2") }];
+    events(&story::open(&files).unwrap())
+}
+
+fn document(label: &str) -> String {
+    let entries = NATS.iter().rev().map(|(pod, line)| json!({ "line": line, "fields": { label: pod } }));
+    entries.collect::<Value>().to_string()
+}
+
+#[test]
+fn a_label_names_the_server() {
+    for label in ["pod", "pod_name", "host", "instance"] {
+        assert_eq!(events(&read(&document(label))), plain_events(), "{label}");
+    }
+}
+
+#[test]
+fn each_entry_of_a_document_in_one_line_counts_as_a_line() {
+    let text = document("pod");
+    let trace = read(&text);
+    let numbers: Vec<u32> = trace.events().iter().map(|event| event.line.number).collect();
+    assert!(numbers.ends_with(&[4, 2, 1]), "{numbers:?}");
+    assert!(notices(&trace).contains("counts each entry as a line"));
+    let starts = trace.line_starts(0, &text);
+    let second = &text[starts[1]..starts[2]];
+    assert!(second.starts_with('{') && second.contains("Server Exiting") && !second.contains("leader"));
+}
