@@ -210,14 +210,14 @@ records! {
 }
 
 macro_rules! choices {
-    ($($type:ident { $($number:literal $variant:ident $(($($item:ident),*))? $({$field:ident})?),* $(,)? })*) => {
+    ($($type:ident { $($number:literal $variant:ident $(($($item:ident),*))? $({$($field:ident),*})?),* $(,)? })*) => {
         $(impl Pack for $type {
             fn pack(&self, out: &mut Vec<u8>) {
                 match self {
-                    $(Self::$variant $(($($item),*))? $({$field})? => {
+                    $(Self::$variant $(($($item),*))? $({$($field),*})? => {
                         write_number($number, out);
                         $($($item.pack(out);)*)?
-                        $($field.pack(out);)?
+                        $($($field.pack(out);)*)?
                     })*
                 }
             }
@@ -226,8 +226,8 @@ macro_rules! choices {
                 Ok(match from.number()? {
                     $($number => {
                         $($(let $item = Pack::unpack(from)?;)*)?
-                        $(let $field = Pack::unpack(from)?;)?
-                        Self::$variant $(($($item),*))? $({$field})?
+                        $($(let $field = Pack::unpack(from)?;)*)?
+                        Self::$variant $(($($item),*))? $({$($field),*})?
                     })*
                     other => return Err(Unreadable::Kind(other)),
                 })
@@ -253,7 +253,7 @@ choices! {
     Notice {
         0 Skipped(name), 1 ArrivalUnknown, 2 ClocksDiffer, 3 Dropped(dropped), 4 OnlyLeader, 5 NotUnderstood(lines, line),
         6 UnusedPhrase(phrase), 7 FullWidth(sign), 8 Merged(name), 9 Copy(name), 10 PerhapsTwice,
-        11 OtherProcess(name), 12 OneLine(name),
+        11 OtherProcess(name), 12 OneLine(name), 13 DamagedRows { name, rows, line },
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }
     Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable }

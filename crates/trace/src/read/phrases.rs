@@ -150,7 +150,7 @@ pub fn finder(phrase: &str) -> Option<impl Fn(&str) -> Option<String>> {
 }
 
 /// The log and the phrases at its end.
-fn split(text: &str) -> (&str, &str) {
+pub(super) fn split(text: &str) -> (&str, &str) {
     let mut end = text.trim_end().len();
     let length = end;
     while let Some(start) = text[..end].rfind('\n').filter(|start| text[start + 1..].starts_with(PREFIX)) {

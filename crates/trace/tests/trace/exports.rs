@@ -58,3 +58,43 @@ fn each_entry_of_a_document_in_one_line_counts_as_a_line() {
     let second = &text[starts[1]..starts[2]];
     assert!(second.starts_with('{') && second.contains("Server Exiting") && !second.contains("leader"));
 }
+
+fn table(header: &str, separator: &str) -> String {
+    let mut text = header.replace(',', separator) + "\r\n";
+    for (pod, line) in NATS.iter().rev() {
+        let cell = format!("\"{}\n\"", line.replace('"', "\"\""));
+        text += &(["1772445600000", &cell, pod].join(separator) + "\r\n");
+    }
+    text
+}
+
+#[test]
+fn a_table_gives_the_same_events_as_the_files() {
+    for header in ["Time,Line,pod", "\u{feff}\"Date\",\"Inhalt\",\"Host\"", "sep=,\r\nTime,Line,pod"] {
+        for separator in [",", ";", "\t"] {
+            let text = table(header, separator);
+            let trace = read(&text);
+            assert_eq!(events(&trace), plain_events(), "{text}");
+            let number = trace.events().iter().nth_back(1).unwrap().line.number as usize;
+            assert!(text.lines().nth(number - 1).unwrap().contains("Server Exiting"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_damaged_row_is_reported() {
+    let text = table("Time,Line,pod", ",") + "1772445600000,\"[7] 2026/03\nphrase: crowned = leader";
+    let trace = read(&text);
+    assert_eq!(events(&trace), plain_events());
+    assert!(notices(&trace).contains("line 14"), "{}", notices(&trace));
+}
+
+#[test]
+fn other_cells_never_become_part_of_a_name() {
+    let row = "1772445600000,[INFO] consul: New leader elected: one,m1\n";
+    for header in ["Time,Line,pod\n", ""] {
+        let trace = read(&format!("{header}{row}"));
+        assert!(trace.nodes().iter().any(|name| &**name == "one"), "{:?}", trace.nodes());
+        assert_eq!(trace.events()[0].time_us, Some(1_772_445_600_000_000));
+    }
+}

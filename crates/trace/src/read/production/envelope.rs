@@ -3,7 +3,7 @@
 use super::text::json_field;
 
 /// The fields in which collectors of logs name the machine, the most specific one first.
-const MACHINE_FIELDS: &[&str] = &[
+pub(in crate::read) const MACHINE_FIELDS: &[&str] = &[
     "pod",
     "pod_name",
     "k8s_pod_name",

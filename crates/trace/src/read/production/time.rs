@@ -70,7 +70,7 @@ fn starts_in_number(bytes: &[u8], place: usize) -> bool {
 
 /// A text that is only a number: the time since 1970 in seconds, or in a smaller unit. The number of digits
 /// shows the unit.
-fn epoch(text: &str) -> Option<u64> {
+pub(in crate::read) fn epoch(text: &str) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     if !whole.bytes().chain(fraction.bytes()).all(|c| c.is_ascii_digit()) {
         return None;
