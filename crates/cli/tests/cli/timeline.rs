@@ -112,7 +112,7 @@ fn the_first_page_for_engineers_says_what_its_log_gives() {
     };
 
     let story = out(&recraft(&["trace", &log, "--timeline-text"]));
-    for words in ["down (1.7 s)", "no leader for 1.6 s", "b0a19ae7c7324b21 had stopped"] {
+    for words in ["down (1.7 s)", "no leader for 1.6 s", "m2 had stopped"] {
         assert_both_say(&story, words);
     }
 

@@ -98,3 +98,13 @@ fn other_cells_never_become_part_of_a_name() {
         assert_eq!(trace.events()[0].time_us, Some(1_772_445_600_000_000));
     }
 }
+
+#[test]
+fn members_in_a_merged_file_have_names_and_not_ids() {
+    let trace = read(
+        r#"one-1 | {"ts":"2026-03-02T10:00:00.1Z","msg":"starting an etcd server","name":"one"}
+one-1 | {"ts":"2026-03-02T10:00:01.1Z","msg":"aaaaaaaaaaaaaaa1 became leader at term 2"}
+two-1 | {"ts":"2026-03-02T10:00:01.2Z","msg":"bbbbbbbbbbbbbbb2 became follower at term 2"}"#,
+    );
+    assert_eq!(trace.nodes(), ["one".into(), "two-1".into()]);
+}

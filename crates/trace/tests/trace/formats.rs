@@ -38,7 +38,7 @@ fn first_broken(trace: &Trace) -> Option<Rule> {
 #[test]
 fn production_logs_show_the_right_leaders() {
     for (name, expected) in [
-        ("etcd-plain.log", &["7: 8e9e05c52164694d (8e9e05c52164694d)"][..]),
+        ("etcd-plain.log", &["7: etcd-0 (etcd-0)"][..]),
         // The first line names the leader before.
         ("consul.log", &["?: 10.0.0.3:8300 ()", "5: 10.0.0.1:8300 (10.0.0.1:8300)"]),
         ("tikv.log", &["8: 4 (4)"]),

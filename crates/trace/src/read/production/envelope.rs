@@ -93,6 +93,11 @@ fn collector(line: &str) -> Envelope<'_> {
     }
     let sender = json_field(line, &["SYSLOG_IDENTIFIER"]).unwrap_or_default();
     let stamp = json_field(line, STAMP_FIELDS).unwrap_or_default();
+    if machine.is_empty()
+        && let Some((machine, content)) = container(content).or_else(|| pod(content))
+    {
+        return Envelope { machine, sender, stamp, content };
+    }
     Envelope { machine, sender, stamp, content }
 }
 

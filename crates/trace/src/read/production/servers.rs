@@ -1,6 +1,7 @@
 //! Adds to the nodes what the survey knows about their servers, after all events were read.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use crate::event::Node;
 use crate::read::{Notice, Records};
@@ -19,6 +20,34 @@ pub(in crate::read) fn label(out: &mut Records) {
     for (node, label) in labels {
         out.label(node, label);
     }
+}
+
+/// Shows names instead of long ids, as if each machine had its own file.
+pub(in crate::read) fn label_by_machine(out: &mut Records) {
+    let mut machines: BTreeMap<Arc<str>, Vec<Node>> = BTreeMap::new();
+    for (node, machine) in &out.machines {
+        if let Some(machine) = machine {
+            machines.entry(machine.clone()).or_default().push(*node);
+        }
+    }
+    let are_several = machines.len() > 1;
+    for (machine, nodes) in machines {
+        let [node] = nodes[..] else { continue };
+        if !is_long_id(&out.nodes.list[node.place()]) {
+            continue;
+        }
+        if let Some(name) = out.survey.logged_name(&machine).map(Arc::from) {
+            out.label(node, name);
+        } else if are_several && !out.survey.is_host(&machine) {
+            out.label(node, machine);
+        }
+    }
+}
+
+/// Whether a name is a random number, which tells a reader nothing.
+pub(in crate::read) fn is_long_id(name: &str) -> bool {
+    const DIGITS_MIN: usize = 12;
+    name.len() >= DIGITS_MIN && name.bytes().all(|c| c.is_ascii_hexdigit())
 }
 
 /// Says so if the logs of several servers can have made two nodes of one.
