@@ -111,7 +111,7 @@ impl Pace {
         if !timeout_us.is_multiple_of(SECOND_US) || !(1..=MULTIPLIER_MAX).contains(&multiplier) {
             return None;
         }
-        Some(format!("{name} = {multiplier}"))
+        Some(format!("{} {{ {name} = {multiplier} }}", timeout_block(system)?))
     }
 
     /// Other timers to compare with these. A known program gets only timers that it accepts, and for which the lab knows
@@ -135,6 +135,17 @@ pub(crate) const fn timeout_flag(system: System) -> Option<&'static str> {
         System::Consul | System::Nomad => Some("raft_multiplier"),
         System::Vault => Some("performance_multiplier"),
         System::K3s | System::Pd | System::Tikv | System::Nats | System::Kafka | System::RabbitMq => None,
+    }
+}
+
+/// The block of the configuration file that must contain this setting.
+const fn timeout_block(system: System) -> Option<&'static str> {
+    match system {
+        System::Consul => Some("performance"),
+        System::Nomad => Some("server"),
+        // A label cannot contain quotation marks, and HCL does not need them.
+        System::Vault => Some("storage raft"),
+        _ => None,
     }
 }
 

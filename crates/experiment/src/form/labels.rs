@@ -53,7 +53,8 @@ pub(super) fn pace_label(pace: Pace, system: Option<System>) -> String {
 }
 
 fn names_timer_flags(label: &str) -> bool {
-    System::ALL.into_iter().filter_map(timeout_flag).any(|flag| label.starts_with(flag))
+    let setting = label.split_once(" { ").map_or(label, |(_, inside)| inside);
+    System::ALL.into_iter().filter_map(timeout_flag).any(|flag| setting.starts_with(flag))
 }
 
 fn timers_label(text: &str, first_line: usize) -> Option<String> {

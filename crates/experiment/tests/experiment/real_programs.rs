@@ -106,9 +106,10 @@ fn each_program_gets_its_own_settings_and_no_others() {
     let timeouts = |program: &str, timeout_ms: u64| of(program, timeout_ms, "Election timeout");
     assert_eq!(
         timeouts("Consul", 5_000).unwrap(),
-        "raft_multiplier = 1; raft_multiplier = 2; raft_multiplier = 10"
+        "performance { raft_multiplier = 1 }; performance { raft_multiplier = 2 }; performance { raft_multiplier = 10 }"
     );
-    assert!(timeouts("Vault", 5_000).unwrap().starts_with("performance_multiplier = 1;"));
+    assert!(timeouts("Vault", 5_000).unwrap().starts_with("storage raft { performance_multiplier = 1 };"));
+    assert!(timeouts("Nomad", 5_000).unwrap().starts_with("server { raft_multiplier = 1 };"));
     assert_eq!(timeouts("my own", 1_000).unwrap(), "250–500 ms; 500 ms–1 s; 2–4 s");
     assert_eq!(timeouts("NATS", 4_000), None);
     assert_eq!(of("etcd", 1_000, "Pre-Vote").unwrap(), "--pre-vote=true");
