@@ -108,3 +108,21 @@ two-1 | {"ts":"2026-03-02T10:00:01.2Z","msg":"bbbbbbbbbbbbbbb2 became follower a
     );
     assert_eq!(trace.nodes(), ["one".into(), "two-1".into()]);
 }
+
+#[test]
+fn a_log_without_a_timeline_says_why() {
+    let leads = "raft: a1 became leader at term 2";
+    let group = |id| {
+        format!(
+            "[2026/03/02 10:00:{id}.100 +00:00] [INFO] [raft.rs:1] [\"became leader at term 2\"] [term=2] [raft_id={id}] [region_id={id}]\n"
+        )
+    };
+    for (text, reason) in [
+        (leads.to_owned(), "have no time"),
+        (format!("2026-03-02T10:00:00.1Z {leads}"), "the same time"),
+        ((10..50).map(group).collect(), "too many"),
+    ] {
+        let trace = read(&text);
+        assert!(trace.timelines.is_empty() && words::notices(&trace).concat().contains(reason), "{text}");
+    }
+}
