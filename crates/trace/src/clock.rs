@@ -24,6 +24,18 @@ pub(crate) fn clock(line: &str) -> Option<&str> {
     Some(&line[from..from + 8 + if fraction > 0 { fraction + 1 } else { 0 }])
 }
 
+/// The same, unless it has only whole seconds and the next one is more exact. The system log puts such a time before the
+/// server's own.
+pub(crate) fn exact_clock(line: &str) -> Option<&str> {
+    let has_fraction = |time: &str| time.contains(['.', ',']);
+    let first = clock(line)?;
+    let (_, rest) = line.split_once(first)?;
+    match clock(rest) {
+        Some(next) if !has_fraction(first) && has_fraction(next) => Some(next),
+        _ => Some(first),
+    }
+}
+
 /// The time of day of a moment, with the decimal mark and as many digits as `like` has.
 pub(crate) fn shown(time_us: u64, like: &str) -> String {
     let seconds = time_us % DAY_US / SECOND_US;

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::{Arc, OnceLock};
 
 use crate::change::Change;
-use crate::clock::{clock, shown};
+use crate::clock::{clock, exact_clock, shown};
 use crate::event::{Cluster, Event, Ground, Line, Message, MessageId, Node, What};
 use crate::leadership::{Crowns, Election, Gap, Leadership, Timers};
 use crate::read::{Format, Found, Notice, Record, Records, System, Unread};
@@ -202,13 +202,12 @@ impl Trace {
     /// The time of day of an event, written as in its line. The logs of all servers use one clock and one time zone for this.
     #[must_use]
     pub fn clock(&self, event: usize, line: &str) -> Option<String> {
-        let written = clock(line);
         match (self.time_us(event), self.zone_us) {
             // In JSON, the time can come after a long sentence.
             (Some(time_us), Some(zone_us)) => {
-                Some(shown(time_us.saturating_add(zone_us), written.unwrap_or("00:00:00.000")))
+                Some(shown(time_us.saturating_add(zone_us), exact_clock(line).unwrap_or("00:00:00.000")))
             }
-            _ => written.map(ToOwned::to_owned),
+            _ => clock(line).map(ToOwned::to_owned),
         }
     }
 

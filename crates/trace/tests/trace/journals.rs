@@ -104,3 +104,9 @@ fn only_the_end_of_its_own_process_stops_a_member() {
         assert!(notices(&trace).contains(&format!("“{name}”")), "{line}");
     }
 }
+
+#[test]
+fn the_stamp_of_the_journal_does_not_hide_the_milliseconds_of_the_server() {
+    let lines = [format!("Mar 02 10:00:00 one etcd[7]: 2026-03-02T10:00:00.250Z {LEADS}")];
+    assert_eq!(read(&lines).clock(0, &lines[0]).unwrap(), "10:00:00.250");
+}
