@@ -62,7 +62,7 @@ impl LogStory {
             text: String::new(),
         };
         if !trace.timelines.is_empty() {
-            let sentences = timeline::story(broken(findings).next(), &story.answer);
+            let sentences = timeline::story(trace, broken(findings).next(), &story.answer);
             let sources = Sources {
                 story: &sentences,
                 outages: &story.outages,

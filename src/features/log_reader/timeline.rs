@@ -125,7 +125,7 @@ fn picture(log: &Log, view: TimelineView, theme: Theme) -> String {
         outages: &log.story.outages[view.timeline],
         view: view.span,
     };
-    let story = words::story(log.verdict(), &log.story.answer);
+    let story = words::story(&log.trace, log.verdict(), &log.story.answer);
     svg(&Document {
         trace: &log.trace,
         story: &story,

@@ -21,7 +21,7 @@ use super::{Analysis, Evidence};
 const GROUPS_MAX: usize = 6;
 
 fn story(analysis: &Analysis<'_>) -> Vec<String> {
-    words::story(broken(&analysis.findings).next(), &analysis.answer())
+    words::story(analysis.trace, broken(&analysis.findings).next(), &analysis.answer())
 }
 
 fn zone(analysis: &Analysis<'_>) -> Option<String> {

@@ -2,7 +2,7 @@
 
 use recraft_trace::timeline::{Span, Status, Timeline};
 use recraft_trace::wall_clock::WallClock;
-use recraft_trace::words::notice;
+use recraft_trace::words::notices;
 use recraft_trace::words::timeline::{self as words, Note, Outages};
 use recraft_trace::{Trace, short};
 use recraft_words::punctuation::{paragraph, with_colon};
@@ -37,7 +37,7 @@ const LINES_MAX: usize = 8;
 
 pub struct Document<'a> {
     pub trace: &'a Trace,
-    /// The first broken rule, if there is one, and the answer.
+    /// See [`words::story`].
     pub story: &'a [String],
     pub zone: Option<&'a str>,
     pub groups: &'a [Group<'a>],
@@ -62,7 +62,7 @@ pub fn svg(content: &Document<'_>) -> String {
     });
     let title = escape(t!("Who was down when"));
     let mut sentences = content.story.to_vec();
-    sentences.extend(content.trace.notices.iter().map(notice));
+    sentences.extend(notices(content.trace));
     let story = escape(&paragraph(&sentences));
     let ground = ground(content.theme);
     document(WIDTH, height.ceil(), &format!("<title>{title}</title><desc>{story}</desc>{ground}{marks}"))
@@ -86,7 +86,7 @@ impl Sheet<'_> {
         }
         self.paragraph(t!("Summary of the whole log"), face(Ink::Text, TEXT).bold());
         self.paragraph(&paragraph(self.content.story), face(Ink::Text, TEXT));
-        for text in self.content.trace.notices.iter().map(notice) {
+        for text in notices(self.content.trace) {
             self.paragraph(&text, face(Ink::Text, TEXT));
         }
     }

@@ -13,6 +13,7 @@ use crate::rules::Broken;
 use crate::timeline::{Bar, Span, Status, Timeline, Unanswered, WithoutLeader, WithoutMajority};
 use crate::trace::Trace;
 use crate::wall_clock::WallClock;
+use crate::words::history::innocent_explanations;
 use crate::words::leaders::{Period, length, no_leader, no_progress, reason};
 use crate::words::members::with_and;
 
@@ -251,8 +252,16 @@ pub fn unanswered(trace: &Trace, bar: &Bar, time: &Unanswered) -> String {
 
 /// The sentences that go with a text or a picture. A broken rule is more important than the answer.
 #[must_use]
-pub fn story(broken: Option<&Broken>, answer: &[String]) -> Vec<String> {
-    broken.map(|broken| &broken.what).into_iter().chain(answer).cloned().collect()
+pub fn story(trace: &Trace, broken: Option<&Broken>, answer: &[String]) -> Vec<String> {
+    let mut story = Vec::new();
+    if let Some(broken) = broken {
+        story.push(broken.what.clone());
+        story.extend(innocent_explanations(trace).map(ToOwned::to_owned));
+    } else {
+        story.extend(heading(trace));
+    }
+    story.extend_from_slice(answer);
+    story
 }
 
 /// What [`text`] needs besides the trace.
@@ -271,8 +280,8 @@ pub struct Sources<'a> {
 pub fn text(trace: &Trace, sources: &Sources<'_>) -> String {
     let clock = WallClock::of(trace);
     let mut out = sources.story.join("\n") + "\n";
-    for notice in &trace.notices {
-        let _ = writeln!(out, "{}", super::notice(notice));
+    for notice in super::notices(trace) {
+        let _ = writeln!(out, "{notice}");
     }
     for (timeline, outages) in trace.timelines.iter().zip(sources.outages) {
         let _ = writeln!(out, "\n{}\n{}", title(trace, timeline), period(clock, timeline.span, sources.zone));

@@ -485,3 +485,12 @@ fn the_obstacle_of_an_election_is_named_with_what_to_check() {
     let short = obstacle(&format!("{asks}000300 TIMR S1 Waiting at T1\n"));
     assert!(!short.contains("another election"), "the log ends too early to say this: {short}");
 }
+
+#[test]
+fn a_slow_request_does_not_show_a_slow_disk() {
+    let log = "\
+Jan 01 10:00:00 one etcd[12]: a1 became leader at term 2
+Jan 01 10:00:01 one etcd[12]: read-only range request with result \"error:etcdserver: leader changed\" took too long (2s) to execute
+";
+    assert_eq!(said(&[log]), ["The leader is one (a1), since event 0."]);
+}

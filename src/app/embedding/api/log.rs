@@ -55,7 +55,7 @@ pub fn fields(shown: &LogSession) -> Vec<(&'static str, Value)> {
         ("clusters", Value::List(clusters.into_iter().map(of).collect())),
         ("nodes", Value::List(nodes().map(node).collect())),
         ("violations", Value::names(broken.map(|broken| &broken.what))),
-        ("notices", Value::names(log.trace.notices.iter().map(recraft_trace::words::notice))),
+        ("notices", Value::names(recraft_trace::words::notices(&log.trace).into_iter())),
         ("hash", Value::text("")),
         ("line", Value::count(log.line_of(event).number.into())),
         ("text", Value::text(log.said(event))),

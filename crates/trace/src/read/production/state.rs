@@ -11,9 +11,6 @@ use crate::read::{Found, Notice, Record, Records};
 use super::nodes::{list, node};
 use super::{Production, Subject};
 
-/// Each new server starts this group with itself as the only member.
-const GROUP_THAT_STARTS_ALONE: &str = "RabbitMQ metadata store";
-
 impl Production {
     /// Adds the event of a sentence about the state of its writer.
     pub(super) fn change(&mut self, said: &Said<'_>, subject: Subject, out: &mut Records) {
@@ -39,11 +36,7 @@ impl Production {
             Meaning::Leader if cause.is_some() => {
                 facts.role = if memory.is_known { None } else { Some(Role::Leader) };
             }
-            Meaning::Leader
-                if values.get(Hole::Group) == Some(GROUP_THAT_STARTS_ALONE) && term == Some(Term::new(1)) =>
-            {
-                return start_alone(me, out);
-            }
+            Meaning::Leader if is_alone(values) => return start_alone(me, out),
             Meaning::Leader => {
                 facts.role = Some(Role::Leader);
                 facts.term = term.or(memory.term);
@@ -196,6 +189,11 @@ impl Production {
 fn is_restored(start: &Facts) -> bool {
     let (Some(Some(config)), Some(last)) = (&start.config, start.last) else { return false };
     start.term == Some(Term::new(1)) && last.index == config.voters.len() as u64
+}
+
+/// Whether a leader has no other members. Each new server of `RabbitMQ` starts its metadata store in this way.
+fn is_alone(values: &Values<'_>) -> bool {
+    values.get(Hole::Group) == Some("RabbitMQ metadata store") && values.number(Hole::Term) == Some(1)
 }
 
 /// Adds the event of a server that elects itself in an empty cluster. It does not lead the cluster of the others.

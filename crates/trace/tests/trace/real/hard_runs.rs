@@ -3,8 +3,9 @@
 use recraft_trace::Trace;
 use recraft_trace::rules::{broken, check, suspected};
 use recraft_trace::timeline::Status;
+use recraft_trace::words::caveats;
 use recraft_trace::words::leaders::periods;
-use recraft_trace::words::timeline::{brief, earlier_beginning, heading};
+use recraft_trace::words::timeline::{brief, earlier_beginning, heading, story};
 
 use super::faults::{Log, read};
 use super::logs_in;
@@ -91,7 +92,9 @@ fn a_term_that_decreases_without_a_restore_still_breaks_a_rule() {
         name: log.name.clone(),
         text: log.text.replace("lastindex: 3,", "lastindex: 30,"),
     });
-    assert_eq!(broken(&check(&trace)).next().unwrap().what, "The term of m2 decreased from 3 to 1.");
+    let story = story(&trace, broken(&check(&trace)).next(), &[]);
+    assert_eq!(story[0], "The term of m2 decreased from 3 to 1.");
+    assert!(story[1].contains("Was data restored or deleted"), "{story:?}");
 }
 
 #[test]
@@ -119,4 +122,18 @@ fn the_heading_and_the_list_name_the_outage_as_the_picture_shows_it() {
         periods(&trace).into_iter().filter_map(|(_, period)| earlier_beginning(&trace, period)).collect();
     assert_eq!(beginnings, ["02:24:28.241", "02:24:47.240"]);
     assert_eq!(heading(&open("etcd-rejoin")), None);
+}
+
+#[test]
+fn only_other_systems_are_called_less_certain() {
+    for name in ["etcd-force", "consul-peers-json", "nomad-replace", "vault-one-kill"] {
+        assert_eq!(caveats(&open(name)).next(), None, "{name}");
+    }
+    let said: String = caveats(&open("rabbitmq-4.2")).collect();
+    assert!(said.starts_with("This result is less certain, because the log is from RabbitMQ."), "{said}");
+}
+
+#[test]
+fn rabbitmq_logs_its_stop() {
+    assert_eq!(seconds(&open("rabbitmq-4.2"), "m2@localhost RabbitMQ metadata store", Status::Down), [9]);
 }
