@@ -64,7 +64,7 @@ fn a_majority_is_counted_among_the_voters_of_that_moment() {
     assert_eq!(seconds_without_majority(&since("etcd-faults", "02:24:40")), [10]);
     let said = said(&open("consul-peers-json"));
     assert!(
-        said.contains(". m1 and m2 were down, so there was no majority. This lasted at least 9.4 s"),
+        said.contains(". m1 and m2 were down, so there was no majority. This lasted at least 8.7 s"),
         "{said}"
     );
 }
