@@ -74,14 +74,11 @@ impl Sources<'_> {
             .filter(move |office| is_watchful && office.is_own)
     }
 
-    /// The times without a leader in this span that the log of every member covers. A member without a log can have led unseen.
-    fn leaderless(&self, span: Span) -> impl Iterator<Item = &Span> {
-        touching(&self.leaders.leaderless, span, |it| *it).iter().filter(|time| {
-            let has_log =
-                |node: &Node| self.lives.get(node).is_some_and(|own| own.pause_at(time.from_us).is_some());
-            let is_member = |node: &&Node| self.membership.can_be_member(**node, time.from_us);
-            self.group.members.iter().filter(is_member).all(has_log)
-        })
+    /// Whether the log of every member covers this moment. If not, a member can have led unseen, and its followers were quiet.
+    fn has_all_logs(&self, time_us: u64) -> bool {
+        let mut members =
+            self.group.members.iter().filter(|node| self.membership.can_be_member(**node, time_us));
+        members.all(|node| self.lives.get(node).is_some_and(|own| own.pause_at(time_us).is_some()))
     }
 
     fn absences(&self, own: &Own) -> Vec<Absence> {
@@ -246,13 +243,17 @@ impl Sources<'_> {
             let from_us = complaint.span.from_us;
             let Some(pause) = own.pause_at(from_us) else { continue };
             let missed = Span::new(from_us, pause.until_us.min(complaint.back_us.unwrap_or(u64::MAX)));
-            let Some(leaderless) = self.leaderless(missed).next() else {
+            let Some(leaderless) = touching(&self.leaders.leaderless, missed, |it| *it).first() else {
                 continue;
             };
             let quiet = leaderless.within(pause);
             let is_voter = self.membership.voters(from_us).is_some_and(|voters| voters.contains(&node));
             let is_near = quiet.distance_us(complaint.span) <= REPEAT_US;
-            if is_voter && is_near && quiet.length_us() > timeout_us(self.group.trace) {
+            if is_voter
+                && is_near
+                && self.has_all_logs(quiet.from_us)
+                && quiet.length_us() > timeout_us(self.group.trace)
+            {
                 canvas.paint(quiet.within(missed), Status::Silent, Some(complaint.event));
             }
         }
@@ -264,11 +265,13 @@ impl Sources<'_> {
         if !start.has_start {
             return;
         }
-        for leaderless in self.leaderless(span) {
+        for leaderless in touching(&self.leaders.leaderless, span, |it| *it) {
             // After any other line but those of its start, it has still run.
             let quiet = quiet_times(own, leaderless.within(span), patience_us(self.group.trace));
             let is_last = |quiet: &Span| own.lines_in(Span::new(quiet.until_us, span.until_us)).len() <= 1;
-            if let Some(quiet) = quiet.into_iter().find(is_last) {
+            if let Some(quiet) = quiet.into_iter().find(is_last)
+                && self.has_all_logs(quiet.from_us)
+            {
                 let from_us = quiet.from_us.saturating_add(timers.longest_timeout_us);
                 return canvas.paint(
                     Span::new(from_us, span.until_us),
