@@ -192,7 +192,10 @@ fn is_header(row: &Row, logs: &[&Row]) -> bool {
     let is_capitalised = |row: &Row| row.name.starts_with(char::is_uppercase);
     let is_latin = |row: &Row| row.name.contains(|c: char| c.is_ascii_alphabetic());
     let differs = |log: &&Row| is_capitalised(log) != is_capitalised(row) || is_latin(log) != is_latin(row);
-    means(&row.name, means_names) || logs.iter().all(differs)
+    // If all logs begin like this row, it is one of them.
+    let agrees =
+        |log: &&Row| log.stage.log.iter().zip(&row.stage.log).all(|(one, other)| one.term == other.term);
+    means(&row.name, means_names) || (logs.iter().all(differs) && !logs.iter().all(agrees))
 }
 
 fn all_have_labels(logs: &[&Row]) -> bool {

@@ -37,6 +37,7 @@ impl ReadLine for Common {
         let event = line.name("event").ok_or_else(|| json::missing("event"))?;
         out.time_us = line.get("t", |time| json::micros(Some(time), self.unit_us));
         let node = out.node(&node);
+        out.writer = Some(node);
         let mut facts = Facts::default();
         let what = match &*event {
             "send" | "receive" => {
@@ -70,7 +71,8 @@ impl ReadLine for Common {
         }
         // A structured logger can add the node and its term to each sentence.
         let has_facts = has_any(&["role", "term", "vote", "commit", "log", "last"]);
-        (has_any(&["node"]) || has_facts) && !has_any(&["msg", "message", "level"])
+        let has_message = has_any(&["node"]) && has_any(&["event", "to", "from", "client"]);
+        (has_facts || has_message) && !has_any(&["msg", "message"])
     }
 }
 

@@ -2,10 +2,10 @@
 //!
 //! Only formats with one event on each line have them. In the log of a server, most lines are not about Raft at all.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::event::{Event, Line};
+use crate::event::{Event, Line, Node};
 use crate::read::{Notice, Problem, Records, Source};
 use crate::trace::Trace;
 
@@ -21,6 +21,8 @@ pub struct Dropped {
     pub field: Option<String>,
     /// The index of the first event at which the known state of a node can be out of date.
     pub uncertain_from: Option<usize>,
+    /// The nodes whose state can be out of date. `None` if a dropped line can be about any node.
+    pub nodes: Option<Vec<Node>>,
 }
 
 /// What a problem in a line costs.
@@ -37,6 +39,7 @@ pub(super) enum Loss {
 pub(super) struct Omission {
     pub(super) line: Line,
     loss: Loss,
+    node: Option<Node>,
     field: Option<String>,
 }
 
@@ -45,13 +48,18 @@ impl Records {
     pub(super) fn drop_event(&mut self, problem: Problem) {
         let field = if let Problem::Field(field) = problem { Some(field) } else { None };
         self.is_damaged = true;
-        self.omissions.push(Omission { line: self.line, loss: Loss::Event, field });
+        self.omissions.push(Omission { line: self.line, loss: Loss::Event, node: self.writer, field });
     }
 
     /// Notes that a field of the present line was left out.
     pub(super) fn drop_field(&mut self, field: &str, loss: Loss) {
         self.is_damaged |= loss != Loss::HarmlessField;
-        self.omissions.push(Omission { line: self.line, loss, field: Some(field.to_owned()) });
+        self.omissions.push(Omission {
+            line: self.line,
+            loss,
+            node: self.writer,
+            field: Some(field.to_owned()),
+        });
     }
 }
 
@@ -60,6 +68,8 @@ impl Dropped {
     pub(super) fn of(omissions: &[Omission], sources: &[Source<'_>], read: &[Event]) -> Option<Self> {
         let first = omissions.iter().min_by_key(|omission| omission.line)?;
         let events = omissions.iter().filter(|omission| omission.loss == Loss::Event).count();
+        let harmful = omissions.iter().filter(|omission| omission.loss != Loss::HarmlessField);
+        let nodes: Option<BTreeSet<Node>> = harmful.map(|omission| omission.node).collect();
         Some(Self {
             events,
             fields: omissions.len() - events,
@@ -67,6 +77,7 @@ impl Dropped {
             line: first.line.number,
             field: first.field.clone(),
             uncertain_from: uncertain_from(omissions, read),
+            nodes: nodes.map(Vec::from_iter),
         })
     }
 }

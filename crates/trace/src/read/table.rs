@@ -16,6 +16,9 @@ use crate::read::{phrases, sentence};
 const TIME_COLUMNS: [&str; 8] =
     ["tsns", "ts", "@timestamp", "timestamp", "_time", "time", "timegenerated", "date"];
 
+/// These name the machine only in a table. In JSON, servers have such fields themselves.
+const MACHINE_COLUMNS: [&str; 2] = ["node", "@logstream"];
+
 /// The longest name of a column or a machine, and the longest time.
 const NAME_MAX: usize = 255;
 
@@ -39,7 +42,9 @@ fn with_separator(text: &str, separator: u8) -> Option<Unpacked<'static>> {
         return None;
     }
     let header = if has_header { rows.next()?.cells } else { Vec::new() };
-    let names: Vec<String> = header.iter().map(|name| name.trim().to_lowercase()).collect();
+    // A name can have a prefix: `label:pod`
+    let names: Vec<String> =
+        header.iter().map(|name| name.rsplit(':').next().unwrap_or(name).trim().to_lowercase()).collect();
     let (whole, damaged): (Vec<Row>, Vec<Row>) = rows.partition(|row| row.cells.len() == width);
     if damaged.len() > whole.len() {
         return None;
@@ -65,13 +70,16 @@ fn with_separator(text: &str, separator: u8) -> Option<Unpacked<'static>> {
 
 fn is_header(cells: &[String]) -> bool {
     let is_name = |cell: &String| {
-        cell.len() <= NAME_MAX && cell.chars().all(|c| c.is_alphanumeric() || " _-.@/()".contains(c))
+        cell.len() <= NAME_MAX
+            && clock(cell).is_none()
+            && cell.chars().all(|c| c.is_alphanumeric() || " _-.@/():".contains(c))
     };
     let is_known = |cell: &String| {
         let name = cell.trim().to_lowercase();
         TEXT_FIELDS.contains(&name.as_str()) || TIME_COLUMNS.contains(&name.as_str())
     };
-    cells.iter().all(is_name) && cells.iter().any(is_known)
+    let is_word = |cell: &String| cell.contains(char::is_alphabetic) && !cell.contains(' ');
+    cells.iter().all(is_name) && (cells.iter().any(is_known) || cells.iter().all(is_word))
 }
 
 struct Columns<'a> {
@@ -108,7 +116,8 @@ impl<'a> Columns<'a> {
         };
         let in_labels = || json_field(column("labels")?, MACHINE_FIELDS);
         let mut envelope = json!({});
-        if let Some(machine) = MACHINE_FIELDS.iter().find_map(|name| column(name)).or_else(in_labels)
+        if let Some(machine) =
+            MACHINE_FIELDS.iter().chain(&MACHINE_COLUMNS).find_map(|name| column(name)).or_else(in_labels)
             && machine.len() <= NAME_MAX
         {
             envelope["fields"] = json!({ "host": machine });

@@ -16,11 +16,20 @@ pub(crate) fn can_explain(trace: &Trace, rule: Rule, earlier: &[usize], at: usiz
         Rule::ReadsSeeWrites | Rule::OnceOnly => true,
         // The rules about messages are only checked as far as a damaged trace allows.
         _ if trace.only_messages => false,
+        // These also depend on nodes that the evidence does not name.
+        Rule::ElectedByMajority | Rule::CommittedByMajority => true,
+        _ if !earlier.iter().chain([&at]).any(|&event| lacks_lines(trace, event)) => false,
         Rule::OneLeader | Rule::OneVote | Rule::TermNeverDecreases => {
             !earlier.iter().chain([&at]).all(|&event| is_self_contained(trace, event))
         }
         _ => true,
     }
+}
+
+/// Whether something that was left out can be about the node of this event.
+fn lacks_lines(trace: &Trace, index: usize) -> bool {
+    let nodes = trace.dropped().and_then(|dropped| dropped.nodes.as_ref());
+    nodes.is_none_or(|nodes| nodes.binary_search(&trace.events()[index].node).is_ok())
 }
 
 /// Whether an event needs neither its term nor its cluster from an earlier line.

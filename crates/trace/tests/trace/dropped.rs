@@ -150,3 +150,21 @@ fn the_text_of_a_timeline_names_a_skipped_file() {
         Sources { story: &[], outages: &Outages::of(&trace), zone: None, place: &|_| String::new() };
     assert!(text(&trace, &sources).contains("“m2.log” was skipped"));
 }
+
+#[test]
+fn only_a_line_that_can_be_about_the_same_node_excuses_it() {
+    let with = |line: &str| {
+        let commit =
+            |index| format!(r#"{{"node":"a","event":"state","role":"leader","term":1,"commit":{index}}}"#);
+        broken_rules(&read(&format!("{}\n{line}\n{}", commit(5), commit(2))))
+    };
+    assert_eq!(with(r#"{"node":"a","cpu":3}"#), [Rule::CommitNeverDecreases]);
+    assert_eq!(with(r#"{"node":"c","event":"state","role":"king"}"#), [Rule::CommitNeverDecreases]);
+    assert_eq!(with(r#"{"node":"a","event":"resta"#), []);
+}
+
+#[test]
+fn a_log_level_does_not_hide_a_damaged_event() {
+    let line = r#"{"level":"info","node":"b","role":"leader","term":1}"#;
+    assert!(notices(&read(&format!("{LEADER}\n{line}"))).starts_with("1 event was left out"));
+}

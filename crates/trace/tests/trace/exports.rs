@@ -70,7 +70,13 @@ fn table(header: &str, separator: &str) -> String {
 
 #[test]
 fn a_table_gives_the_same_events_as_the_files() {
-    for header in ["Time,Line,pod", "\u{feff}\"Date\",\"Inhalt\",\"Host\"", "sep=,\r\nTime,Line,pod"] {
+    for header in [
+        "Time,Line,pod",
+        "Zeit,Zeile,node",
+        "Time,Line,label:pod",
+        "\u{feff}\"Date\",\"Inhalt\",\"Host\"",
+        "sep=,\r\nTime,Line,pod",
+    ] {
         for separator in [",", ";", "\t"] {
             let text = table(header, separator);
             let trace = read(&text);

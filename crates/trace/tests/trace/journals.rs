@@ -89,7 +89,15 @@ fn with_line(sender: &str, line: &str) -> Trace {
 
 #[test]
 fn only_the_end_of_its_own_process_stops_a_member() {
-    for (sender, unit) in [("server", "server"), ("db-start.sh", "db"), ("db", "db@1"), ("docker", "etcd")] {
+    for (sender, unit) in [
+        ("server", "server"),
+        ("db-start.sh", "db"),
+        ("db", "db@1"),
+        ("docker", "etcd"),
+        ("etcd", "etcd-member"),
+        ("etcd", "etcd3"),
+        ("etcd", "snap.etcd.etcd"),
+    ] {
         let trace = with_line(sender, &format!("systemd[1]: {unit}.service: {KILLED}"));
         assert_eq!(ms_until_stop(&trace), 9_000, "{unit}");
     }

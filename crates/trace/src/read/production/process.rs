@@ -43,6 +43,15 @@ fn is_server(name: &str, senders: &BTreeSet<String>, system: Option<System>) -> 
         sender.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with(['-', '.']))
     };
     // The sender can also be a shell, or Docker.
-    let is_system = System::named(name).is_some_and(|named| system.is_none_or(|system| system == named));
+    let is_system = System::named(without_packaging(name))
+        .is_some_and(|named| system.is_none_or(|system| system == named));
     is_system || senders.iter().any(is_sender)
+}
+
+/// The `etcd` in the names that packages give their units: `etcd3`, `etcd-member`, `snap.etcd.etcd`
+fn without_packaging(unit: &str) -> &str {
+    let name = unit.rsplit('.').next().unwrap_or(unit);
+    name.trim_end_matches("-member")
+        .trim_end_matches("-server")
+        .trim_end_matches(|c: char| c.is_ascii_digit())
 }
