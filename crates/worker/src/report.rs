@@ -256,7 +256,7 @@ choices! {
         11 OtherProcess(name), 12 OneLine(name), 13 DamagedRows { name, rows, line },
     }
     Outcome { 0 Broken(broken), 1 Suspected(broken), 2 Holds { checked }, 3 Unknown }
-    Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable }
+    Reason { 0 Removed, 1 Transferred, 2 Stopped, 3 Emptied, 4 NoMajority, 5 Unreachable, 6 LeftBehind }
     OnsetKind { 0 Stop, 1 Silence, 2 Transfer, 3 StepDown, 4 LostMajority }
     GapKind { 0 Sure, 1 Doubtful }
     Connection { 0 Opened(peer), 1 Lost(peer), 2 Closed(peer), 3 LeaderClosed }

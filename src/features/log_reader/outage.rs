@@ -7,6 +7,8 @@ use recraft_script::{time_of, time_text};
 use recraft_trace::Timers;
 use recraft_trace::incident::{Failover, Incident};
 use recraft_trace::words::leaders;
+use recraft_trace::words::leaders::Period;
+use recraft_trace::words::timeline::earlier_beginning;
 use recraft_words::full_width::narrowed;
 use recraft_words::punctuation::{signs, with_colon};
 use recraft_words::{decimal_mark, t};
@@ -151,7 +153,8 @@ fn play_button(on: &Callback<Msg>) -> Element {
 
 fn outages(log: &Log, chosen: usize, on: &Callback<Msg>) -> Element {
     let option = |(place, Incident { gap, .. }): (usize, &Incident)| {
-        let mut when = log.time(gap.from).unwrap_or_else(|| log.place(gap.from));
+        let time = earlier_beginning(&log.trace, Period::NoLeader(gap)).or_else(|| log.time(gap.from));
+        let mut when = time.unwrap_or_else(|| log.place(gap.from));
         if let Some(cluster) = gap.cluster
             && log.trace.clusters().len() > 1
         {

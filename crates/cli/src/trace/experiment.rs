@@ -5,7 +5,9 @@ use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, r
 use recraft_script::{time_of, time_text};
 use recraft_trace::incident::{Incident, incidents, main_incident};
 use recraft_trace::rules::broken;
+use recraft_trace::words::leaders::Period;
 use recraft_trace::words::leaders::no_leader;
+use recraft_trace::words::timeline::earlier_beginning;
 use recraft_trace::{System, Timers};
 
 use super::Analysis;
@@ -52,7 +54,7 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
     let all = incidents(trace);
     let place = choose(analysis, &all, options.outage.as_deref())?;
     let incident = &all[place];
-    let when = analysis.clock(incident.gap.from).map(|time| format!(", at {time}")).unwrap_or_default();
+    let when = beginning(analysis, incident).map(|time| format!(", at {time}")).unwrap_or_default();
     let what = crate::files::printable(&no_leader(trace, &incident.gap));
     eprintln!("outage {} of {}{when}: {what}", place + 1, all.len());
 
@@ -96,7 +98,13 @@ fn choose(analysis: &Analysis<'_>, all: &[Incident], which: Option<&str>) -> Res
     }
     let is_meant =
         |place: &usize| analysis.clock(all[*place].gap.from).is_some_and(|time| time.starts_with(which));
-    let meant: Vec<usize> = (0..all.len()).filter(is_meant).collect();
+    let mut meant: Vec<usize> = (0..all.len()).filter(is_meant).collect();
+    if meant.is_empty() {
+        // The list of leaders can show an earlier time than the first line of an outage.
+        let begins =
+            |index: &usize| beginning(analysis, &all[*index]).is_some_and(|time| time.starts_with(which));
+        meant.extend((0..all.len()).filter(begins));
+    }
     match meant[..] {
         [only] => Ok(only),
         [] => {
@@ -136,4 +144,10 @@ fn ask(open: Questions, system: Option<System>) -> String {
         lines.push("the log does not show why the leader became silent; add --fault freeze, --fault cut-off or --fault crash");
     }
     lines.join("\n")
+}
+
+/// When an outage begins, as the list of leaders shows it.
+fn beginning(analysis: &Analysis<'_>, incident: &Incident) -> Option<String> {
+    earlier_beginning(analysis.trace, Period::NoLeader(&incident.gap))
+        .or_else(|| analysis.clock(incident.gap.from))
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::reign::{Reign, Successor, are_far_apart, patience_us};
 use super::testimony::{Claim, Testimony};
-use super::{Election, Gap, GapKind, Leadership, Length, Sign};
+use super::{Election, Gap, GapKind, Leadership, Length, Reason, Sign};
 use crate::event::{Cluster, Event, Ground, Kind, Message, Node, Role, Term, What};
 use crate::read::Format;
 use crate::state::NodeState;
@@ -37,6 +37,8 @@ struct Follow<'a> {
     trace: &'a Trace,
     testimony: Testimony,
     nodes: Vec<NodeState>,
+    /// The nodes that have begun a new history.
+    recovered: BTreeSet<Node>,
     /// If the trace does not name the cluster of a leader, it is the first.
     clusters: Vec<Present>,
     elections: Vec<Election>,
@@ -51,6 +53,7 @@ impl Leadership {
             testimony: Testimony::of(trace),
             nodes: vec![NodeState::default(); trace.nodes().len()],
             clusters: vec![Present::default(); trace.clusters().len() + 1],
+            recovered: BTreeSet::new(),
             elections: Vec::new(),
             gaps: Vec::new(),
         };
@@ -84,8 +87,12 @@ impl Follow<'_> {
                 reign.term = None;
                 reign.before = None;
                 reign.after = None;
-                reign.precedes_recovery |= event.is_recovery();
+                // The members of a restored cluster can start one after the other.
+                reign.precedes_recovery |= event.is_recovery() && !self.recovered.contains(&reign.leader);
             }
+        }
+        if event.is_recovery() {
+            self.recovered.insert(node);
         }
         // A new run of a test starts its own servers.
         let is_other_run = event.facts.fresh && before.cluster != cluster;
@@ -383,6 +390,9 @@ impl Follow<'_> {
         let asked = present.asked.take();
         reign.after = present.reign.as_ref().and_then(Reign::latest_term);
         match present.reign.replace(reign) {
+            Some(old) if old.is_left_behind(trace, next) => {
+                election.replaced = Some((old.leader, Reason::LeftBehind))
+            }
             Some(old) => {
                 if let Some(outage) = old.outage(trace, next) {
                     campaigns.retain(|campaign| campaign.event >= outage.first_event);

@@ -69,4 +69,6 @@ pub enum Reason {
     NoMajority,
     /// It still believed to be the leader, but the new leader received nothing from it.
     Unreachable,
+    /// The new leader belongs to a new history, and the old one runs on.
+    LeftBehind,
 }

@@ -393,6 +393,13 @@ impl Reign {
         }
     }
 
+    /// Whether this leader still runs in its old cluster when another node begins to lead a new history.
+    pub(crate) fn is_left_behind(&self, trace: &Trace, next: Successor) -> bool {
+        let runs_on =
+            trace.has_later_event(self.leader, next.event) && !trace.is_silent(self.leader, next.event);
+        self.precedes_recovery && !self.has_ended() && next.node != self.leader && runs_on
+    }
+
     /// Why this leader was replaced. `config` is that of the new leader.
     pub(crate) fn reason(&self, trace: &Trace, next: Successor, config: Option<&Config>) -> Option<Reason> {
         let old = self.leader;

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::reign::are_far_apart;
-use crate::event::{Cluster, Ground, Node, Role, Term, What};
+use crate::event::{Cluster, Ground, Node, Role, Term};
 use crate::trace::Trace;
 
 /// An event says that a node leads.
@@ -83,10 +83,10 @@ impl Testimony {
         self.speakers.contains_key(&node)
     }
 
-    /// The first event of a leader whose log begins while it runs.
+    /// The first event of a leader that has run before its log begins.
     pub(crate) fn late_beginning(&self, trace: &Trace, leader: Node) -> Option<usize> {
         let first = *self.speakers.get(&leader)?;
-        if trace.events()[first].what == What::Restarted { None } else { Some(first) }
+        if trace.events()[first].facts.fresh { None } else { Some(first) }
     }
 
     /// Whether a stronger line says something else, or says the same in a moment. `is_present` means that the claim is

@@ -74,11 +74,13 @@ impl Sources<'_> {
             .filter(move |office| is_watchful && office.is_own)
     }
 
-    /// Whether the log of every member covers this moment. If not, a member can have led unseen, and its followers were quiet.
-    fn has_all_logs(&self, time_us: u64) -> bool {
+    /// Whether the log of every member covers this span. If not, a member can have led unseen, and its followers were quiet.
+    fn has_all_logs(&self, span: Span) -> bool {
+        let covers =
+            |own: &Own| own.last_line_us(span.from_us).is_some() && own.next_line_us(span.until_us).is_some();
         let mut members =
-            self.group.members.iter().filter(|node| self.membership.can_be_member(**node, time_us));
-        members.all(|node| self.lives.get(node).is_some_and(|own| own.pause_at(time_us).is_some()))
+            self.group.members.iter().filter(|node| self.membership.can_be_member(**node, span.until_us));
+        members.all(|node| self.lives.get(node).is_some_and(covers))
     }
 
     fn absences(&self, own: &Own) -> Vec<Absence> {
@@ -251,7 +253,7 @@ impl Sources<'_> {
             let is_near = quiet.distance_us(complaint.span) <= REPEAT_US;
             if is_voter
                 && is_near
-                && self.has_all_logs(quiet.from_us)
+                && self.has_all_logs(Span::new(leaderless.from_us, quiet.from_us))
                 && quiet.length_us() > timeout_us(self.group.trace)
             {
                 canvas.paint(quiet.within(missed), Status::Silent, Some(complaint.event));
@@ -270,7 +272,7 @@ impl Sources<'_> {
             let quiet = quiet_times(own, leaderless.within(span), patience_us(self.group.trace));
             let is_last = |quiet: &Span| own.lines_in(Span::new(quiet.until_us, span.until_us)).len() <= 1;
             if let Some(quiet) = quiet.into_iter().find(is_last)
-                && self.has_all_logs(quiet.from_us)
+                && self.has_all_logs(Span::new(leaderless.from_us, quiet.from_us))
             {
                 let from_us = quiet.from_us.saturating_add(timers.longest_timeout_us);
                 return canvas.paint(

@@ -8,9 +8,15 @@ use super::span::touching;
 use super::{CLOSE_US, Span, joined};
 use crate::event::{Connection, Kind, Miss, Node, Role, What};
 use crate::leadership::LATE_US;
+use crate::read::System;
 
 /// A member repeats a complaint within this time, as long as it is true.
 pub(crate) const REPEAT_US: u64 = 11_000_000;
+
+/// The same for the program of this log. NATS tries every second, and the lab knows no line about its success.
+fn repeat_us(group: &Group<'_>) -> u64 {
+    if group.trace.system == Some(System::Nats) { 3_000_000 } else { REPEAT_US }
+}
 
 /// A time in which one member has missed another one.
 #[derive(Clone, Copy, Debug)]
@@ -83,8 +89,8 @@ impl About {
         until_us.max(stopped_us.saturating_add(CLOSE_US))
     }
 
-    fn sort(&mut self) {
-        self.refused = joined(self.complaints.iter().filter_map(|complaint| complaint.refused), CLOSE_US);
+    fn sort(&mut self, repeat_us: u64) {
+        self.refused = joined(self.complaints.iter().filter_map(|complaint| complaint.refused), repeat_us);
         self.by_all = joined(self.complaints.iter().map(|complaint| complaint.span), 0);
     }
 }
@@ -106,20 +112,8 @@ struct Open {
     is_held: bool,
     /// Whether the last attempt was refused.
     is_refused: bool,
+    /// The longest time between two of its lines.
     longest_pause_us: u64,
-}
-
-impl Open {
-    /// Whether the witness would have repeated its complaint before this moment.
-    fn is_over_at(&self, time_us: u64) -> bool {
-        let span = self.complaint.span;
-        let mut limit_us = REPEAT_US;
-        if self.is_refused && span.length_us() >= CLOSE_US {
-            // The refusals so far show how often it tries. Some programs double the pause after each attempt.
-            limit_us = limit_us.min(self.longest_pause_us.saturating_mul(2).saturating_add(CLOSE_US));
-        }
-        !self.is_held && time_us.saturating_sub(span.until_us) > limit_us
-    }
 }
 
 struct Reader<'a> {
@@ -165,7 +159,7 @@ impl Complaints {
             reader.close(link, group.span.until_us, false);
         }
         reader.end_requests(|_| true);
-        reader.found.0.values_mut().for_each(About::sort);
+        reader.found.0.values_mut().for_each(|about| about.sort(repeat_us(group)));
         reader.found
     }
 }
@@ -289,7 +283,9 @@ impl Reader<'_> {
     fn complain(&mut self, link: Link, Timed { at, time_us, .. }: Timed<'_>, waited_us: u64) -> &mut Open {
         let seen_us = self.seen_us.get(&link.peer).copied().unwrap_or(0);
         let span = Span::new(time_us.saturating_sub(waited_us).max(seen_us).min(time_us), time_us);
-        if self.open.get(&link).is_some_and(|open| open.is_over_at(span.from_us)) {
+        if self.open.get(&link).is_some_and(|open| {
+            !open.is_held && open.complaint.span.distance_us(span) > repeat_us(self.group)
+        }) {
             self.close(link, time_us, false);
         }
         let complaint = Complaint::new(link, span, at);

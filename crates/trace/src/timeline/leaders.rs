@@ -6,7 +6,7 @@ use super::group::{Group, Timed};
 use super::lives::Lives;
 use super::{CLOSE_US, Span, WithoutLeader};
 use crate::event::{Connection, Event, Ground, Kind, Node, Role, What};
-use crate::leadership::{GapKind, LATE_US, Tenure, timeout_us};
+use crate::leadership::{GapKind, LATE_US, Reason, Tenure, timeout_us};
 
 /// A time in which one member leads.
 #[derive(Clone, Copy, Debug)]
@@ -22,6 +22,16 @@ pub(super) struct Office {
     pub(super) end: Option<usize>,
     /// When the leader says that it has left, or another line shows this. Until then, it is not known to follow.
     pub(super) left_us: Option<u64>,
+}
+
+impl Office {
+    /// Leaves its end open until the leader says that it has left. The leader of a new history does not replace it.
+    fn outlast(&mut self, later: &[Timed<'_>]) {
+        let leaves = later.iter().find(|timed| timed.event.node == self.leader && is_leaving(timed.event));
+        self.left_us = Some(leaves.map_or(u64::MAX, |timed| timed.time_us));
+        self.ended_us = None;
+        self.end = None;
+    }
 }
 
 pub(super) struct Leaders {
@@ -41,8 +51,12 @@ impl Leaders {
             gaps.insert(index, Placed::of(group, lives, index)?);
         }
         let position = |event: usize| group.events.binary_search_by_key(&event, |timed| timed.at).ok();
-        let mut offices = Vec::new();
+        let mut offices: Vec<Office> = Vec::new();
         for tenure in Tenure::all(trace).into_iter().filter(|tenure| group.has(tenure.election.cluster)) {
+            if let (Some((_, Reason::LeftBehind)), Some(old)) = (tenure.election.replaced, offices.last_mut())
+            {
+                old.outlast(&group.events[position(tenure.from)?..]);
+            }
             let end = match tenure.next {
                 Some(next) => position(next)?,
                 None => group.events.len(),

@@ -1,10 +1,12 @@
 //! The sentences about servers that begin a new history.
 
-use recraft_words::punctuation::two_sentences;
+use recraft_words::punctuation::{two_sentences, with_full_stop};
 use recraft_words::{t, tn};
 
 use crate::event::{NewHistory, Node};
+use crate::leadership::Reason;
 use crate::trace::Trace;
+use crate::words::leaders::reason;
 use crate::words::members::with_and;
 
 /// Says who has begun a new history, once for each kind. `when` names the moment of an event.
@@ -19,8 +21,13 @@ pub(super) fn beginnings(trace: &Trace, when: &dyn Fn(usize) -> String) -> Vec<S
         let mut nodes: Vec<Node> = starts.map(|event| event.node).collect();
         nodes.sort_unstable();
         nodes.dedup();
-        let meaning = t!("A new history begins at {time}, which breaks no rule.", time = when(first));
+        let meaning = t!("A new history begins at {time}.", time = when(first));
         said.push(two_sentences(beginning(trace, kind, &nodes), meaning));
+    }
+    if let Some((old, why)) =
+        trace.elections().iter().filter_map(|it| it.replaced).rfind(|(_, why)| *why == Reason::LeftBehind)
+    {
+        said.push(with_full_stop(&reason(trace.name(old), why)));
     }
     said
 }

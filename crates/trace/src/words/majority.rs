@@ -26,7 +26,7 @@ pub(super) fn in_gap(trace: &Trace, gap: &Gap) -> Option<String> {
     }
 }
 
-fn timeline_of<'a>(trace: &'a Trace, gap: &Gap) -> Option<&'a Timeline> {
+pub(super) fn timeline_of<'a>(trace: &'a Trace, gap: &Gap) -> Option<&'a Timeline> {
     trace.timelines.iter().find(|timeline| trace.clusters().len() <= 1 || timeline.cluster == gap.cluster)
 }
 

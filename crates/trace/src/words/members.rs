@@ -277,7 +277,9 @@ impl Members {
 }
 
 fn names(trace: &Trace, nodes: &[Node]) -> String {
-    nodes.iter().map(|node| trace.full_name(*node)).collect::<Vec<_>>().join(signs().list)
+    let mut names: Vec<&str> = nodes.iter().map(|node| trace.full_name(*node)).collect();
+    names.sort_unstable();
+    names.join(signs().list)
 }
 
 /// A node that has just started knows only some of the members. So of the nodes that have logged something since this

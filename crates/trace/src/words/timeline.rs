@@ -15,6 +15,7 @@ use crate::trace::Trace;
 use crate::wall_clock::WallClock;
 use crate::words::history::innocent_explanations;
 use crate::words::leaders::{Period, length, no_leader, no_progress, reason};
+use crate::words::majority::timeline_of;
 use crate::words::members::with_and;
 
 /// How many times [`brief`] lists.
@@ -140,13 +141,17 @@ pub fn heading(trace: &Trace) -> Option<String> {
     }
     // Every cluster begins without a leader.
     let first_leader = trace.elections().iter().filter_map(|election| Some(election.leader?.1)).min();
-    let is_outage =
-        |time: &&WithoutLeader| time.certain.is_some() && trace.gaps()[time.gap].until > first_leader;
-    let outages = timeline.without_leader.iter().filter(is_outage);
-    let longest = outages.clone().max_by_key(|time| time.shown(trace).length_us())?;
+    let outages = timeline.without_leader.iter().filter(|time| trace.gaps()[time.gap].until > first_leader);
+    let certain_us = |time: &WithoutLeader| time.certain.map_or(0, Span::length_us);
+    let longest = outages.clone().max_by_key(|time| certain_us(time))?;
+    if certain_us(longest) == 0 {
+        return None;
+    }
+    let others_us = outages.filter(|time| *time != longest).map(|time| time.possible.length_us()).max();
     let time = time_without_leader(trace, longest)?;
     let end = WallClock::of(trace).time(longest.possible.until_us);
-    if outages.count() == 1 {
+    // With uncertain lengths, another outage can have been longer.
+    if others_us.is_none_or(|us| us > certain_us(longest)) {
         Some(t!("The cluster had no leader for {time}, until {end}.", time, end))
     } else {
         Some(t!("The longest time without a leader lasted {time}, until {end}.", time, end))
@@ -157,8 +162,9 @@ pub fn heading(trace: &Trace) -> Option<String> {
 #[must_use]
 pub fn earlier_beginning(trace: &Trace, period: Period<'_>) -> Option<String> {
     let Period::NoLeader(gap) = period else { return None };
-    let mut times = trace.timelines.iter().flat_map(|timeline| &timeline.without_leader);
-    let from_us = times.find(|time| trace.gaps()[time.gap] == *gap)?.shown(trace).from_us;
+    let times = &timeline_of(trace, gap)?.without_leader;
+    let index = times.binary_search_by_key(&gap.from, |time| trace.gaps()[time.gap].from).ok()?;
+    let from_us = times[index].shown(trace).from_us;
     if from_us < trace.time_us(gap.from)? { Some(WallClock::of(trace).time(from_us)) } else { None }
 }
 

@@ -137,3 +137,22 @@ fn only_other_systems_are_called_less_certain() {
 fn rabbitmq_logs_its_stop() {
     assert_eq!(seconds(&open("rabbitmq-4.2"), "m2@localhost RabbitMQ metadata store", Status::Down), [9]);
 }
+
+#[test]
+fn a_forced_cluster_does_not_replace_a_leader_that_runs_on() {
+    let trace = open("etcd-force-beside-leader");
+    assert_eq!(seconds(&trace, "m2", Status::Silent), [0; 0]);
+    assert_eq!(seconds(&trace, "m2", Status::Follows), [0]);
+    assert_eq!(trace.gaps(), []);
+    assert!(said(&trace).contains("m2 may still have led the old cluster."));
+}
+
+#[test]
+fn a_member_that_stays_stopped_is_down_in_one_stretch() {
+    assert_eq!(seconds(&open("consul-stays-stopped"), "m2", Status::Down), [69]);
+}
+
+#[test]
+fn an_outage_is_not_called_the_longest_if_another_can_be_longer() {
+    assert!(heading(&open("consul-freezes")).unwrap().starts_with("The cluster had no leader for 19.6 s"));
+}

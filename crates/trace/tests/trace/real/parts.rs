@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use recraft_trace::event::Node;
 use recraft_trace::rules::{broken, check};
 use recraft_trace::timeline::{Bar, Span, Status, Timeline};
-use recraft_trace::{Source, Trace};
+use recraft_trace::{Reason, Source, Trace};
 
 use super::faults::{Log, read};
 use super::forms::clock;
@@ -47,6 +47,12 @@ fn names(trace: &Trace, node: Node) -> Vec<&str> {
     full.strip_suffix(')')
         .and_then(|full| full.split_once(" ("))
         .map_or(vec![full], |(name, id)| vec![name, id])
+}
+
+/// Whether a node leads a new cluster while the old one goes on. For the old one, it really is missing.
+fn has_seceded(trace: &Trace, node: Node) -> bool {
+    let mut won = trace.elections().iter().filter(|it| it.leader.is_some_and(|(leader, _)| leader == node));
+    won.any(|election| matches!(election.replaced, Some((_, Reason::LeftBehind))))
 }
 
 fn healthy_us(bar: &Bar, span: Span) -> u64 {
@@ -100,7 +106,9 @@ impl Audit {
             let Some(known) = whole.timelines.iter().find(is_same) else { continue };
             for bar in &timeline.bars {
                 let id = *names(&part, bar.node).last().unwrap();
-                if let Some(known) = known.bars.iter().find(|other| names(whole, other.node).contains(&id)) {
+                if let Some(known) = known.bars.iter().find(|other| names(whole, other.node).contains(&id))
+                    && !has_seceded(whole, known.node)
+                {
                     self.compare(&format!("{title}: {id}"), bar, known);
                 }
             }
