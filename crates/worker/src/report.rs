@@ -184,7 +184,7 @@ records! {
     Request { client, id, key, operation }
     Response { client, id, ok, value }
     Line { file, number }
-    Dropped { events, fields, file, line, field, uncertain_from, nodes }
+    Dropped { events, fields, file, line, field, uncertain_from, anonymous_from, nodes }
     Unread { count, lines }
     Event { line, time_us, node, what, facts }
     Broken { rule, what, events }

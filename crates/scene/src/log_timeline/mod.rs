@@ -142,7 +142,7 @@ impl Look {
     pub fn words(self) -> String {
         match self {
             Self::Member(status) => words::explained(status),
-            Self::Unanswered => t!("gets no response (the fault can be on either side)").into(),
+            Self::Unanswered => t!("gets no response (the fault may be on either side)").into(),
             Self::PerhapsNoLeader => t!("perhaps no leader").into(),
             Self::NoLeader => t!("no leader").into(),
             Self::NoMajority => t!("no majority").into(),

@@ -10,6 +10,9 @@ use crate::read::Format;
 use crate::state::NodeState;
 use crate::trace::Trace;
 
+/// An operator starts the members of a recovered cluster one after the other, within this time.
+const RECOVERY_US: u64 = 3_600_000_000;
+
 /// What is known about the leader of a cluster, while the trace is read.
 #[derive(Clone, Default)]
 struct Present {
@@ -37,8 +40,8 @@ struct Follow<'a> {
     trace: &'a Trace,
     testimony: Testimony,
     nodes: Vec<NodeState>,
-    /// The nodes that have begun a new history.
-    recovered: BTreeSet<Node>,
+    /// The nodes that have begun a new history, each with its last such start.
+    recovered: BTreeMap<Node, usize>,
     /// If the trace does not name the cluster of a leader, it is the first.
     clusters: Vec<Present>,
     elections: Vec<Election>,
@@ -53,7 +56,7 @@ impl Leadership {
             testimony: Testimony::of(trace),
             nodes: vec![NodeState::default(); trace.nodes().len()],
             clusters: vec![Present::default(); trace.clusters().len() + 1],
-            recovered: BTreeSet::new(),
+            recovered: BTreeMap::new(),
             elections: Vec::new(),
             gaps: Vec::new(),
         };
@@ -87,12 +90,14 @@ impl Follow<'_> {
                 reign.term = None;
                 reign.before = None;
                 reign.after = None;
-                // The members of a restored cluster can start one after the other.
-                reign.precedes_recovery |= event.is_recovery() && !self.recovered.contains(&reign.leader);
+                let start = self.recovered.get(&reign.leader);
+                let is_same_recovery =
+                    start.is_some_and(|start| self.trace.time_between(*start, at) <= Some(RECOVERY_US));
+                reign.precedes_recovery |= event.is_recovery() && !is_same_recovery;
             }
         }
         if event.is_recovery() {
-            self.recovered.insert(node);
+            self.recovered.insert(node, at);
         }
         // A new run of a test starts its own servers.
         let is_other_run = event.facts.fresh && before.cluster != cluster;
@@ -391,7 +396,7 @@ impl Follow<'_> {
         reign.after = present.reign.as_ref().and_then(Reign::latest_term);
         match present.reign.replace(reign) {
             Some(old) if old.is_left_behind(trace, next) => {
-                election.replaced = Some((old.leader, Reason::LeftBehind))
+                election.replaced = Some((old.leader, Reason::LeftBehind));
             }
             Some(old) => {
                 if let Some(outage) = old.outage(trace, next) {

@@ -34,6 +34,7 @@ impl ReadLine for Common {
         }
         let mut line = Fields::of(&line);
         let node = line.name("node").ok_or_else(|| json::missing("node"))?;
+        out.writer = out.find(&node);
         let event = line.name("event").ok_or_else(|| json::missing("event"))?;
         out.time_us = line.get("t", |time| json::micros(Some(time), self.unit_us));
         let node = out.node(&node);
@@ -70,9 +71,13 @@ impl ReadLine for Common {
             return true;
         }
         // A structured logger can add the node and its term to each sentence.
-        let has_facts = has_any(&["role", "term", "vote", "commit", "log", "last"]);
-        let has_message = has_any(&["node"]) && has_any(&["event", "to", "from", "client"]);
-        (has_facts || has_message) && !has_any(&["msg", "message"])
+        let has_facts = has_any(&["role", "term", "vote", "commit", "last"]) || object["log"].is_array();
+        let mut texts =
+            object.as_object().into_iter().flat_map(|fields| fields.values()).filter_map(Value::as_str);
+        let names_event =
+            has_any(&["event", "to", "from", "client"]) || texts.any(|text| EVENTS.contains(&text));
+        let has_event = has_any(&["node"]) && names_event;
+        (has_facts || has_event) && !has_any(&["msg", "message"])
     }
 }
 

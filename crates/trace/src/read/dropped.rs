@@ -21,8 +21,10 @@ pub struct Dropped {
     pub field: Option<String>,
     /// The index of the first event at which the known state of a node can be out of date.
     pub uncertain_from: Option<usize>,
-    /// The nodes whose state can be out of date. `None` if a dropped line can be about any node.
-    pub nodes: Option<Vec<Node>>,
+    /// The same, only for the dropped lines that can be about any node.
+    pub anonymous_from: Option<usize>,
+    /// The nodes of the other lines, in order.
+    pub nodes: Vec<Node>,
 }
 
 /// What a problem in a line costs.
@@ -69,28 +71,30 @@ impl Dropped {
         let first = omissions.iter().min_by_key(|omission| omission.line)?;
         let events = omissions.iter().filter(|omission| omission.loss == Loss::Event).count();
         let harmful = omissions.iter().filter(|omission| omission.loss != Loss::HarmlessField);
-        let nodes: Option<BTreeSet<Node>> = harmful.map(|omission| omission.node).collect();
+        let nodes: BTreeSet<Node> = harmful.clone().filter_map(|omission| omission.node).collect();
+        let anonymous = harmful.clone().filter(|omission| omission.node.is_none());
         Some(Self {
             events,
             fields: omissions.len() - events,
             file: sources.get(first.line.file as usize)?.name.into(),
             line: first.line.number,
             field: first.field.clone(),
-            uncertain_from: uncertain_from(omissions, read),
-            nodes: nodes.map(Vec::from_iter),
+            uncertain_from: uncertain_from(harmful, read),
+            anonymous_from: uncertain_from(anonymous, read),
+            nodes: Vec::from_iter(nodes),
         })
     }
 }
 
 /// The earliest index at which something can be missing. The events are sorted by time, which a dropped line does not have.
 /// So it can belong directly after the lines above it, or before any line below it.
-fn uncertain_from(omissions: &[Omission], events: &[Event]) -> Option<usize> {
+fn uncertain_from<'a>(omissions: impl Iterator<Item = &'a Omission>, events: &[Event]) -> Option<usize> {
     struct Hole {
         line: Line,
         index: usize,
     }
     let mut first_holes = BTreeMap::new();
-    for &Omission { line, .. } in omissions.iter().filter(|omission| omission.loss != Loss::HarmlessField) {
+    for &Omission { line, .. } in omissions {
         let hole = first_holes.entry(line.file).or_insert(Hole { line, index: 0 });
         hole.line = hole.line.min(line);
     }

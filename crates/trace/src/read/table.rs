@@ -78,8 +78,10 @@ fn is_header(cells: &[String]) -> bool {
         let name = cell.trim().to_lowercase();
         TEXT_FIELDS.contains(&name.as_str()) || TIME_COLUMNS.contains(&name.as_str())
     };
-    let is_word = |cell: &String| cell.contains(char::is_alphabetic) && !cell.contains(' ');
-    cells.iter().all(is_name) && (cells.iter().any(is_known) || cells.iter().all(is_word))
+    // A sentence with one comma is no header.
+    let is_title =
+        |cell: &String| cell.contains(char::is_alphabetic) && (cells.len() > 2 || !cell.contains(' '));
+    cells.iter().all(is_name) && (cells.iter().any(is_known) || cells.iter().all(is_title))
 }
 
 struct Columns<'a> {

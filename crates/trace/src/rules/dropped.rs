@@ -28,8 +28,9 @@ pub(crate) fn can_explain(trace: &Trace, rule: Rule, earlier: &[usize], at: usiz
 
 /// Whether something that was left out can be about the node of this event.
 fn lacks_lines(trace: &Trace, index: usize) -> bool {
-    let nodes = trace.dropped().and_then(|dropped| dropped.nodes.as_ref());
-    nodes.is_none_or(|nodes| nodes.binary_search(&trace.events()[index].node).is_ok())
+    let Some(dropped) = trace.dropped() else { return false };
+    dropped.anonymous_from.is_some_and(|first| first <= index)
+        || dropped.nodes.binary_search(&trace.events()[index].node).is_ok()
 }
 
 /// Whether an event needs neither its term nor its cluster from an earlier line.

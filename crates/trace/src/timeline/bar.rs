@@ -168,6 +168,9 @@ impl Sources<'_> {
             let back_us = own.next_line_us(end_us.unwrap_or(office.span.until_us)).unwrap_or(u64::MAX);
             canvas.paint(Span::new(office.span.until_us, back_us), Status::Unknown, None);
         }
+        for &span in self.leaders.rivals.get(&node).into_iter().flatten() {
+            canvas.paint(span, Status::Unknown, None);
+        }
         if let Some(last) = own.lives.last() {
             let refusals = about.refusals.iter().map(|refusal| refusal.time_us);
             let stop = last.stop.map(|_| last.span.until_us);
@@ -248,7 +251,7 @@ impl Sources<'_> {
             let Some(leaderless) = touching(&self.leaders.leaderless, missed, |it| *it).first() else {
                 continue;
             };
-            let quiet = leaderless.within(pause);
+            let quiet = leaderless.within(missed);
             let is_voter = self.membership.voters(from_us).is_some_and(|voters| voters.contains(&node));
             let is_near = quiet.distance_us(complaint.span) <= REPEAT_US;
             if is_voter
@@ -256,7 +259,7 @@ impl Sources<'_> {
                 && self.has_all_logs(Span::new(leaderless.from_us, quiet.from_us))
                 && quiet.length_us() > timeout_us(self.group.trace)
             {
-                canvas.paint(quiet.within(missed), Status::Silent, Some(complaint.event));
+                canvas.paint(quiet, Status::Silent, Some(complaint.event));
             }
         }
     }

@@ -27,8 +27,7 @@ pub(super) struct Office {
 impl Office {
     /// Leaves its end open until the leader says that it has left. The leader of a new history does not replace it.
     fn outlast(&mut self, later: &[Timed<'_>]) {
-        let leaves = later.iter().find(|timed| timed.event.node == self.leader && is_leaving(timed.event));
-        self.left_us = Some(leaves.map_or(u64::MAX, |timed| timed.time_us));
+        self.left_us = Some(leaves_us(self.leader, later));
         self.ended_us = None;
         self.end = None;
     }
@@ -40,6 +39,8 @@ pub(super) struct Leaders {
     pub(super) without_leader: Vec<WithoutLeader>,
     /// The certain parts of these times.
     pub(super) leaderless: Vec<Span>,
+    /// The times in which a node is the second leader of a term.
+    pub(super) rivals: BTreeMap<Node, Vec<Span>>,
 }
 
 impl Leaders {
@@ -51,11 +52,17 @@ impl Leaders {
             gaps.insert(index, Placed::of(group, lives, index)?);
         }
         let position = |event: usize| group.events.binary_search_by_key(&event, |timed| timed.at).ok();
+        let mut rivals: BTreeMap<Node, Vec<Span>> = BTreeMap::new();
         let mut offices: Vec<Office> = Vec::new();
         for tenure in Tenure::all(trace).into_iter().filter(|tenure| group.has(tenure.election.cluster)) {
             if let (Some((_, Reason::LeftBehind)), Some(old)) = (tenure.election.replaced, offices.last_mut())
             {
                 old.outlast(&group.events[position(tenure.from)?..]);
+            }
+            for &(rival, event) in &tenure.election.rivals {
+                let Some(first) = position(event) else { continue };
+                let later = &group.events[first..];
+                rivals.entry(rival).or_default().push(Span::new(later[0].time_us, leaves_us(rival, later)));
             }
             let end = match tenure.next {
                 Some(next) => position(next)?,
@@ -76,7 +83,7 @@ impl Leaders {
         }
         let without_leader: Vec<WithoutLeader> = gaps.into_values().map(|gap| gap.time).collect();
         let leaderless = without_leader.iter().filter_map(|time| time.certain).collect();
-        Some(Self { offices, without_leader, leaderless })
+        Some(Self { offices, without_leader, leaderless, rivals })
     }
 }
 
@@ -244,6 +251,12 @@ impl Era<'_> {
         });
         if is_new { 0 } else { heard_us }
     }
+}
+
+/// When a leader says in these events that it has left, or `u64::MAX`.
+fn leaves_us(leader: Node, events: &[Timed<'_>]) -> u64 {
+    let leaves = events.iter().find(|timed| timed.event.node == leader && is_leaving(timed.event));
+    leaves.map_or(u64::MAX, |timed| timed.time_us)
 }
 
 /// Whether a leader is no longer leader after this event of its own.

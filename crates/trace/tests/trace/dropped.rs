@@ -156,10 +156,13 @@ fn only_a_line_that_can_be_about_the_same_node_excuses_it() {
     let with = |line: &str| {
         let commit =
             |index| format!(r#"{{"node":"a","event":"state","role":"leader","term":1,"commit":{index}}}"#);
-        broken_rules(&read(&format!("{}\n{line}\n{}", commit(5), commit(2))))
+        // The last line is cut off, but it comes after the violation.
+        broken_rules(&read(&format!("{}\n{line}\n{}\n{{\"no", commit(5), commit(2))))
     };
     assert_eq!(with(r#"{"node":"a","cpu":3}"#), [Rule::CommitNeverDecreases]);
     assert_eq!(with(r#"{"node":"c","event":"state","role":"king"}"#), [Rule::CommitNeverDecreases]);
+    assert_eq!(with(r#"{"level":"info","log":"listening"}"#), [Rule::CommitNeverDecreases]);
+    assert_eq!(with(r#"{"node":"a","evnt":"restart"}"#), []);
     assert_eq!(with(r#"{"node":"a","event":"resta"#), []);
 }
 

@@ -73,6 +73,7 @@ fn a_table_gives_the_same_events_as_the_files() {
     for header in [
         "Time,Line,pod",
         "Zeit,Zeile,node",
+        "Log time,Log line,pod",
         "Time,Line,label:pod",
         "\u{feff}\"Date\",\"Inhalt\",\"Host\"",
         "sep=,\r\nTime,Line,pod",

@@ -2,6 +2,7 @@
 
 use recraft_trace::incident::incidents;
 use recraft_trace::read::Notice;
+use recraft_trace::timeline::Status;
 use recraft_trace::words::answer::answer;
 use recraft_trace::words::leaders::{self, Period};
 use recraft_trace::{Source, Trace};
@@ -294,4 +295,13 @@ fn a_line_about_another_subject_can_name_the_leader() {
     assert_eq!(told(&[&[nats]])[0], "Ab12 leads term 7 until here");
     let ratis = "0 VoteContext: om2@group-1-FOLLOWER: reject PRE_VOTE from om3: this server is a follower and still has a valid leader om1";
     assert_eq!(told(&[&[ratis]]), ["om1 leads"]);
+}
+
+#[test]
+fn a_second_leader_of_a_term_is_not_shown_as_a_follower() {
+    let second =
+        ["1 b2 became follower at term 1", "5 b2 became leader at term 2", "20 peer c3 became active"];
+    let (trace, _) = read(&[&[A_LEADS], &second]);
+    let timeline = &trace.timelines[0];
+    assert_eq!(timeline.bars[1].status_at(timeline.span.from_us + 10_000_000), Status::Unknown);
 }
