@@ -5,8 +5,7 @@ use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, r
 use recraft_script::{time_of, time_text};
 use recraft_trace::incident::{Incident, incidents, main_incident};
 use recraft_trace::rules::broken;
-use recraft_trace::words::leaders::Period;
-use recraft_trace::words::leaders::no_leader;
+use recraft_trace::words::leaders::{Period, no_leader};
 use recraft_trace::words::timeline::earlier_beginning;
 use recraft_trace::{System, Timers};
 

@@ -86,7 +86,7 @@ fn length_of_port(text: &str) -> usize {
     if (3..=5).contains(&digits) { 1 + digits } else { 0 }
 }
 
-/// `10.0.0.1` or `10.0.0.1:2380`.
+/// Whether a word is an IPv4 address, with or without a port.
 pub(super) fn is_ip_address(word: &str) -> bool {
     let host = word.split_once(':').map_or(word, |(host, _port)| host);
     host.parse::<Ipv4Addr>().is_ok()

@@ -16,13 +16,20 @@ pub use gap::{Failure, Gap, GapKind, Length, Onset, OnsetKind, Timers};
 pub(crate) use reign::{LATE_US, patience_us, step_down_us, timeout_us};
 pub(crate) use tenure::{Crowns, Tenure};
 
-/// Who led when.
+/// The leaders of a trace, and the times between them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Leadership {
     /// In the order in which they began.
     pub elections: Vec<Election>,
     /// The times without a leader.
     pub gaps: Vec<Gap>,
+}
+
+impl Leadership {
+    /// The first event that shows a leader. The time before it is no outage, because every cluster begins without one.
+    pub(crate) fn first_leader(&self) -> Option<usize> {
+        self.elections.iter().filter_map(|election| Some(election.leader?.1)).min()
+    }
 }
 
 /// What the trace shows about a term.

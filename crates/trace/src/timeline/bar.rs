@@ -171,17 +171,25 @@ impl Sources<'_> {
         for &span in self.leaders.rivals.get(&node).into_iter().flatten() {
             canvas.paint(span, Status::Unknown, None);
         }
-        if let Some(last) = own.lives.last() {
-            let refusals = about.refusals.iter().map(|refusal| refusal.time_us);
-            let stop = last.stop.map(|_| last.span.until_us);
-            for stopped_us in refusals.filter(|us| *us >= last.span.until_us).chain(stop) {
-                canvas.paint(Span::new(stopped_us, about.next_reached_us(stopped_us)), Status::Unknown, None);
-            }
-        }
+        Self::paint_after_log(canvas, own, about);
         for leaderless in &self.leaders.leaderless {
             for quiet in quiet_times(own, *leaderless, patience_us(self.group.trace)) {
                 canvas.paint(quiet, Status::Unknown, None);
             }
+        }
+    }
+
+    /// If it stops after its last line, a quiet leader proves nothing until another member reaches it again.
+    fn paint_after_log(canvas: &mut Canvas, own: &Own, about: &About) {
+        let Some(last) = own.lives.last() else { return };
+        let mut paint_from = |stopped_us| {
+            canvas.paint(Span::new(stopped_us, about.next_reached_us(stopped_us)), Status::Unknown, None);
+        };
+        if last.stop.is_some() {
+            paint_from(last.span.until_us);
+        }
+        for refusal in about.refusals.iter().filter(|refusal| refusal.time_us >= last.span.until_us) {
+            paint_from(refusal.time_us);
         }
     }
 

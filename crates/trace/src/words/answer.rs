@@ -1,4 +1,4 @@
-//! The answer for somebody who is called at night: is there a leader, since when, who answers, and what the log
+//! The answer for an engineer on call: is there a leader, since when, who answers, and what the log
 //! complains about.
 
 use std::collections::BTreeSet;
@@ -160,8 +160,7 @@ fn outages(trace: &Trace) -> Option<String> {
     }
     let mut count = 0;
     let mut sum = Length::exactly(0);
-    // Every cluster begins without a leader.
-    let first_leader = trace.elections().iter().filter_map(|election| Some(election.leader?.1)).min()?;
+    let first_leader = trace.leadership().first_leader()?;
     for gap in trace.gaps().iter().filter(|gap| gap.until > Some(first_leader) && gap.kind == GapKind::Sure) {
         let length = gap.length?;
         count += 1;

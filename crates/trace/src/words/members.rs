@@ -293,7 +293,7 @@ fn voters(trace: &Trace, from: usize) -> Option<BTreeSet<Node>> {
     Some(voters)
 }
 
-/// `m1, m2 and m3`
+/// Lists the names in alphabetical order, for a sentence: `m1, m2 and m3`
 pub(super) fn with_and(trace: &Trace, nodes: &[Node]) -> String {
     let mut sorted = BTreeSet::new();
     sorted.extend(nodes.iter().map(|node| trace.name(*node)));

@@ -139,8 +139,7 @@ pub fn heading(trace: &Trace) -> Option<String> {
     if trace.gaps().iter().any(|gap| gap.until.is_none()) {
         return None;
     }
-    // Every cluster begins without a leader.
-    let first_leader = trace.elections().iter().filter_map(|election| Some(election.leader?.1)).min();
+    let first_leader = trace.leadership().first_leader();
     let outages = timeline.without_leader.iter().filter(|time| trace.gaps()[time.gap].until > first_leader);
     let certain_us = |time: &WithoutLeader| time.certain.map_or(0, Span::length_us);
     let longest = outages.clone().max_by_key(|time| certain_us(time))?;

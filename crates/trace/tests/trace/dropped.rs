@@ -43,7 +43,8 @@ fn numbers_can_be_strings_or_have_a_decimal_point() {
                 respell(&mut value, spell);
                 text += &format!("{value}\n");
             }
-            let (expected, found) = (read(&original), read(&text));
+            let expected = read(&original);
+            let found = read(&text);
             assert!(found.events() == expected.events() && found.messages() == expected.messages(), "{text}");
             assert_eq!(found.notices, expected.notices);
         }

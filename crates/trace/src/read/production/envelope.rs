@@ -82,7 +82,7 @@ fn first_word(text: &str) -> Option<(&str, &str)> {
     text.trim_start().split_once(char::is_whitespace)
 }
 
-/// `{"_HOSTNAME":"one","MESSAGE":"…"}`
+/// Reads the JSON that a log collector puts around a line: `{"_HOSTNAME":"one","MESSAGE":"…"}`
 fn collector(line: &str) -> Envelope<'_> {
     let machine = json_field(line, MACHINE_FIELDS).unwrap_or_default();
     let Some(content) = json_field(line, CONTENT_FIELDS) else {
