@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The folders in the project. A name that is in several folders means the first one.
-const FOLDERS: [&str; 9] = [
+const FOLDERS: [&str; 10] = [
     "scenarios",
     "scenarios/mistakes",
     "scenarios/famous",
@@ -16,6 +16,7 @@ const FOLDERS: [&str; 9] = [
     "lessons",
     "tasks",
     "levels",
+    "lectures/scenes",
 ];
 
 const EARLIER_FOLDERS: [&str; 4] =

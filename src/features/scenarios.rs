@@ -21,6 +21,7 @@ fn shelf_title(shelf: Shelf) -> &'static str {
         Shelf::Splits => t!("Splits"),
         Shelf::Merges => t!("Merges"),
         Shelf::Mistakes => t!("Deliberate mistakes"),
+        Shelf::Lectures => t!("Scenes for lectures"),
     }
 }
 

@@ -62,11 +62,13 @@ pub enum Shelf {
     Merges,
     /// The effects of deliberate mistakes.
     Mistakes,
+    /// The short scenes of the ready lectures, which teachers can also use in their own.
+    Lectures,
 }
 
 impl Shelf {
     /// All topics, in the order in which the page shows them.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Start,
         Self::Famous,
         Self::Runbooks,
@@ -75,6 +77,7 @@ impl Shelf {
         Self::Splits,
         Self::Merges,
         Self::Mistakes,
+        Self::Lectures,
     ];
 }
 
@@ -305,6 +308,7 @@ impl Entry {
             ("scenarios/mistakes", _) => Some(Shelf::Mistakes),
             ("scenarios/famous", _) => Some(Shelf::Famous),
             ("scenarios/runbooks", _) => Some(Shelf::Runbooks),
+            ("lectures/scenes", _) => Some(Shelf::Lectures),
             _ => None,
         }
     }

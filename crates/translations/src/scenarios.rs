@@ -4,11 +4,12 @@
 //! scenarios are translated, and the solutions of tasks are left out. `crates/script/src/library.rs` reads them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use crate::{Error, files};
 
 /// The folders of each text.
-pub const LIBRARY: [&str; 7] = [
+pub const LIBRARY: [&str; 8] = [
     "scenarios",
     "scenarios/earlier",
     "scenarios/edition-3",
@@ -16,6 +17,7 @@ pub const LIBRARY: [&str; 7] = [
     "scenarios/famous",
     "scenarios/mistakes",
     "scenarios/runbooks",
+    "lectures/scenes",
 ];
 pub const COURSE: [&str; 8] = [
     "lessons",
@@ -80,10 +82,11 @@ fn sources(folders: &[&str]) -> Result<Vec<(String, String)>, Error> {
 }
 
 fn with_texts_of<'a>(path: &str, source: &str, other: impl FnMut(&str) -> Option<&'a String>) -> String {
-    if path.starts_with("lectures/") { with_lines(source, other) } else { with_texts(source, other) }
+    let is_lecture = Path::new(path).extension().is_some_and(|extension| extension == "md");
+    if is_lecture { with_lines(source, other) } else { with_texts(source, other) }
 }
 
-/// Replaces the headings, the lines and the titles of the moments in a lecture. `None` keeps a text.
+/// Replaces the headings, the lines and the titles of the scenes in a lecture. `None` keeps a text.
 fn with_lines<'a>(source: &str, mut other: impl FnMut(&str) -> Option<&'a String>) -> String {
     let mut out = String::with_capacity(source.len());
     for line in source.lines() {
