@@ -46,11 +46,13 @@ struct Scope<'a> {
     it: Option<NodeId>,
     /// The follower that a goal looks at now.
     follower: Option<NodeId>,
+    /// The state that the reader sees beside an explanation. It can be later than the state that is explained.
+    shown: Option<&'a World>,
 }
 
 impl<'a> Scope<'a> {
     const fn of(names: &'a Names) -> Self {
-        Self { names, it: None, follower: None }
+        Self { names, it: None, follower: None, shown: None }
     }
 }
 

@@ -352,10 +352,7 @@ impl<'a> Player<'a> {
                 let Some(asked) = self.asked.take() else {
                     return Err(t!("there is no open question").into());
                 };
-                let RightAnswer { text: answer, whys } = match asked.answer {
-                    Some(answer) => answer,
-                    None => self.answer(&asked)?,
-                };
+                let RightAnswer { text: answer, whys } = self.answer(&asked)?;
                 let because = because.as_ref().map(|because| self.with_names(because));
                 self.tell(line, Telling::Revealed { answer, because, whys });
             }

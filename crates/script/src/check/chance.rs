@@ -1,6 +1,7 @@
 //! What can still happen to a node or an entry, and why.
 
 use recraft_protocol::edition::Edition;
+use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -15,6 +16,17 @@ use crate::model::{ClusterFact, Condition, EntryOf, Names, NodeFact, Pool};
 use super::node::describe_role;
 use super::past::Past;
 use super::{Met, Scope, includes, the_node, the_nodes};
+
+/// The node whose votes explain whether a group can elect a leader. If possible, it is the leader or a candidate in the picture.
+/// In a group that cannot, it has the most votes, because only then does its defeat explain that of the others.
+fn best_example(chances: impl Iterator<Item = Prospect>, shown: &World) -> Option<Prospect> {
+    chances.max_by_key(|chance| {
+        let node = shown.server(chance.candidate).and_then(Server::node);
+        let has_won = chance.wins() && node.is_some_and(Node::is_leader);
+        let is_candidate = node.is_some_and(|node| matches!(node.role(), Role::Candidate { .. }));
+        (has_won, chance.wins(), chance.counted(), is_candidate)
+    })
+}
 
 fn conflict(entries: u64, node: NodeId, with: NodeId, node_names: &NodeNames) -> String {
     if entries == 0 {
@@ -120,16 +132,13 @@ pub(super) fn account_for(world: &World, names: Scope<'_>, condition: &Condition
         Condition::All(parts) | Condition::Any(parts) => {
             parts.iter().find_map(|part| account_for(world, names, part))
         }
-        // Of several nodes, the one that gets the most votes.
         Condition::Among { nodes: Pool::These(group), of_it, .. }
             if matches!(&**of_it, Condition::Node { fact: NodeFact::CanWin, .. }) =>
         {
             let facts = Facts::of(world);
             let chances =
                 the_nodes(world, names, group).ok()?.into_iter().filter_map(|node| facts.chance(node));
-            chances
-                .max_by_key(|chance| (chance.wins(), chance.counted()))
-                .map(|chance| chance.account(node_names))
+            best_example(chances, names.shown.unwrap_or(world)).map(|chance| chance.account(node_names))
         }
         Condition::Node { node, fact } => {
             let id = the_node(world, names, node).ok()?;

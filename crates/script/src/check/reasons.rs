@@ -21,18 +21,20 @@ use crate::model::{ClusterFact, Condition, Names, NodeFact};
 use super::chance::{account_for, the_entry};
 use super::{Scope, the_node};
 
-/// One or more sentences for each part of a condition. `it` is the node that a choice is about.
+/// One or more sentences for each part of a condition. `it` is the node that a choice is about. `shown` is the state that
+/// the reader sees beside them.
 pub(crate) fn reasons(
     world: &World,
+    shown: &World,
     names: &Names,
     it: Option<NodeId>,
     condition: &Condition,
 ) -> Vec<String> {
-    let scope = Scope { it, ..Scope::of(names) };
+    let scope = Scope { it, shown: Some(shown), ..Scope::of(names) };
     match condition {
-        Condition::Not(condition) => reasons(world, names, it, condition),
+        Condition::Not(condition) => reasons(world, shown, names, it, condition),
         Condition::All(parts) | Condition::Any(parts) => {
-            parts.iter().flat_map(|part| reasons(world, names, it, part)).collect()
+            parts.iter().flat_map(|part| reasons(world, shown, names, it, part)).collect()
         }
         _ => reason(world, scope, condition)
             .or_else(|| account_for(world, scope, condition))

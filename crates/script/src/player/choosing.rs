@@ -1,12 +1,15 @@
 //! What a scenario leaves to its seed, and the choices of its questions.
 
+use std::rc::Rc;
+
 use recraft_protocol::types::NodeId;
 use recraft_sim::server::Server;
+use recraft_sim::world::World;
 use recraft_telling::words::lists::all_of;
 use recraft_words::{NUMBERS, t};
 
-use crate::check::{account, check_of, nodes, nodes_of, reasons};
-use crate::model::{Choice, Condition, Pick, Question, RIGHT, WRONG};
+use crate::check::{account, check, check_of, nodes, nodes_of, reasons};
+use crate::model::{Choice, Condition, Names, Pick, Question, RIGHT, WRONG};
 
 use super::Player;
 
@@ -17,8 +20,14 @@ pub(super) struct PendingQuestion {
     pub(super) question: Question,
     /// For each choice: the node that it is about.
     about: Vec<Option<NodeId>>,
-    /// The answer, if the state at the question has decided it.
-    pub(super) answer: Option<RightAnswer>,
+    /// The state at the question, if it decides the answer.
+    deciding_state: Option<Rc<DecidingState>>,
+}
+
+#[derive(Debug)]
+struct DecidingState {
+    world: World,
+    names: Names,
 }
 
 #[derive(Clone, Debug)]
@@ -96,12 +105,16 @@ impl Player<'_> {
             about = order.iter().map(|&place| about[place]).collect();
         }
         let text = self.with_names(&question.text);
-        let mut asked =
-            PendingQuestion { question: Question { text, choices, ..question.clone() }, about, answer: None };
+        let mut asked = PendingQuestion {
+            question: Question { text, choices, ..question.clone() },
+            about,
+            deciding_state: None,
+        };
         if question.is_answered_now {
-            let answer = self.answer(&asked)?;
-            self.name_choices(&asked, &answer.text);
-            asked.answer = Some(answer);
+            let state = DecidingState { world: self.world.clone(), names: self.names.clone() };
+            asked.deciding_state = Some(Rc::new(state));
+            let answer = self.right_choice(&asked)?;
+            self.name_choices(&asked, &answer);
         }
         Ok(asked)
     }
@@ -147,47 +160,58 @@ impl Player<'_> {
         self.names.insert(WRONG.to_owned(), nodes(false));
     }
 
-    /// The choice that the present state shows to be right. Exactly one choice must be right.
-    pub(super) fn answer(&self, asked: &PendingQuestion) -> Result<RightAnswer, String> {
+    /// The state that decides the answer: the one at the question, or the present one.
+    fn state_for<'a>(&'a self, asked: &'a PendingQuestion) -> (&'a World, &'a Names) {
+        match &asked.deciding_state {
+            Some(state) => (&state.world, &state.names),
+            None => (&self.world, &self.names),
+        }
+    }
+
+    /// The text of the right choice. Exactly one choice must be right.
+    fn right_choice(&self, asked: &PendingQuestion) -> Result<String, String> {
+        let (world, names) = self.state_for(asked);
         let choices = || asked.question.choices.iter().zip(&asked.about);
         let holds = |(choice, about): &(&Choice, &Option<NodeId>)| match (&choice.when, about) {
-            (Some(when), Some(node)) => check_of(&self.world, &self.names, *node, when).is_ok(),
-            (Some(when), None) => self.check(when).is_ok(),
+            (Some(when), Some(node)) => check_of(world, names, *node, when).is_ok(),
+            (Some(when), None) => check(world, names, when).is_ok(),
             (None, _) => false,
         };
         let otherwise = || choices().find(|(choice, _)| choice.when == Some(Condition::Otherwise));
         let mut right = choices().filter(holds);
-        let text = match (right.next().or_else(otherwise), right.next()) {
-            (Some((answer, _)), None) => answer.text.clone(),
-            (None, _) => return Err(t!("none of the choices is right").into()),
-            (Some((one, _)), Some((other, _))) => {
-                return Err(t!(
-                    "both \u{201c}{one}\u{201d} and \u{201c}{other}\u{201d} are right",
-                    one = one.text,
-                    other = other.text
-                ));
-            }
-        };
+        match (right.next().or_else(otherwise), right.next()) {
+            (Some((answer, _)), None) => Ok(answer.text.clone()),
+            (None, _) => Err(t!("none of the choices is right").into()),
+            (Some((one, _)), Some((other, _))) => Err(t!(
+                "both \u{201c}{one}\u{201d} and \u{201c}{other}\u{201d} are right",
+                one = one.text,
+                other = other.text
+            )),
+        }
+    }
+
+    /// The right choice, with the reasons for each choice.
+    pub(super) fn answer(&self, asked: &PendingQuestion) -> Result<RightAnswer, String> {
+        let text = self.right_choice(asked)?;
+        let (world, names) = self.state_for(asked);
+        let choices = asked.question.choices.iter().zip(&asked.about);
         let why = |(choice, about): (&Choice, &Option<NodeId>)| {
-            choice
-                .when
-                .as_ref()
-                .and_then(|when| account(&self.world, &self.names, *about, when))
-                .unwrap_or_default()
+            choice.when.as_ref().and_then(|when| account(world, names, *about, when)).unwrap_or_default()
         };
         let is_template = self.scenario.after.is_some() && self.scenario.task.is_none();
-        let whys = if is_template { self.whys_of_template(asked) } else { choices().map(why).collect() };
+        let whys = if is_template { self.whys_of_template(asked) } else { choices.map(why).collect() };
         Ok(RightAnswer { text, whys })
     }
 
     /// Why each choice of a practice question is right or wrong. “None of them” is explained by all other choices.
     fn whys_of_template(&self, asked: &PendingQuestion) -> Vec<String> {
+        let (world, names) = self.state_for(asked);
         let choices = || asked.question.choices.iter().zip(&asked.about);
         let own = |(choice, about): (&Choice, &Option<NodeId>)| {
             choice
                 .when
                 .as_ref()
-                .map(|when| reasons(&self.world, &self.names, *about, when))
+                .map(|when| reasons(world, &self.world, names, *about, when))
                 .unwrap_or_default()
         };
         let why = |(choice, about): (&Choice, &Option<NodeId>)| {

@@ -6,6 +6,7 @@ use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, PRACTICE};
 use recraft_script::model::Instruction;
 use recraft_script::parse;
+use recraft_script::player::{Report, Telling};
 use recraft_script::practice::{Question, again, new_question, question, with_seed};
 
 use crate::stories::{must_fail, must_pass};
@@ -192,18 +193,55 @@ fn the_questions_in_old_hand_ins_keep_their_fingerprints() {
     }
 }
 
+/// Why each choice of the question is right or wrong.
+fn whys(report: &Report) -> &[String] {
+    let revealed = report.told.iter().find_map(|told| match &told.what {
+        Telling::Revealed { whys, .. } => Some(whys),
+        _ => None,
+    });
+    revealed.expect("an answer")
+}
+
 #[test]
 fn each_choice_is_explained_by_the_state_of_its_run() {
     for (name, template) in PRACTICE {
         for seed in 0..12 {
-            let told = question(template, seed).expect(name).report.told;
-            let whys = told.iter().find_map(|told| match &told.what {
-                recraft_script::player::Telling::Revealed { whys, .. } => Some(whys),
-                _ => None,
-            });
+            let report = question(template, seed).expect(name).report;
+            let whys = whys(&report);
             // Each one names a node or a cluster, or counts.
             let is_of_state = |why: &String| why.contains(|letter: char| letter.is_ascii_digit());
-            assert!(whys.expect(name).iter().all(is_of_state), "{name} {seed}: {whys:?}");
+            assert!(whys.iter().all(is_of_state), "{name} {seed}: {whys:?}");
         }
     }
+}
+
+/// The answer appears after the election. Any node of the winning side could explain it, but the picture crowns only one.
+#[test]
+fn an_answer_about_a_side_names_the_leader_in_its_picture() {
+    let mut leaders = 0;
+    for entry in Entry::all_practice() {
+        if !["02-partition", "12-joint", "14-split-cut"].contains(&entry.name()) {
+            continue;
+        }
+        for seed in 0..12 {
+            let report = question(entry.source(), seed).unwrap().report;
+            let explanation = whys(&report).join(" ");
+            for leader in report.world.clusters().iter().filter_map(|cluster| cluster.leader) {
+                assert!(
+                    explanation.contains(&format!("{leader} can get")),
+                    "{seed}, {leader}: {explanation}"
+                );
+                leaders += 1;
+            }
+        }
+    }
+    assert!(leaders > 12, "{leaders}");
+}
+
+#[test]
+fn an_answer_about_a_losing_side_names_the_candidate_in_its_picture() {
+    let entry = Entry::all_practice().into_iter().find(|entry| entry.name() == "14-split-cut").unwrap();
+    let report = again(entry.source(), 7, Edition::try_from(4).unwrap()).unwrap().report;
+    let explanation = whys(&report).join(" ");
+    assert!(explanation.contains("n2 can get") && explanation.contains("n5 can get"), "{explanation}");
 }
