@@ -30,7 +30,7 @@ fn one_question_follows_the_other() {
         page.open("practice=03-winner-7")?;
         wait_for_place(page, 0)?;
         let first = page.find("#lesson-says")?.text()?;
-        assert!(first.contains("has crashed. Only one of these nodes can win"), "{first}");
+        assert!(first.contains("has crashed. Which of the nodes listed below can win"), "{first}");
         page.expect_accessible("a practice question")?;
         answer(page)?;
         let says = page.find("#lesson-says")?.text()?;
