@@ -35,24 +35,53 @@ fn each_item_can_open_and_a_change_of_the_order_keeps_the_text() {
     }
 }
 
-/// A new caption in a lesson moves its later steps. Then correct the numbers in the lecture.
-#[test]
-fn each_part_of_a_lesson_begins_and_ends_at_its_caption() {
-    let library = Library::of_project();
-    let mut parts = String::new();
-    for Target { opens, start } in [targets(RAFT), targets(RECRAFT)].concat() {
-        let (Opens::Lesson(name) | Opens::Named(name)) = opens else { continue };
-        let Some(entry) = library.lesson(&name).or_else(|| scenario(&name)) else { continue };
-        for step in [start.step, start.last].into_iter().flatten() {
-            let words = match &entry.lesson().script.beats[step - 1].says {
-                Says::Caption { text, .. } | Says::Question { text, .. } => text,
-                Says::Answer { because, .. } => because.as_ref().unwrap(),
-            };
-            let beginning: Vec<&str> = words.split(' ').take(7).collect();
-            parts += &format!("{name} {step}: {}\n", beginning.join(" "));
+/// The words of each screen, with their Markdown. A chart has only its title, and so have both screens of a question about logs.
+fn screens(lecture: &str) -> Vec<String> {
+    let mut screens: Vec<String> = Vec::new();
+    for line in lecture.lines() {
+        match targets(line).pop().map(|target| target.opens) {
+            Some(Opens::Named(name)) if let Some(scene) = scenario(&name) => {
+                screens.extend(scene.lesson().script.beats.iter().map(|beat| words_of(&beat.says)));
+            }
+            Some(Opens::Logs(_)) => screens.extend([line.into(), line.into()]),
+            Some(_) => screens.push(line.into()),
+            None if line.starts_with('#') => screens.push(line.into()),
+            None => *screens.last_mut().unwrap() += line,
         }
     }
-    assert_eq!(parts, include_str!("parts.txt"));
+    screens
+}
+
+fn words_of(says: &Says) -> String {
+    match says {
+        Says::Caption { text, .. } => text.clone(),
+        Says::Question { text, choices, .. } => format!("{text} {}", choices.join(" ")),
+        Says::Answer { because, .. } => because.clone().unwrap(),
+    }
+}
+
+#[test]
+fn a_lecture_has_about_one_screen_for_each_minute() {
+    for (lecture, minutes) in [(RAFT, 45), (RECRAFT, 30)] {
+        let screens = screens(lecture);
+        assert!(screens[0].contains(&format!("in {minutes} minutes")));
+        assert!(screens.len().abs_diff(minutes) <= minutes / 10, "{} in {minutes} minutes", screens.len());
+    }
+}
+
+/// A screen that explains a term shows it in bold.
+#[test]
+fn the_first_screen_with_a_term_of_the_papers_explains_it() {
+    let raft = "node, cluster, leader, term, log, entry, state machine, consensus, follower, candidate, RequestVote, majority, \
+        AppendEntries, heartbeat, split vote, Election Safety, index, commit, Log Matching, up to date, Leader Completeness";
+    let recraft = "split, quorum, epoch, subcluster, pull, merge, coordinator, two-phase commit, joint consensus, longest gap";
+    for (lecture, terms) in [(RAFT, raft), (RECRAFT, recraft)] {
+        let screens = screens(lecture);
+        for term in terms.split(", ") {
+            let first = screens.iter().find(|screen| screen.contains(term)).expect(term);
+            assert!(first.contains(&format!("**{term}")), "{term}: {first}");
+        }
+    }
 }
 
 #[test]

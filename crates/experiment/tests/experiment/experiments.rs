@@ -1,5 +1,7 @@
 //! Experiments: their language, their statistics, their forms, and how a recorded run becomes one.
 
+use std::time::Duration;
+
 use recraft_experiment::export::{Format, write};
 use recraft_experiment::{
     Case, Chart, Design, Dot, Experiment, Form, Offer, PlayOptions, Quantity, Replay, Results, Row, Value,
@@ -182,7 +184,7 @@ fn a_setup_that_the_seed_chooses_differs_from_run_to_run() {
 
 #[test]
 fn each_ready_experiment_applies_and_is_safe() {
-    assert_eq!(EXPERIMENTS.len(), 9);
+    assert_eq!(EXPERIMENTS.len(), 10);
     for (path, text) in EXPERIMENTS {
         let chart = chart(text, 2);
         assert!(
@@ -230,6 +232,24 @@ fn the_ready_experiments_show_what_they_say() {
             .iter()
             .all(|dot| dot.value == Value::Is(0))
     );
+}
+
+#[test]
+fn the_lecture_quotes_the_figures_of_its_charts() {
+    let lecture = include_str!("../../../../lectures/recraft.md");
+    let seconds = |row: &Row| {
+        let Value::Is(us) = row.figures.unwrap().median else { panic!("{row:?}") };
+        format!("{:.1} s", Duration::from_micros(us).as_secs_f64())
+    };
+    let gaps: Vec<String> = ready(10, 100, None).iter().map(seconds).collect();
+    let crashes = ready(8, 100, None);
+    for quoted in [
+        format!("With no data, it is {} instead of {}", gaps[0], gaps[1]),
+        format!("median gap is {} instead of {}", gaps[2], gaps[3]),
+        format!("{} of 100 runs, against {} with", crashes[0].never, crashes[1].never),
+    ] {
+        assert!(lecture.contains(&quoted), "{quoted}");
+    }
 }
 
 /// The nodes that crash in a run, and whether it recovers.
