@@ -127,13 +127,14 @@ fn each_step_number_keeps_its_kind_and_its_answer_in_the_latest_edition() {
 
 #[test]
 fn every_scenario_with_steps_is_recorded() {
+    let mut missing = Vec::new();
     for ((path, _), entry) in SCENARIOS.iter().zip(Entry::all()) {
         let is_on_the_page = !path.starts_with("scenarios/baseline/");
-        if is_on_the_page && entry.beats() > 0 {
-            let row = format!("{path} {} - {}", Edition::LATEST, steps(&entry.lesson().script).join(" "));
-            assert!(rows().any(|row| row.path == *path), "add this row to step_numbers.txt: {row}");
+        if is_on_the_page && entry.beats() > 0 && !rows().any(|row| row.path == *path) {
+            missing.push(format!("{path} {} - {}", Edition::LATEST, steps(&entry.lesson().script).join(" ")));
         }
     }
+    assert!(missing.is_empty(), "add these rows to step_numbers.txt:\n{}", missing.join("\n"));
 }
 
 /// Hand-ins store only the seed of a game, its edition, and the numbers of the choices. The hashes come from the levels of
