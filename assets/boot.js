@@ -35,7 +35,7 @@ const compile = () => {
   return compileFile(wasm);
 };
 
-// The programs that only some workers need. Their names have no hash, so the name of the page's program keeps the file of another build out of
+// The programs that only some readers need. Their names have no hash, so the name of the page's program keeps the file of another build out of
 // the browser's cache. After a failure, the next worker tries again.
 /** @type {Map<string, Promise<WebAssembly.Module | void>>} */
 const others = new Map();
@@ -43,6 +43,15 @@ const compileOther = (name) => {
   const forget = () => void others.delete(name);
   if (!others.has(name)) others.set(name, compileFile(`./${name}_bg.wasm?${wasm.split("/").pop()}`).catch(forget));
   return others.get(name);
+};
+
+// Starts one of these programs on the page's own thread. A browser remembers a failed import, so the module comes first.
+const startHere = async (name) => {
+  const module = await compileOther(name);
+  if (!module) throw new Error("no program");
+  const program = await import(address(`./${name}.js`));
+  await program.default({ module_or_path: module });
+  return program;
 };
 
 // What runs in a worker. The page sends the compiled module, so nothing is compiled twice.
@@ -70,12 +79,9 @@ const start = async (compiled, ready) => {
     return worker;
   };
   // The program calls this to read a log on a page that allows no workers.
-  globalThis.recraftReadLog = async (request, words) => {
-    const [reader, program] = await Promise.all([import(address("./log_reader.js")), compileOther("log_reader")]);
-    if (!program) throw new Error("no program");
-    await reader.default({ module_or_path: program });
-    return reader.answer(request, words);
-  };
+  globalThis.recraftReadLog = async (request, words) => (await startHere("log_reader")).answer(request, words);
+  // The program calls this when a lecture opens.
+  globalThis.recraftMarkdown = async () => (await startHere("markdown")).parse;
   // The program calls this for the files of a class. A browser shows what was dropped only during the event.
   globalThis.recraftHandIns = async ({ dataTransfer, target }) => {
     const things = dataTransfer ? [...dataTransfer.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()) : [...target.files];

@@ -20,6 +20,7 @@ mod keys;
 mod language;
 mod layout;
 mod lecture;
+mod lecture_url;
 mod lessons;
 mod log;
 mod panels;
@@ -205,7 +206,7 @@ impl App {
         self.reader.scroll(&self.page);
         self.page.places.move_focus(rendering);
         self.start_logs.select_text();
-        self.lectures.select_heading();
+        self.lectures.after_rendering(&self.page);
         if let Some(focus) = &self.focus {
             focus.keep();
         }

@@ -16,8 +16,8 @@
 //! | `keep` | everything that outlasts a reload: whether it belongs to the tab or to the person, and how two versions become one |
 //! | `browser` | the only code that uses the browser: frames, canvas, storage, address, files |
 //!
-//! Three more programs load on request, from `browser`: `log_reader` reads logs, `many_runs` plays searches and experiments
-//! and gives marks, and `unpacker` opens zips, workbooks and mails.
+//! Four more programs load on request, from `browser`: `log_reader` reads logs, `many_runs` plays searches and experiments
+//! and gives marks, `markdown` parses the text of a lecture, and `unpacker` opens zips, workbooks and mails.
 #![expect(
     unreachable_pub,
     reason = "a program has no outside; `pub` says what a module offers its neighbours"

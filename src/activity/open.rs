@@ -19,6 +19,8 @@ pub struct Activities {
     pub(super) kept: Vec<Kept>,
     /// The highest number of a visit.
     pub(super) visits: u32,
+    /// The numbers of the visits that a lecture has opened. It shows their answers, so they never give points.
+    pub lecture_visits: Vec<u32>,
     pub(super) returning: Option<PendingReturn>,
     pub(super) events: Vec<Event>,
     /// Where the address of the page leads, until its activity has opened.
@@ -80,6 +82,7 @@ impl Activities {
             now,
             kept: Vec::new(),
             visits: 1,
+            lecture_visits: Vec::new(),
             returning: None,
             events: Vec::new(),
             awaited: Arrival::default(),
@@ -100,6 +103,16 @@ impl Activities {
 
     pub const fn now(&self) -> &Visit {
         &self.now
+    }
+
+    /// Later visits will have higher numbers.
+    pub const fn highest_number(&self) -> u32 {
+        self.visits
+    }
+
+    /// Whether answers, solved tasks and progress are noted for the visit on the stage.
+    pub fn counts(&self) -> bool {
+        !self.lecture_visits.contains(&self.now.number)
     }
 
     /// All visits, the present one first.
@@ -131,7 +144,8 @@ impl Activities {
     /// Says why it cannot begin. Nothing has changed then.
     pub fn open(&mut self, opening: Opening, session: &mut Session) -> Result<Opened, String> {
         let Begun { activity, session: begun, problem } = opening.begin(session, self.setting)?;
-        let renews = self.now.activity.is_renewed_by(&activity) && !self.has_work(session);
+        // The browser's Back button must still lead to the slide of a lecture.
+        let renews = self.now.activity.is_renewed_by(&activity) && !self.has_work(session) && self.counts();
         let from = if leads_to(session, &activity) { Some(self.now.number) } else { None };
         self.visits += 1;
         self.exchange(Visit { from, ..Visit::new(self.visits, activity) }, begun, session);

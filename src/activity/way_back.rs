@@ -100,9 +100,11 @@ impl Activities {
         self.kept.iter().find(|kept| kept.visit.number == number)
     }
 
-    /// The latest kept visit of the lesson or the scenario with this name.
+    /// The latest kept visit of the lesson or the scenario with this name, outside lectures.
     pub fn latest_of(&self, name: &str) -> Option<&Kept> {
-        self.kept.iter().rfind(|kept| kept.visit.activity.has_name(name))
+        self.kept.iter().rfind(|kept| {
+            kept.visit.activity.has_name(name) && !self.lecture_visits.contains(&kept.visit.number)
+        })
     }
 
     /// All runs that the user would miss. The one that has left the stage last is the first.

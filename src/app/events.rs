@@ -6,6 +6,8 @@
 use recraft_words::t;
 
 use crate::activity::Event;
+use crate::browser;
+use crate::features::lecture::origin::SlideUrl;
 use crate::features::sharing::LinkOutcome;
 use crate::msg::{Dialog, LessonsMsg};
 use crate::page::places::DialogEvent;
@@ -64,9 +66,6 @@ impl App {
         }
         self.you.hear(event, page);
         if !counts {
-            if matches!(event, Event::Chosen | Event::Changed) {
-                self.say_that_lecture_waits();
-            }
             return;
         }
         self.hand_in.hear(event, page);
@@ -120,10 +119,11 @@ impl App {
         }
     }
 
-    /// Takes the progress and the answers that other tabs have stored. An open hand-in gets all of them.
+    /// Takes the progress, the answers and the lectures that other tabs have stored. An open hand-in gets all of them.
     pub fn take_stored_work(&mut self) {
         self.course.read_progress();
         self.hand_in.refresh();
+        self.lectures.refresh(&mut self.page);
         self.practice.refresh(self.hand_in.works(), &self.page.library);
         if self.page.places.dialog == Some(Dialog::HandIn) {
             self.hand_in.prepare(&mut self.page, self.practice.work());
@@ -176,6 +176,10 @@ impl App {
     /// The browser's Back or Forward button has led to this entry of its history.
     pub fn go_to_entry(&mut self, entry: &str) {
         self.waits_for_library = None;
+        if let Some(url) = SlideUrl::read(&browser::place()) {
+            return self.return_to_slide(url, entry);
+        }
+        self.leave_lecture();
         if let Some(number) = self.page.visit_at(entry) {
             self.go_back(number);
         }

@@ -37,7 +37,7 @@ pub struct Props {
     pub story: bool,
     /// Whether the card says what has gone wrong, for a reader who does not know the words of the checks.
     pub is_harm_told: bool,
-    /// Whether the user works on a lecture, and needs the button that adds a moment.
+    /// Whether the user works on a lecture, and needs the button that adds a slide.
     pub collects: bool,
     /// The title and the progress of the caption below the stage.
     pub heading: Option<Html>,

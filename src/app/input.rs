@@ -3,6 +3,7 @@
 use crate::activity::Activity;
 use crate::browser::{self, Timeout};
 use crate::features::lecture::presentation::Shows;
+use crate::features::lecture::sheet::SHEET;
 use crate::features::lessons::ending::Epilogue;
 use crate::features::presenter::bar::BAR;
 use crate::features::scenarios::is_famous;
@@ -121,7 +122,7 @@ impl App {
         })
     }
 
-    fn slide_step(&self) -> Option<SlideStep> {
+    pub fn slide_step(&self) -> Option<SlideStep> {
         if !is_fresh_slide(&self.page) {
             return None;
         }
@@ -162,6 +163,7 @@ impl App {
                     self.open_next_item();
                 }
             }
+            Effect::ScrollSheet { down } => browser::scroll_page(SHEET, down),
             Effect::NextItem => self.open_next_item(),
             Effect::PreviousItem => self.open_previous_item(),
             Effect::FocusInBar { onward } => _ = browser::focus_next_button(BAR, onward),

@@ -71,6 +71,7 @@ impl App {
             matches!(cover, Cover::Sheet | Cover::Loading | Cover::ImpossibleLogs { is_item: true, .. });
         let has_logs = matches!(cover, Cover::ImpossibleLogs { .. });
         match (page.places.dialog, key) {
+            (Some(Dialog::Lecture), "undo") => self.lectures.undo(page),
             (Some(Dialog::Code), "q") => page.places.open(None),
             (Some(Dialog::WhatIf), "m") | (Some(_), "escape" | "?" | "search") => self.shortcut(key),
             (None, "escape" | "p") if is_item => self.present(false),

@@ -20,8 +20,11 @@ impl App {
         for address in self.page.activities.visits_mut().filter_map(|visit| visit.address.as_mut()) {
             *address = without(address, "lang=");
         }
+        if self.lectures.presentation.is_some() {
+            browser::replace_entry(browser::entry().as_deref(), &without(&browser::place(), "lang="));
+        }
         self.page.enter_address(true);
-        if self.page.knows_address() && self.page.store() {
+        if (self.page.knows_address() && self.page.store()) || self.lectures.presentation.is_some() {
             let place = without(&browser::place(), "lang=");
             return browser::reload_with(
                 &options(&place).collect::<Vec<_>>().join("&"),

@@ -19,7 +19,7 @@ use crate::features::inspector::view as inspector;
 use crate::features::inspector::view::node::node_of_story;
 use crate::features::introductions;
 use crate::features::lanes;
-use crate::features::lecture::sheet::bar as lecture_bar;
+use crate::features::lecture::sheet::{banner as lecture_banner, bar as lecture_bar};
 use crate::features::legend;
 use crate::features::lessons::ending::{self, Ending};
 use crate::features::moves::targets::targets;
@@ -114,6 +114,7 @@ impl App {
                             .child((!floats).then(side)),
                     )
                     .child(lecture_bar(&self.lectures, &self.page))
+                    .child(lecture_banner(&self.lectures, &self.page))
                     .child(self.narration()),
             )
             .child(self.dialog())

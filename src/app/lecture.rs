@@ -6,7 +6,7 @@ use recraft_words::t;
 use crate::activity::{Arrival, Opening};
 use crate::browser;
 use crate::features::lecture::adding::InFront;
-use crate::features::lecture::presentation::{Entrance, Presentation, Shows, Trail};
+use crate::features::lecture::presentation::{Entrance, LogsAnswer, Presentation, Shows, Trail};
 use crate::features::lecture::sheet::{BACK, BAR, NEXT, SHEET};
 use crate::features::lecture::target::{Opens, Target};
 use crate::features::lessons::drawing::seed_of_game;
@@ -14,7 +14,7 @@ use crate::features::stage::questions::is_fresh_slide;
 use crate::features::start_logs::ShownLogs;
 use crate::input::{Intent, LectureContext, SlideStep, Source, StepRange};
 use crate::msg::{Dialog, LessonsMsg, PresentationMsg, StartLogsMsg};
-use crate::page::library::{Loading, unknown};
+use crate::page::library::Loading;
 use crate::session::link::Start;
 use crate::session::{Action, LessonStep};
 
@@ -26,12 +26,8 @@ impl App {
     }
 
     /// Whether answers, solved tasks and progress are noted. A lecture shows answers, and must not spoil a student's homework.
-    pub const fn counts(&self) -> bool {
-        match &self.lectures.presentation {
-            // What was open before the lecture can be behind a text, and is the student's own work.
-            Some(presentation) => self.page.activities.now().number <= presentation.trail.before,
-            None => true,
-        }
+    pub fn counts(&self) -> bool {
+        self.page.activities.counts()
     }
 
     fn is_opening(&self) -> bool {
@@ -44,13 +40,13 @@ impl App {
 
     pub fn add_to_lecture(&mut self) {
         if self.lectures.shows(&self.page).is_some_and(Shows::hides_the_stage) {
-            return self.lectures.say(t!("This moment is in your lecture already.").into(), &self.page);
+            return self.lectures.say(t!("This slide is already in the lecture.").into(), &self.page);
         }
         // Until then, the stage has a run that the lecturer has not asked for.
         if self.is_opening() {
             return self
                 .lectures
-                .say(t!("The page is still loading. Add this moment when you see it.").into(), &self.page);
+                .say(t!("The page is still loading. Add this slide when you see it.").into(), &self.page);
         }
         let in_front = if self.page.places.dialog == Some(Dialog::WhatIf) {
             Some(InFront::Experiment { title: self.what_if.title(), link: self.what_if.link() })
@@ -66,44 +62,22 @@ impl App {
     pub fn update_presentation(&mut self, msg: PresentationMsg) {
         match msg {
             PresentationMsg::Linked(text) => self.present_linked(text),
-            PresentationMsg::At(place) => self.open_item(place, Entrance::Beginning),
+            PresentationMsg::At(index) => self.open_item(index, Entrance::Beginning),
         }
     }
 
-    /// Presents the lecture of the lab that an address names.
-    pub fn present_ready(&mut self, name: &str) {
-        let ready = self.page.library.lectures();
-        match ready.iter().find(|entry| entry.name() == name) {
-            Some(entry) => self.present_linked(entry.source().into()),
-            None => self.page.refuse(unknown(name, ready)),
-        }
-    }
-
-    fn present_linked(&mut self, text: String) {
-        if self.page.embedded.is_some() {
-            return self
-                .page
-                .refuse(t!("A figure cannot show a lecture. Open this address in the whole lab."));
-        }
-        if let Err(why) = self.lectures.take(text, &mut self.page) {
-            return self.page.refuse(why);
-        }
-        self.page.awaits_run = false;
-        self.page.activities.set_address(browser::place());
-        if self.lectures.items().is_empty() {
-            self.page.places.open(Some(Dialog::Lecture));
-        }
-        self.open_item(0, Entrance::Beginning);
-    }
-
-    /// Does nothing if the lecture has no item at this place.
-    fn open_item(&mut self, place: usize, entrance: Entrance) {
-        if place >= self.lectures.items().len() {
+    /// Does nothing if the lecture has no item at this index.
+    pub fn open_item(&mut self, index: usize, entrance: Entrance) {
+        if index >= self.lectures.items().len() {
             return;
         }
         self.clear_stage();
-        // The log of another cluster has a page of its own, without a presenter view.
-        if !self.page.has_run() {
+        let shows = Shows::Opening(entrance);
+        if let Some(slide) = self.lectures.slide_entry(index, &shows) {
+            self.page.enter_slide(slide);
+        }
+        // The first screen and the log of another cluster have pages of their own, without a presenter view.
+        if !self.page.has_run() || self.page.is_first_screen() {
             self.page.start(Default::default(), None);
             self.hear_events();
         }
@@ -112,7 +86,8 @@ impl App {
             .presentation
             .take()
             .map_or_else(|| Trail::new(&self.page), |presentation| presentation.trail);
-        self.lectures.presentation = Some(Presentation { place, shows: Shows::Opening(entrance), trail });
+        self.lectures.presentation = Some(Presentation { index, shows, answer: LogsAnswer::Hidden, trail });
+        self.lectures.scrolls_to = Some(entrance);
         self.page.places.presenting = true;
         self.page.places.presenter_panel = None;
         self.course.ending = None;
@@ -122,7 +97,7 @@ impl App {
             None => self.show_in_lecture(Shows::Text),
             Some(Err(why)) => self.show_in_lecture(Shows::Refused(why)),
             Some(Ok(target)) => {
-                self.lectures.store_place(&mut self.page);
+                self.lectures.store_position(&mut self.page);
                 if target.needs_library() && self.page.library.loading() != Loading::Done {
                     self.carry_out_or_wait(LessonsMsg::OpenLectureItem);
                 } else {
@@ -133,7 +108,7 @@ impl App {
     }
 
     /// Stops and closes everything that belongs to the item before.
-    fn clear_stage(&mut self) {
+    pub fn clear_stage(&mut self) {
         self.waits_for_library = None;
         self.sharing.forget_coming();
         self.page.activities.stop_returning();
@@ -145,7 +120,7 @@ impl App {
         self.start_logs.close(&mut self.page);
     }
 
-    /// Opens the address of the item. [`Self::hear_opened_in_lecture`] goes on when it has arrived.
+    /// Opens the URL of the item. [`Self::hear_opened_in_lecture`] goes on when it has arrived.
     pub fn open_target(&mut self) {
         let (Some(entrance), Some(Ok(target))) = (self.entrance(), self.lectures.target()) else { return };
         if let Some(why) = target.problem(&self.page.library) {
@@ -213,7 +188,7 @@ impl App {
     fn show_in_lecture(&mut self, shows: Shows) {
         let has_sheet = matches!(shows, Shows::Text | Shows::Refused(_));
         if shows != Shows::Stage {
-            // It was meant for the address, which has not opened an activity.
+            // It was meant for the URL, which has not opened an activity.
             self.page.activities.await_arrival(Arrival::default());
         }
         self.lectures.show(shows, &mut self.page);
@@ -229,34 +204,29 @@ impl App {
         let entrance = self.entrance();
         let is_presented = self.is_lecturing();
         let visit = self.page.activities.now().number;
-        let Some(presentation) = &self.lectures.presentation else { return };
+        let Some(presentation) = &mut self.lectures.presentation else { return };
         if entrance.is_none() && visit == presentation.trail.visit {
             // It has come back after a reload.
+            if let LogsAnswer::Step(step) = presentation.answer {
+                self.show_slide(step);
+            }
             return self.resume_lecture();
         }
-        let begins_with_text = self.lectures.items().first().is_some_and(|first| first.address().is_none());
-        let Some(presentation) = &mut self.lectures.presentation else { return };
-        if entrance.is_none() && is_presented && visit == presentation.trail.before && begins_with_text {
-            // The browser's Back button has led to where the first text was shown.
-            presentation.trail.visit = visit;
-            presentation.place = 0;
-            return self.show_in_lecture(Shows::Text);
-        }
-        let has_left = !is_presented || visit <= presentation.trail.before || !self.page.has_run();
-        if entrance.is_none() && has_left {
-            self.page.places.presenting &= !is_presented;
+        let is_own_work = visit <= presentation.trail.before && self.page.activities.counts();
+        if entrance.is_none() && (!is_presented || is_own_work || !self.page.has_run()) {
             return self.lectures.end(&mut self.page);
         }
+        self.page.note_lecture_visit(visit);
         presentation.trail.visit = visit;
         presentation.trail.began_us = self.page.session.world().now_us();
         match entrance {
             Some(Entrance::Beginning | Entrance::End) => {
-                presentation.trail.note_item(presentation.place);
+                presentation.trail.note_item(presentation.index);
                 self.apply_options();
             }
-            // The browser's Back button can lead to the visit of any item.
-            None => presentation.place = presentation.trail.place_of(visit).unwrap_or(presentation.place),
-            Some(Entrance::History) => {}
+            // The list of earlier runs can lead to the visit of any item.
+            None if let Some(index) = presentation.trail.index_of(visit) => presentation.index = index,
+            None | Some(Entrance::History) => presentation.trail.note_detour(presentation.index),
         }
         self.show_in_lecture(Shows::Stage);
         if entrance == Some(Entrance::End) {
@@ -292,16 +262,25 @@ impl App {
             self.clear_stage();
             self.lectures.show(Shows::Interrupted, &mut self.page);
         }
-        self.say_that_lecture_waits();
     }
 
-    /// Outside the presenter view, a lesson of the lecture looks like any other. A student must know that it does not count.
-    pub fn say_that_lecture_waits(&mut self) {
-        if self.lectures.presentation.is_some() && !self.page.places.presenting {
-            let text = t!(
-                "The lecture waits, and its questions give no points. To go on, press P, or choose “Lecture…” under “Tools”."
-            );
-            self.lectures.say(text.into(), &self.page);
+    /// Keeps the answer that the room sees at typed logs, for a reload.
+    pub fn note_answer_at_logs(&mut self) {
+        let answer = match self.lectures.shows(&self.page) {
+            Some(Shows::Stage) if !self.is_opening() => {
+                self.slide_step().map_or(LogsAnswer::Hidden, LogsAnswer::Step)
+            }
+            Some(Shows::ImpossibleLogs) if self.start_logs.question() == Some(true) => {
+                LogsAnswer::WhyImpossible
+            }
+            Some(Shows::ImpossibleLogs) if !self.is_opening() => LogsAnswer::Hidden,
+            _ => return,
+        };
+        if let Some(presentation) = &mut self.lectures.presentation
+            && presentation.answer != answer
+        {
+            presentation.answer = answer;
+            self.lectures.store_position(&mut self.page);
         }
     }
 
@@ -321,7 +300,11 @@ impl App {
         let is_seen =
             self.page.places.presenting && self.page.places.dialog.is_none() && !self.page.awaits_run;
         if is_seen && (presentation.shows == Shows::Interrupted || has_lost_logs) {
-            self.open_item(presentation.place, Entrance::Beginning);
+            let was_explained = presentation.answer == LogsAnswer::WhyImpossible;
+            self.open_item(
+                presentation.index,
+                if was_explained { Entrance::End } else { Entrance::Beginning },
+            );
             self.hear_events();
         }
     }
@@ -342,8 +325,13 @@ impl App {
         let session = &self.page.session;
         let has_played =
             session.playback().is_moving() || session.world().now_us() > presentation.trail.began_us;
-        let mut context =
-            LectureContext { range: StepRange::ALL, step: None, is_on_side_road: false, has_played };
+        let mut context = LectureContext {
+            range: StepRange::ALL,
+            step: None,
+            is_on_side_road: false,
+            has_played,
+            overflow: browser::overflow(SHEET),
+        };
         if let Some(Ok(Target { start, .. })) = self.lectures.target()
             && !presentation.is_on_detour()
         {
@@ -373,35 +361,35 @@ impl App {
 
     pub fn open_next_item(&mut self) {
         let Some(presentation) = &self.lectures.presentation else { return };
-        let place = presentation.place;
+        let index = presentation.index;
         // A link in a caption has led away from the middle of an item.
         if presentation.is_on_detour()
             && let Some(kept) = self.page.activities.came_from()
         {
             return self.go_back(kept.visit.number);
         }
-        if place + 1 == self.lectures.items().len() {
+        if index + 1 == self.lectures.items().len() {
             return self.lectures.say(t!("This is the end of the lecture.").into(), &self.page);
         }
-        self.open_item(place + 1, Entrance::Beginning);
+        self.open_item(index + 1, Entrance::Beginning);
     }
 
     /// Opens the item before this one. After a detour, or if its run has played, this item opens again first.
     pub fn open_previous_item(&mut self) {
         let Some(presentation) = &self.lectures.presentation else { return };
-        let place = presentation.place;
+        let index = presentation.index;
         if presentation.shows == Shows::Stage {
             if presentation.is_on_detour() {
-                return self.open_item(place, Entrance::End);
+                return self.open_item(index, Entrance::End);
             }
             let has_played = self.lecture_context().is_some_and(|context| context.has_played);
             // A run that plays by itself would never let the lecturer pass.
             let plays_by_itself = matches!(self.lectures.target(), Some(Ok(target)) if target.start.play);
             if self.page.is_sandbox() && has_played && !plays_by_itself {
-                return self.open_item(place, Entrance::Beginning);
+                return self.open_item(index, Entrance::Beginning);
             }
         }
-        if let Some(before) = place.checked_sub(1) {
+        if let Some(before) = index.checked_sub(1) {
             self.open_item(before, Entrance::End);
         }
     }

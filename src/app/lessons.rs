@@ -70,7 +70,7 @@ impl App {
             LessonsMsg::PractiseChapter(chapter) => self.practice.begin(course::depth(chapter), page, works),
             LessonsMsg::GoBack(number) => page.go_back(number),
             LessonsMsg::Practise(question) => self.practice.ask(question.as_deref(), page, works),
-            LessonsMsg::Lecture(name) => self.present_ready(&name),
+            LessonsMsg::Lecture { name, index } => self.present_ready(name, index),
             LessonsMsg::OpenLectureItem => self.open_target(),
             LessonsMsg::ShowWork(text) => handed_in::show(&text, page),
         }
@@ -78,12 +78,13 @@ impl App {
 
     fn receive_library(&mut self, file: Option<&str>) {
         self.page.library.receive(file);
+        self.lectures.refresh(&mut self.page);
         let Some(waiting) = self.waits_for_library.take() else { return };
         if file.is_some() {
             self.carry_out_or_wait(waiting);
         } else if matches!(waiting, LessonsMsg::OpenLectureItem) {
             self.refuse_item(t!(
-                "The lessons could not be loaded. Check your connection, then open this moment again."
+                "The lessons could not be loaded. Check your connection, then open this slide again."
             ));
         } else if !matches!(waiting, LessonsMsg::Recognise) {
             self.page.refuse(not_loaded(&self.page));

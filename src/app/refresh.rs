@@ -31,6 +31,7 @@ impl App {
             crowning: self.start_logs.crowning(draft),
             is_outdated: draft.is_unreadable(),
         });
+        self.note_answer_at_logs();
         if !self.page.has_run() {
             return self.refresh_log();
         }

@@ -85,7 +85,7 @@ impl App {
             ..named(Dialog::Teachers.title(), t!("Page"), Msg::Open(Some(Dialog::Teachers)))
         });
         entries.push(Entry {
-            about: t!("Collect moments, and present them with one key").into(),
+            about: t!("Collect slides, and present them with one key").into(),
             ..named(Dialog::Lecture.title(), t!("Page"), Msg::Open(Some(Dialog::Lecture)))
         });
         entries.push(named(t!("Add to lecture"), t!("Page"), Msg::AddToLecture));

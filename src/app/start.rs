@@ -9,6 +9,7 @@ use yew::Callback;
 use crate::activity::{Arrival, Opening};
 use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
+use crate::features::lecture::origin::SlideUrl;
 use crate::features::lessons::Course;
 use crate::features::log_reader::LogReader;
 use crate::features::practice::Practice;
@@ -196,15 +197,20 @@ impl App {
         self.page.activities.await_arrival(Arrival::default());
         self.what_if.restore(&self.page, visit);
         self.practice.restore(&self.page);
-        self.lectures.restore(&self.page);
-        self.go_back(visit);
+        self.lectures.restore(&mut self.page);
+        match SlideUrl::read(&browser::place()) {
+            Some(url) if self.lectures.presentation.is_none() => self.open_slide_url(url),
+            _ => self.go_back(visit),
+        }
         self.refresh();
     }
 
     /// Opens what the options of the address ask for.
     fn open_address(&mut self, start: &Start) {
-        if let Some(name) = &start.lecture {
-            return self.carry_out_or_wait(LessonsMsg::Lecture(name.clone()));
+        if let Some(url) = SlideUrl::of_options(start) {
+            self.open_slide_url(url);
+            self.refresh();
+            return;
         }
         if let Some(name) = start.lesson.as_ref().or(start.story.as_ref())
             && self.page.embedded.is_none()

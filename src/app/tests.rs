@@ -15,6 +15,7 @@ mod lessons;
 mod moves;
 mod node_names;
 mod outline;
+mod own_lectures;
 mod points;
 mod recovery;
 mod sandbox;

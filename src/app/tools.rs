@@ -113,7 +113,7 @@ fn for_teachers() -> Vec<Tool> {
             "menu-lecture",
             Icon::Legend,
             t!("Lecture…"),
-            t!("Collect moments, and present them with one key"),
+            t!("Collect slides, and present them with one key"),
             open(Dialog::Lecture),
         ),
         Tool::new(

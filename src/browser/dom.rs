@@ -260,3 +260,39 @@ pub fn scroll_by(id: &str, down: f32) -> bool {
     element.set_scroll_top(before + down as i32);
     element.scroll_top() != before
 }
+
+pub fn scroll_to_end(id: &str) {
+    if let Some(element) = element::<Element>(id) {
+        element.set_scroll_top(element.scroll_height());
+    }
+}
+
+/// Scrolls the content of the element with this id by most of its height, so that a line at the edge appears whole.
+pub fn scroll_page(id: &str, down: bool) {
+    if let Some(element) = element::<Element>(id) {
+        let distance = element.client_height() * 4 / 5;
+        element.set_scroll_top(element.scroll_top() + if down { distance } else { -distance });
+    }
+}
+
+/// On which sides an element has content that is scrolled out of sight.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Overflow {
+    pub above: bool,
+    pub below: bool,
+}
+
+/// The overflow of the element with this id. Its padding does not count.
+pub fn overflow(id: &str) -> Overflow {
+    /// Scroll positions are rounded.
+    const TOLERANCE_PX: f64 = 2.0;
+    let Some(element) = element::<Element>(id) else { return Overflow::default() };
+    let (Some(first), Some(last)) = (element.first_element_child(), element.last_element_child()) else {
+        return Overflow::default();
+    };
+    let bounds = element.get_bounding_client_rect();
+    Overflow {
+        above: first.get_bounding_client_rect().top() < bounds.top() - TOLERANCE_PX,
+        below: last.get_bounding_client_rect().bottom() > bounds.bottom() + TOLERANCE_PX,
+    }
+}

@@ -21,6 +21,7 @@ mod hand_ins;
 mod host;
 mod keys;
 mod listen;
+mod markdown_parser;
 mod media;
 mod memory;
 mod message;
@@ -45,10 +46,11 @@ pub use clipboard::{copy, copy_from};
 pub use composition::{protect_composition, text_in_composition};
 pub use compression::Way;
 pub use dom::{
-    capture, click_link, focus, focus_next_button, focus_sibling, focused_id, has_focused_button,
-    height_below, is_hovered, mark_ready, mount, part_of_width, press_focused_button, print, scroll_by,
-    scroll_to_start, set_theme, set_title, set_variable, show, show_choice, show_within, take_choice,
-    take_place_of_film, take_time_of_film, text_of_field, title, value_of,
+    Overflow, capture, click_link, focus, focus_next_button, focus_sibling, focused_id, has_focused_button,
+    height_below, is_hovered, mark_ready, mount, overflow, part_of_width, press_focused_button, print,
+    scroll_by, scroll_page, scroll_to_end, scroll_to_start, set_theme, set_title, set_variable, show,
+    show_choice, show_within, take_choice, take_place_of_film, take_time_of_film, text_of_field, title,
+    value_of,
 };
 pub use double_click::guard_double_clicks;
 pub use files::{Given, on_drop, take_files};
@@ -79,6 +81,7 @@ pub use {
     frame::FrameLoop,
     gloo_timers::callback::Timeout,
     host::is_embedded,
+    markdown_parser::MarkdownParser,
     media::Media,
     pointer::click_count,
     random::fresh_seed,
@@ -87,8 +90,8 @@ pub use {
 
 #[cfg(test)]
 pub use simulated::{
-    FrameLoop, Media, Timeout, Worker, click_count, entry, fetch, fresh_seed, is_embedded, now_ms, pack,
-    place, push_entry, query, replace_entry,
+    FrameLoop, MarkdownParser, Media, Timeout, Worker, click_count, entry, fetch, fresh_seed, is_embedded,
+    now_ms, pack, place, push_entry, query, replace_entry,
 };
 
 /// The page's window. Native tests have none, so most adapters do nothing there.

@@ -23,11 +23,19 @@ pub struct Browser {
     pub place: String,
     /// The name of the present entry of the history.
     pub entry: Option<String>,
+    /// The entries to which Back and Forward lead. The nearest one is the last.
+    pub earlier: Vec<HistoryEntry>,
+    pub later: Vec<HistoryEntry>,
     pub is_embedded: bool,
     pub reduces_motion: bool,
     pub now_ms: f64,
     /// The responses of the network and of workers that have not arrived yet.
     pub responses: Vec<Box<dyn FnOnce()>>,
+}
+
+pub struct HistoryEntry {
+    name: Option<String>,
+    place: String,
 }
 
 thread_local! {
@@ -54,7 +62,33 @@ pub fn replace_entry(name: Option<&str>, place: &str) {
 }
 
 pub fn push_entry(name: &str, place: &str) {
+    let left = current_entry();
+    BROWSER.with_borrow_mut(|browser| {
+        browser.earlier.push(left);
+        browser.later.clear();
+    });
     replace_entry(Some(name), place);
+}
+
+fn current_entry() -> HistoryEntry {
+    HistoryEntry { name: entry(), place: place() }
+}
+
+/// Presses Back or Forward, and returns the name of the entry.
+pub fn go(is_back: bool) -> String {
+    let left = current_entry();
+    let reached = BROWSER.with_borrow_mut(|browser| {
+        if is_back {
+            browser.later.push(left);
+            browser.earlier.pop()
+        } else {
+            browser.earlier.push(left);
+            browser.later.pop()
+        }
+    });
+    let HistoryEntry { name, place } = reached.expect("the history ends here");
+    replace_entry(name.as_deref(), &place);
+    name.unwrap_or_default()
 }
 
 pub fn is_embedded() -> bool {
@@ -91,6 +125,19 @@ pub fn fetch(_address: &str, then: impl FnOnce(Option<String>) + 'static) {
 /// This browser has no compression.
 pub fn pack(_way: Way, _bytes: Vec<u8>, _max: usize, then: impl FnOnce(Result<Vec<u8>, Bad>) + 'static) {
     respond_later(move || then(Err(Bad::Packed)));
+}
+
+#[derive(Clone, Debug)]
+pub struct MarkdownParser;
+
+impl MarkdownParser {
+    pub fn load(then: impl FnOnce(Option<Self>) + 'static) {
+        respond_later(move || then(Some(Self)));
+    }
+
+    pub fn parse(&self, texts: impl Iterator<Item = String>) -> Option<Vec<recraft_markdown::Document>> {
+        Some(recraft_markdown::parse(&texts.collect::<Vec<_>>()))
+    }
 }
 
 pub struct Worker {

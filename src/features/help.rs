@@ -60,7 +60,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 34] {
         (&["G"], t!("Show or hide who can win an election")),
         (&["U"], t!("Show or hide which entries are safe")),
         (&["Q"], t!("Show a QR code of this moment")),
-        (&["M"], t!("Add this moment to your lecture")),
+        (&["M"], t!("Add this as a slide to your lecture")),
         (
             &["Page ↓", "Page ↑"],
             t!("In a lecture, and for logs in the presenter view: one step on, one step back"),

@@ -1,5 +1,6 @@
 //! All that the meaning of a press depends on, as plain data.
 
+use crate::browser::Overflow;
 use crate::session::{MoveRules, ReaderState, Session, YouCard, key_at_turn};
 
 pub struct InputContext {
@@ -116,6 +117,8 @@ pub struct LectureContext {
     pub is_on_side_road: bool,
     /// Whether time has passed since the item opened.
     pub has_played: bool,
+    /// Where a text has more lines than the room sees.
+    pub overflow: Overflow,
 }
 
 impl InputContext {

@@ -26,6 +26,7 @@ pub fn meaning_of_key(key: &str, context: &InputContext) -> KeyMeaning {
         "arrowleft" | "," => Intent::Seek(Travel::Back(Stop::Anything)),
         "home" => Intent::Seek(Travel::Start),
         "end" => Intent::Seek(Travel::Head),
+        "undo" if context.cover == Some(Cover::Dialog) => return KeyMeaning::Shortcut,
         "undo" => Intent::Seek(Travel::Undo),
         "redo" => Intent::Seek(Travel::Redo),
         _ => return of_answer(key, context),

@@ -111,6 +111,10 @@ pub enum Effect {
     CloseLogs,
     /// Play the run of a lecture's item. If it cannot play, open the next item.
     PlayItem,
+    /// Show more of a text that does not fit on its slide.
+    ScrollSheet {
+        down: bool,
+    },
     NextItem,
     PreviousItem,
     /// Move the keyboard focus along the bar of the presenter view.

@@ -64,6 +64,8 @@ fn at_cover(intent: &Intent, source: Source, cover: Cover, context: &InputContex
         _ => return Effect::Ignore,
     };
     let other_item = if onward { Effect::NextItem } else { Effect::PreviousItem };
+    let overflow = context.lecture.map(|lecture| lecture.overflow).unwrap_or_default();
+    let has_more_text = if onward { overflow.below } else { overflow.above };
     match cover {
         // Whatever the lecturer has opened with the mouse, the clicker must not be stuck behind it.
         Cover::Dialog if is_lecture && is_clicker => Effect::Uncover,
@@ -73,6 +75,7 @@ fn at_cover(intent: &Intent, source: Source, cover: Cover, context: &InputContex
             Effect::ExplainLogs(onward)
         }
         Cover::ImpossibleLogs { is_item: false, .. } => Effect::CloseLogs,
+        Cover::Sheet if has_more_text => Effect::ScrollSheet { down: onward },
         // One more press would skip an item that the room has not seen.
         Cover::Loading if onward => Effect::Ignore,
         Cover::ImpossibleLogs { is_item: true, .. } | Cover::Sheet | Cover::Loading => other_item,

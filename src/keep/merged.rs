@@ -18,6 +18,9 @@ pub trait Merge: Default {
 
     /// Takes what another tab has stored. Each change is stored at once, so that tab has seen those of this one.
     fn merge(&mut self, stored: Self);
+
+    /// The storage has taken the value.
+    fn note_stored(&mut self) {}
 }
 
 /// The page's copy of a value. It can be changed only after it has taken the changes of other tabs.
@@ -68,6 +71,7 @@ impl<T: Merge> Merged<T> {
         let Some(text) = self.value.write() else { return };
         if set(Storage::Local, T::KEY.0, Some(&text)) {
             self.seen = Some(text);
+            self.value.note_stored();
         } else {
             note_unstored_work();
         }

@@ -34,8 +34,10 @@ use crate::browser::storage::{Storage, on_change};
 pub use merged::{Merge, Merged, MergedKey};
 pub use of_tab::{BesideVisits, OfTab, bytes_of, text_of};
 pub use student::{Student, forget_student};
+#[cfg(test)]
+pub use test_storage::{make_full, use_tab};
 pub use things::*;
-pub use typed_text::{TextKey, TypedText};
+pub use typed_text::{TextKey, TypedText, types_over};
 
 /// Of a list of texts, the storage gets the latest ones up to this size, in bytes. Answers and runs need room there, too.
 pub const TEXTS_MAX: usize = 400_000;
@@ -84,7 +86,11 @@ pub fn those_that_fit<'a>(texts: impl IntoIterator<Item = &'a String>) -> Vec<&'
 /// Calls `on_news` when another tab has changed something that is [`Merged`], or has begun for the next [`Student`].
 pub fn on_other_tab(on_news: impl Fn() + 'static) -> Option<Listener> {
     on_change(move |key| {
-        if key.is_none_or(|key| key == STUDENT_MARK.0 || ALL_MERGED.iter().any(|merged| merged.0 == key)) {
+        if key.is_none_or(|key| {
+            key == STUDENT_MARK.0
+                || key == LECTURES.0
+                || MERGED_OF_STUDENT.iter().any(|merged| merged.0 == key)
+        }) {
             on_news();
         }
     })

@@ -34,13 +34,20 @@ pub const GAMES: MergedKey = MergedKey("recraft-games");
 pub const BOXES: MergedKey = MergedKey("recraft-practice");
 /// How the reader has won the last challenge of each chapter. The latest win counts.
 pub const WINS: MergedKey = MergedKey("recraft-wins");
-pub(super) const ALL_MERGED: [MergedKey; 5] = [WORK, PROGRESS, GAMES, BOXES, WINS];
+pub(super) const MERGED_OF_STUDENT: [MergedKey; 5] = [WORK, PROGRESS, GAMES, BOXES, WINS];
+
+/// The user's own lectures. They stay when the next student begins.
+pub const LECTURES: MergedKey = MergedKey("recraft-lectures");
+/// The id of the lecture to which the tab adds slides.
+pub const CHOSEN_LECTURE: OfTab = OfTab::named("recraft-chosen-lecture");
+/// The lectures for which the person's storage had no room.
+pub const UNSTORED_LECTURES: OfTab = OfTab::named("recraft-unstored-lectures");
 
 /// The text in **Write a lesson**.
 pub const LESSON_TEXT: TextKey = TextKey::named("recraft-writing");
 /// The text in **Start from logs**.
 pub const LOGS_TEXT: TextKey = TextKey::named("recraft-logs");
-/// The text of the lecture.
+/// The lectures of earlier releases. They move to [`LECTURES`].
 pub const LECTURE_TEXT: TextKey = TextKey::named("recraft-lecture");
 /// The experiment that the user has changed.
 pub const EXPERIMENT_TEXT: TextKey = TextKey::named("recraft-experiment");
@@ -71,14 +78,17 @@ pub fn visits(key: &str) -> OfTab {
 /// The lessons that the questions of practice are about.
 pub const PRACTISED_LESSONS: BesideVisits = BesideVisits("practised-lessons");
 /// Where the lecturer is. The number must go up with each change of its form.
-pub const LECTURE_PLACE: BesideVisits = BesideVisits("lecture-1");
+pub const LECTURE_POSITION: BesideVisits = BesideVisits("lecture-2");
+pub const LECTURE_POSITION_1: BesideVisits = BesideVisits("lecture-1");
+/// The visits that a lecture has opened.
+pub const LECTURE_VISITS: BesideVisits = BesideVisits("lecture-visits");
 /// The sheet of **What if?**. The number must go up with each change of its form.
 pub const WHAT_IF: BesideVisits = BesideVisits("what-if-2");
 pub const WHAT_IF_1: BesideVisits = BesideVisits("what-if-1");
 
 pub(super) fn is_of_student(key: &str) -> bool {
     key == LATEST_STOP.0
-        || ALL_MERGED.iter().any(|merged| merged.0 == key)
+        || MERGED_OF_STUDENT.iter().any(|merged| merged.0 == key)
         || key.starts_with(RULE_TEXTS)
         || key.starts_with(VISITS)
 }

@@ -21,6 +21,19 @@ impl TextKey {
         Self(Cow::Borrowed(key))
     }
 
+    /// Everything that is stored under this key. The text that the user has worked on last comes last.
+    pub fn all_texts(&self) -> Vec<String> {
+        let Shared { latest, earlier } = Shared::read(self);
+        let of_tab = self.in_tab().value::<Shown>().map(|shown| shown.text);
+        earlier.into_iter().rev().chain(latest).chain(of_tab).filter(|text| !text.trim().is_empty()).collect()
+    }
+
+    pub fn forget(&self) {
+        set(Storage::Local, &self.0, None);
+        set(Storage::Local, &self.of_earlier(), None);
+        self.in_tab().forget();
+    }
+
     fn of_earlier(&self) -> String {
         format!("{}-before", self.0)
     }
@@ -187,7 +200,7 @@ impl TypedText {
 }
 
 /// Whether one change has removed most of a text, and more than a word.
-fn types_over(old: &str, new: &str) -> bool {
+pub fn types_over(old: &str, new: &str) -> bool {
     let same_start = old.bytes().zip(new.bytes()).take_while(|(old, new)| old == new).count();
     let same_end = old.bytes().rev().zip(new.bytes().rev()).take_while(|(old, new)| old == new).count();
     let removed = old.len().saturating_sub(same_start + same_end);

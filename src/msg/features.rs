@@ -49,39 +49,57 @@ pub enum LessonsMsg {
     Practise(Option<String>),
     /// Show what a student has handed in. The text contains the code.
     ShowWork(String),
-    /// Present the lecture of the lab with this name.
-    Lecture(String),
-    /// Open the moment of the lecture that has waited for the lessons.
+    /// Present the lecture of the lab with this name, from the slide at this index.
+    Lecture {
+        name: String,
+        index: usize,
+    },
+    /// Open the slide of the lecture that has waited for the lessons.
     OpenLectureItem,
 }
 
 /// A change of the lecture.
 #[derive(Clone, Debug)]
 pub enum LectureMsg {
-    /// The address of an added moment is ready.
+    /// The URL of an added slide is ready.
     Packed {
         title: String,
         address: String,
     },
     AddHeading,
-    /// Move the moment at one place to another one.
+    /// Move the slide at one index to another one.
     Move {
         from: usize,
         to: usize,
     },
     Remove(usize),
-    /// Put the moment back that was removed last.
-    PutBack,
+    RemoveLecture,
+    /// Put back the slide or the lecture that was removed last.
+    Undo,
+    /// Put back a slide, by its index among the removed ones.
+    RestoreItem(usize),
+    /// Put back the lecture with this id.
+    RestoreLecture(u64),
+    DeleteRemoved,
     /// Show the text in place of the list, or the list again.
     ShowText(bool),
     Type(String),
-    /// Bring back a lecture that the user has written earlier.
-    BringBack,
-    /// Take this text as the lecture, and show its list. `None` if its file is too large.
+    New,
+    Copy,
+    /// Open the user's lecture with this id.
+    OpenOwn(u64),
+    OpenReady(String),
+    /// Add this text to the user's lectures, and show its list. `None` if its file is too large.
     Open(Option<String>),
     Save,
     /// The link with this number is ready. `None` if it is too long.
     Linked(u32, Option<String>),
+    /// `None` if it could not be loaded.
+    ParserLoaded(Option<crate::browser::MarkdownParser>),
+    /// The slides at these indexes have more text than fits.
+    Overflowing(Vec<usize>),
+    /// End the presentation that is paused.
+    End,
     /// The note has stood long enough.
     EndNote,
 }
@@ -91,7 +109,7 @@ pub enum LectureMsg {
 pub enum PresentationMsg {
     /// Present the lecture that a link has brought.
     Linked(String),
-    /// Present the moment at this place.
+    /// Present the slide at this index.
     At(usize),
 }
 

@@ -136,7 +136,7 @@ pub enum Dialog {
     Marks,
     /// Links for students, quizzes, exams and marks.
     Teachers,
-    /// The list of the moments of a lecture.
+    /// The list of the slides of a lecture.
     Lecture,
 }
 

@@ -3,6 +3,8 @@
 //! Each entry of the browser's history names a [visit](crate::activity::Visit), and the tab's own storage has the visits. So
 //! two tabs keep two runs. An address that the user opens gets a new entry without a name: it shows what it asks for, and
 //! never a stored run. An embedded lab has none of all this.
+//!
+//! During a lecture, each slide has an entry. Its URL names the slide, whichever visit is on the stage.
 
 use recraft_words::t;
 
@@ -23,7 +25,29 @@ pub struct BrowserTab {
     /// The title of the page without that of a lesson.
     title: String,
     has_warned_of_storage: bool,
+    slide: Option<SlideEntry>,
     _back: Option<Listener>,
+}
+
+/// The slide of a lecture, as the browser's history has it.
+pub struct SlideEntry {
+    /// From `?` on, without the lasting options.
+    pub url: String,
+    pub title: String,
+    /// Whether the next visit that opens is the slide itself, and so needs no entry of its own.
+    pub awaits_visit: bool,
+}
+
+impl SlideEntry {
+    /// Its URL with the lasting options of the present one.
+    fn full_url(&self) -> String {
+        let before = browser::place();
+        query(options(&self.url).chain(lasting_options(&before))) + fragment(&self.url)
+    }
+
+    fn is_current(&self) -> bool {
+        self.full_url() == browser::place()
+    }
 }
 
 impl BrowserTab {
@@ -45,6 +69,7 @@ impl Page {
             key: stored.map_or_else(fresh, str::to_owned),
             title: browser::title(),
             has_warned_of_storage: false,
+            slide: None,
             _back: browser::on_entry(move |entry| on.emit(Msg::Entry(entry))),
         };
         let visit = tab.visit_of(&entry).filter(|&number| self.activities.kept(number).is_some());
@@ -63,6 +88,8 @@ impl Page {
             return None;
         }
         self.places.open_as_stored(view);
+        self.activities.lecture_visits =
+            keep::LECTURE_VISITS.of(&keep::visits(key)).value().unwrap_or_default();
         Some(())
     }
 
@@ -145,6 +172,56 @@ impl Page {
         None
     }
 
+    /// The visit that an entry of the history names, if it is one of this page.
+    pub fn visit_of(&self, entry: &str) -> Option<u32> {
+        self.tab.as_ref()?.visit_of(entry)
+    }
+
+    /// From now on, the visit with this number gives no points.
+    pub fn note_lecture_visit(&mut self, number: u32) {
+        if !self.activities.lecture_visits.contains(&number) {
+            self.activities.lecture_visits.push(number);
+        }
+        if let Some(storage) = self.beside_visits(keep::LECTURE_VISITS) {
+            storage.set_value(&self.activities.lecture_visits);
+        }
+    }
+
+    /// Gives a slide a new entry in the history, unless the present entry is for it.
+    pub fn enter_slide(&mut self, slide: SlideEntry) {
+        if let Some(entry) = browser::entry()
+            && !slide.is_current()
+            && !browser::is_framed()
+        {
+            browser::push_entry(&entry, &slide.full_url());
+        }
+        self.name_slide(slide);
+        self.enter_address(true);
+    }
+
+    /// Makes the URL and the title of the present entry name this slide.
+    pub fn name_slide(&mut self, slide: SlideEntry) {
+        let Some(tab) = &mut self.tab else { return };
+        if !slide.is_current() {
+            browser::replace_entry(browser::entry().as_deref(), &slide.full_url());
+        }
+        browser::set_title(&format!("{} – {}", slide.title, tab.title));
+        tab.slide = Some(slide);
+    }
+
+    /// Whether the URL still names the slide at which the lecturer is.
+    pub fn is_at_slide(&self) -> bool {
+        self.tab.as_ref().and_then(|tab| tab.slide.as_ref()).is_some_and(SlideEntry::is_current)
+    }
+
+    /// The lecture has ended. The URL names the visit again, unless the user has already gone to another one.
+    pub fn leave_slide(&mut self) {
+        let slide = self.tab.as_mut().and_then(|tab| tab.slide.take());
+        if slide.is_some_and(|slide| slide.is_current()) {
+            self.enter_address(true);
+        }
+    }
+
     /// The map looks like a page, so the Back button must close it. Whatever opens next takes its entry.
     pub fn enter_map(&self) {
         if let Some(entry) = browser::entry()
@@ -170,23 +247,33 @@ impl Page {
         let place = browser::place();
         let before = browser::entry();
         let address = match &visit.address {
-            Some(address) => address.clone(),
-            None if before.is_none() && names(&place, &visit.activity) => place,
-            None => address_of(&visit.activity, &place),
+            Some(address) if !names_lecture(address) => address.clone(),
+            None if before.is_none() && names(&place, &visit.activity) && !names_lecture(&place) => place,
+            _ => address_of(&visit.activity, &place),
         };
         let entry = format!("{} {}", tab.key, visit.number);
+        let url = match &tab.slide {
+            Some(slide) => slide.full_url(),
+            // With the URL of its lesson, the browser would take the link to the same homework for a reload.
+            None if !self.activities.counts() => query(options(&address).chain(["via=lecture"])),
+            None => address.clone(),
+        };
         // In a frame, the Back button belongs to the page around it, such as a learning platform.
         if replaces
+            || tab.slide.as_ref().is_some_and(|slide| slide.awaits_visit)
             || before.is_none_or(|before| before == entry || before.ends_with(MAP))
             || browser::is_framed()
         {
-            browser::replace_entry(Some(&entry), &address);
+            browser::replace_entry(Some(&entry), &url);
         } else {
-            browser::push_entry(&entry, &address);
+            browser::push_entry(&entry, &url);
         }
         let is_named = matches!(visit.activity, Activity::Course(_) | Activity::Practice(_));
-        let title =
-            if is_named { format!("{} – {}", self.session.title(), tab.title) } else { tab.title.clone() };
+        let title = match &tab.slide {
+            Some(slide) => format!("{} – {}", slide.title, tab.title),
+            None if is_named => format!("{} – {}", self.session.title(), tab.title),
+            None => tab.title.clone(),
+        };
         browser::set_title(&title);
         self.activities.set_address(address);
     }
@@ -200,8 +287,21 @@ pub fn options(place: &str) -> impl Iterator<Item = &str> {
 
 /// The same part without the options that begin like this.
 pub fn without(place: &str, beginning: &str) -> String {
-    let fragment = place.find('#').map_or("", |from| &place[from..]);
-    query(options(place).filter(|option| !option.starts_with(beginning))) + fragment
+    query(options(place).filter(|option| !option.starts_with(beginning))) + fragment(place)
+}
+
+/// The part from `#` on.
+fn fragment(place: &str) -> &str {
+    place.find('#').map_or("", |from| &place[from..])
+}
+
+fn lasting_options(place: &str) -> impl Iterator<Item = &str> {
+    options(place).filter(|option| LASTING.iter().any(|name| option.starts_with(name)))
+}
+
+/// Whether a URL opens a lecture. A visit must not keep such a URL, or Back and a reload would not lead to the visit.
+fn names_lecture(place: &str) -> bool {
+    place.split(['?', '&', '#']).any(|option| option.starts_with("lecture="))
 }
 
 fn query<'a>(options: impl Iterator<Item = &'a str>) -> String {
@@ -219,8 +319,7 @@ fn names(place: &str, activity: &Activity) -> bool {
 /// The address of an activity that is opened at the address `before`.
 fn address_of(activity: &Activity, before: &str) -> String {
     let own = activity.option();
-    let lasting = options(before).filter(|option| LASTING.iter().any(|name| option.starts_with(name)));
-    query(own.as_deref().into_iter().chain(lasting))
+    query(own.as_deref().into_iter().chain(lasting_options(before)))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Reads the page's address, which says what to start with.
 //!
 //! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
-//! &lecture=NAME &edition=N &step=N &last=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &chance=shared|keyed &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
+//! &lecture=NAME &slide=N &edition=N &step=N &last=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &chance=shared|keyed &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
@@ -41,10 +41,12 @@ pub struct Start {
     pub practice: Option<String>,
     /// The step of the lesson or scenario to start at, counted from 1.
     pub step: Option<usize>,
-    /// The last step, if the address is a moment of a lecture.
+    /// The last step, if the URL is a slide of a lecture.
     pub last: Option<usize>,
     /// The name of the lecture to present.
     pub lecture: Option<String>,
+    /// The slide of the lecture to start at, counted from 1.
+    pub slide: Option<usize>,
     /// The simulated time in microseconds, if the run has gone on from this step.
     pub us: Option<u64>,
     /// How many commands have been given at this time.
@@ -169,6 +171,9 @@ impl Start {
             "practice" => self.practice = Some(value.chars().take(80).collect()),
             "lecture" => self.lecture = Some(value.chars().take(80).collect()),
             "step" => self.step = Some(step(value)?),
+            "slide" => {
+                self.slide = Some(step(value).map_err(|_| t!("the slide must be a whole number from 1"))?);
+            }
             "last" => self.last = Some(step(value)?),
             "us" => self.us = Some(number(|| t!("the value must be a whole number"))?),
             "given" => self.given = Some(value.parse().map_err(|_| t!("the value must be a whole number"))?),

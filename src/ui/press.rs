@@ -131,7 +131,7 @@ pub fn add_to_lecture(id: &'static str, on: &Callback<Msg>) -> Element {
 
 /// The same where there is little room.
 pub fn add_to_lecture_icon(id: &'static str, on: &Callback<Msg>) -> Element {
-    icon_button(Icon::Plus, t!("Add to lecture"), t!("Add this moment to your lecture (M)"))
+    icon_button(Icon::Plus, t!("Add to lecture"), t!("Add this as a slide to your lecture (M)"))
         .id(id)
         .on_click(press(on, Msg::AddToLecture))
 }

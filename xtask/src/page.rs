@@ -107,7 +107,9 @@ fn add_quick_workers() -> Outcome {
     let staging = empty_staging_folder(form)?;
     let workers = assemble::workers()?;
     let names: Vec<&str> = workers.iter().map(|worker| worker.name.as_str()).collect();
-    eprintln!("Building the workers for logs, searches and marks. The rest of the page works without them.");
+    eprintln!(
+        "Building the workers for logs, searches, marks and Markdown. The rest of the page works without them."
+    );
     compile::quick_workers(&names)?;
     assemble::add_workers(&workers, form, &staging)?;
     for file in project::files(&staging)? {

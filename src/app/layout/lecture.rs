@@ -21,7 +21,7 @@ impl App {
         let item = self.lectures.item()?;
         let content = match self.lectures.shows(&self.page)? {
             Shows::Stage | Shows::ImpossibleLogs => return None,
-            Shows::Text => sheet::text(item),
+            Shows::Text => sheet::text(item, &self.lectures),
             Shows::Opening(_) | Shows::Interrupted => sheet::opening(item),
             Shows::Refused(why) => sheet::refused(item, why),
             Shows::Chart => for_the_room(&self.what_if, &self.page.on),

@@ -14,7 +14,7 @@ use crate::app::{App, keys, start};
 use crate::browser::simulated::{self, BROWSER, Browser};
 use crate::browser::{FIELDS, Field, KeyPress, Peer, now_ms};
 use crate::keep;
-use crate::msg::{Msg, PresentationMsg};
+use crate::msg::{LectureMsg, Msg, PresentationMsg};
 use crate::session::Session;
 use crate::ui::element::controls::{self, Controls};
 
@@ -44,6 +44,15 @@ impl Lab {
         Self::start()
     }
 
+    /// Opens a URL in a tab of the same browser.
+    pub fn in_tab(tab: usize, url: &str) -> Self {
+        keep::use_tab(tab);
+        simulated::replace_entry(None, url);
+        let mut lab = Self::start();
+        lab.wait();
+        lab
+    }
+
     fn start() -> Self {
         let messages = Rc::new(RefCell::new(VecDeque::new()));
         let queue = messages.clone();
@@ -67,7 +76,8 @@ impl Lab {
 
     pub fn with_lecture(text: &str) -> Self {
         let mut lab = Self::open("?preset=three");
-        lab.send(Msg::Presentation(PresentationMsg::Linked(text.into())));
+        lab.send(Msg::Lecture(LectureMsg::Open(Some(text.into()))));
+        lab.send(Msg::Presentation(PresentationMsg::At(0)));
         lab.wait();
         lab
     }
@@ -96,7 +106,7 @@ impl Lab {
         }
     }
 
-    /// Gives one input: a key, `#id` for a click, `host:…` for a request, `wait`, `reload` or `reduce-motion`.
+    /// Gives one input: a key, `#id` for a click, `host:…` for a request, `wait`, `reload`, `back`, `forward` or `reduce-motion`.
     /// Returns `false` if there is no such button.
     pub fn give(&mut self, input: &str) -> bool {
         if let Some(id) = input.strip_prefix('#') {
@@ -113,6 +123,7 @@ impl Lab {
                 self.send(Msg::Leave);
                 *self = Self::start();
             }
+            "back" | "forward" => self.send(Msg::Entry(simulated::go(input == "back"))),
             "Space" => self.press(" "),
             key => self.press(key),
         }

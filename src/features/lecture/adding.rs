@@ -1,4 +1,4 @@
-//! One press adds what is on the stage to the lecture. A second press, at a later step of the same lesson, ends the moment there.
+//! One press adds what is on the stage to the lecture. A second press, at a later step of the same lesson, ends the slide there.
 
 use recraft_words::t;
 
@@ -9,7 +9,7 @@ use crate::msg::LectureMsg;
 use crate::page::Page;
 use crate::page::browser_tab::without;
 
-use super::list::LectureItem;
+use super::list::{Lecture, LectureItem};
 use super::target::no_quiz;
 use super::{Lectures, message};
 
@@ -19,10 +19,12 @@ pub enum InFront {
     Experiment { title: String, link: NewLink },
 }
 
-/// The step of a lesson at which the last moment begins.
+/// The step of a lesson at which the last slide begins.
 pub(super) struct Added {
     visit: u32,
     step: usize,
+    /// `None` while its link is being made.
+    address: Option<String>,
 }
 
 impl Lectures {
@@ -47,22 +49,24 @@ impl Lectures {
     }
 
     fn add_run(&mut self, page: &mut Page) {
+        self.load();
         let visit = page.activities.now().number;
         let step = step_on_stage(page);
         if let (Some(added), Some(step)) = (&self.added, step)
             && added.visit == visit
             && added.step < step
+            && let Some(index) = self.index_of_added()
         {
-            return self.end_last_item(step, page);
+            return self.end_item(index, step, page);
         }
         let mut address = OnStage::of(page).address(Purpose::Short);
-        // A moment begins at a caption, and a question with its question.
+        // A slide begins at a caption, and a question with its question.
         if step.is_some() {
             address.options.retain(|(name, _)| !["us", "given"].contains(name));
         } else if page.activity().question().is_some() && !address.needs_fragment {
             address.options.retain(|(name, _)| !["step", "us", "given"].contains(name));
         }
-        self.added = step.map(|step| Added { visit, step });
+        self.added = step.map(|step| Added { visit, step, address: None });
         let title = page.session.title().to_string();
         if !address.needs_fragment {
             return self.append(LectureItem::of_address(&title, &address.place("")), page);
@@ -77,33 +81,46 @@ impl Lectures {
 
     pub(super) fn append(&mut self, item: LectureItem, page: &mut Page) {
         let title = item.title.clone();
-        if !self.push(item, page) {
+        let address = item.address().map(str::to_owned);
+        let Some(changed) = self.change_collected(page, |items| items.push(item)) else {
             self.added = None;
             return;
-        }
-        let number = self.items().len();
-        let said = if self.added.is_some() {
+        };
+        let number = changed.items.len();
+        let lecture = changed.title();
+        let said = if let Some(added) = &mut self.added {
+            added.address = address;
             t!(
-                "“{title}” is moment {number} of your lecture. To show only a part, add a later step: the moment ends there.",
+                "“{title}” is slide {number} of “{lecture}”. To show only a part, add a later step: the slide ends there.",
                 title,
-                number
+                number,
+                lecture
             )
         } else {
-            t!("“{title}” is moment {number} of your lecture.", title, number)
+            t!("“{title}” is slide {number} of “{lecture}”.", title, number, lecture)
         };
         self.say(said, page);
     }
 
-    fn end_last_item(&mut self, step: usize, page: &mut Page) {
-        let number = self.items().len();
-        let Some(last) = self.lecture.items.last_mut() else { return };
-        let Some(address) = last.address() else { return };
-        *last = LectureItem::of_address(&last.title, &with_last_step(address, step));
-        let text = self.lecture.text();
-        self.typed().set(text);
-        self.store_place(page);
-        self.make_link(page);
-        self.say(t!("Moment {number} of your lecture now ends with this step.", number), page);
+    /// The index of the item that was added last. The user or another tab can have moved or removed it.
+    fn index_of_added(&self) -> Option<usize> {
+        let address = self.added.as_ref()?.address.as_deref()?;
+        let lecture = Lecture::read(self.saved.text(self.chosen_id())).ok()?;
+        lecture.items.iter().rposition(|item| item.address() == Some(address))
+    }
+
+    fn end_item(&mut self, index: usize, step: usize, page: &mut Page) {
+        let Some(address) = self.added.as_mut().and_then(|added| added.address.as_mut()) else { return };
+        let ended = with_last_step(address, step);
+        let before = std::mem::replace(address, ended.clone());
+        let end = |items: &mut Vec<LectureItem>| {
+            if let Some(item) = items.get_mut(index) {
+                item.source = item.source.replacen(&before, &ended, 1);
+            }
+        };
+        if self.change_collected(page, end).is_some() {
+            self.say(t!("Slide {number} of your lecture now ends with this step.", number = index + 1), page);
+        }
     }
 }
 

@@ -1,8 +1,11 @@
-//! One line of a lecture: its heading, its bullet, and the addresses of the lab in it.
+//! One line of a lecture: its heading, its bullet, and the URLs of the lab in it.
 
 use super::target::{names_something, place_in};
 
-/// An address of the lab, and the words around it.
+/// No URL of the lab ends with one of these signs.
+const AFTER_URL: &str = ".,;。，；！？\"”“’»«」』】";
+
+/// A URL of the lab, and the words around it.
 pub struct Linked {
     pub title: String,
     pub address: String,
@@ -56,21 +59,35 @@ pub fn links_in(line: &str) -> Vec<Linked> {
 /// Each word of this text is an address, or belongs to the `title` of the next one.
 fn take_words(text: &str, title: &mut String, links: &mut Vec<Linked>) {
     for word in text.split_inclusive(char::is_whitespace) {
-        // An address can stand at the end of a sentence.
-        match address_of(word.trim_end().trim_end_matches(['.', ',', ';', '。'])) {
+        match address_of(without_closing_signs(word.trim_end())) {
             Some(address) => links.push(Linked { title: std::mem::take(title), address }),
             None => *title += word,
         }
     }
 }
 
+/// Removes what follows a URL in a sentence: punctuation, closing quotation marks and closing brackets.
+fn without_closing_signs(word: &str) -> &str {
+    let Some((before, logs)) = word.split_once("#logs=") else {
+        return word.trim_end_matches(|sign| AFTER_URL.contains(sign) || "!?:*')]）".contains(sign));
+    };
+    // Typed logs can end with brackets and other signs of their own.
+    let mut word = word.trim_end_matches(|sign| AFTER_URL.contains(sign));
+    for (opening, closing) in [("(", ")"), ("[", "]"), ("（", "）"), ("'", "'"), ("**", "**")] {
+        if before.starts_with(opening) || logs.matches(closing).count() > logs.matches(opening).count() {
+            word = word.strip_suffix(closing).unwrap_or(word);
+        }
+    }
+    word.trim_end_matches(|sign| AFTER_URL.contains(sign))
+}
+
 /// Where the bracket closes that has opened before this text. Names such as `(a)` have brackets, too.
 fn closing_bracket(text: &str) -> Option<usize> {
     let mut depth = 0_usize;
-    for (place, sign) in text.char_indices() {
+    for (index, sign) in text.char_indices() {
         match sign {
             '(' => depth += 1,
-            ')' if depth == 0 => return Some(place),
+            ')' if depth == 0 => return Some(index),
             ')' => depth -= 1,
             _ => {}
         }

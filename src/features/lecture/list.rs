@@ -7,25 +7,22 @@
 //! - [A title](?lesson=02-leader-election&step=4&last=12)
 //! ```
 //!
-//! A line with an address of the lab is an item on the stage. A heading and the lines below it are an item with text.
-//! The reader knows only these lines of Markdown, because a library for all of it would delay each visitor's first picture.
+//! A line with a URL of the lab is an item on the stage. A heading and the lines below it are an item with text.
 
 use recraft_words::t;
 
-use super::line::{Linked, bullet_of, heading_of, links_in};
+use super::reader;
 
 /// The longest text, in bytes. It still fits into a link.
 pub const TEXT_MAX: usize = 120_000;
 pub const ITEMS_MAX: usize = 300;
-const FENCE: &str = "```";
-const COMMENT_BEGINS: &str = "<!--";
-const COMMENT_ENDS: &str = "-->";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lecture {
     pub items: Vec<LectureItem>,
     /// The lines before the first item, which the room does not see.
-    preamble: String,
+    pub(super) preamble: String,
+    pub flaws: Vec<Flaw>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,20 +31,30 @@ pub struct LectureItem {
     pub title: String,
     pub content: Content,
     /// Its lines as the user has written them, so that a new order keeps their form.
-    source: String,
+    pub(super) source: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
-    Text(Vec<Block>),
-    /// The part of an address from `?` or `#` on. It opens in this lab, whichever host the text names.
+    /// The Markdown below the heading, without comments.
+    Text(String),
+    /// The part of a URL from `?` or `#` on. It opens in this lab, whichever host the text names.
     Address(String),
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Block {
-    Line(String),
-    Bullets(Vec<String>),
+/// A likely mistake in the lines of the item at this index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Flaw {
+    pub index: usize,
+    pub kind: FlawKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FlawKind {
+    UnclosedComment,
+    /// A comment contains a heading or a URL. Its end may be a stray `-->`.
+    HiddenSlide,
+    UnclosedCode,
 }
 
 impl LectureItem {
@@ -58,7 +65,16 @@ impl LectureItem {
     }
 
     pub fn of_heading(title: &str) -> Self {
-        Self { title: title.into(), content: Content::Text(Vec::new()), source: format!("## {title}") }
+        Self { title: title.into(), content: Content::Text(String::new()), source: format!("## {title}") }
+    }
+
+    /// What the room sees of an item with text. It is empty for other items.
+    pub fn markdown(&self) -> String {
+        match &self.content {
+            Content::Address(_) => String::new(),
+            Content::Text(text) if self.title.is_empty() => text.clone(),
+            Content::Text(text) => format!("# {}\n\n{text}", self.title),
+        }
     }
 
     pub fn address(&self) -> Option<&str> {
@@ -73,20 +89,10 @@ impl Lecture {
         if text.len() > TEXT_MAX {
             return Err(too_long());
         }
-        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-        let lines: Vec<&str> = text.split(['\n', '\r']).collect();
-        let (settings, lines) = lines.split_at(front_matter(&lines));
-        let mut reader = Reader::default();
-        for line in settings {
-            reader.keep(line);
-        }
-        for line in lines {
-            reader.read_line(line);
-        }
-        let lecture = reader.finish();
+        let lecture = reader::read(text);
         if lecture.items.len() > ITEMS_MAX {
             return Err(t!(
-                "This lecture is too long. It can have at most {limit} moments. Divide it into two lectures.",
+                "This lecture is too long. It can have at most {limit} slides. Divide it into two lectures.",
                 limit = ITEMS_MAX
             ));
         }
@@ -95,6 +101,9 @@ impl Lecture {
 
     pub fn text(&self) -> String {
         let mut text = self.preamble.clone();
+        if !text.is_empty() {
+            text.push('\n');
+        }
         let mut is_in_list = false;
         for item in &self.items {
             let goes_on = is_in_list && item.address().is_some();
@@ -109,9 +118,13 @@ impl Lecture {
     }
 
     /// The first heading.
+    pub fn heading(&self) -> Option<&str> {
+        let first = self.items.iter().find(|item| item.address().is_none() && !item.title.is_empty())?;
+        Some(&first.title)
+    }
+
     pub fn title(&self) -> &str {
-        let is_heading = |item: &&LectureItem| item.address().is_none() && !item.title.is_empty();
-        self.items.iter().find(is_heading).map_or(t!("Your lecture"), |item| &item.title)
+        self.heading().unwrap_or(t!("Your lecture"))
     }
 }
 
@@ -120,156 +133,6 @@ pub fn too_long() -> String {
         "This lecture is too long. It can have at most {limit} kB. Divide it into two lectures.",
         limit = TEXT_MAX / 1000
     )
-}
-
-/// How many lines at the beginning are the settings of a site generator, between two lines of dashes.
-fn front_matter(lines: &[&str]) -> usize {
-    let [first, second, later @ ..] = lines else { return 0 };
-    if first.trim() != "---" || !second.contains(':') || second.starts_with('#') {
-        return 0;
-    }
-    later.iter().position(|line| line.trim() == "---").map_or(0, |end| end + 3)
-}
-
-/// Whether the line begins or ends a block of code. Code within one line has its end in the same line.
-fn is_fence(line: &str) -> bool {
-    line.starts_with(FENCE) && !line.trim_start_matches('`').contains('`')
-}
-
-/// The two parts of a line.
-#[derive(Default)]
-struct Parts {
-    visible: String,
-    /// The comments, with their signs.
-    hidden: String,
-}
-
-#[derive(Default)]
-struct Reader {
-    lecture: Lecture,
-    is_in_comment: bool,
-    is_in_code: bool,
-}
-
-impl Reader {
-    fn read_line(&mut self, written: &str) {
-        let source = written.trim_end();
-        if !self.is_in_comment && is_fence(source.trim_start()) {
-            self.is_in_code = !self.is_in_code;
-            self.begin_text();
-            return self.keep(source);
-        }
-        if self.is_in_code {
-            self.add_block(Block::Line(source.into()));
-            return self.keep(source);
-        }
-        let Parts { visible, hidden } = self.parts_of(source);
-        let line = visible.trim();
-        let is_rule = line.len() >= 3 && line.chars().all(|sign| "-=*_".contains(sign));
-        if source.is_empty() || is_rule {
-            return;
-        }
-        if line.is_empty() {
-            return self.keep(source);
-        }
-        if let Some(heading) = heading_of(line) {
-            return self
-                .lecture
-                .items
-                .push(LectureItem { source: source.into(), ..LectureItem::of_heading(heading) });
-        }
-        let bullet = bullet_of(line);
-        let links = links_in(bullet.unwrap_or(line));
-        match &links[..] {
-            [] => self.add_text(line, bullet, source),
-            [Linked { title, address }] => {
-                let content = Content::Address(address.clone());
-                self.lecture.items.push(LectureItem { title: title.clone(), content, source: source.into() });
-            }
-            // Each of them needs a line of its own, so that it can move alone.
-            several => {
-                self.lecture
-                    .items
-                    .extend(several.iter().map(|link| LectureItem::of_address(&link.title, &link.address)));
-                if !hidden.is_empty() {
-                    self.keep(&hidden);
-                }
-            }
-        }
-    }
-
-    /// A comment is a note of the lecturer, and can have the answer. So the room must not see it.
-    fn parts_of(&mut self, line: &str) -> Parts {
-        let mut parts = Parts::default();
-        let mut rest = line;
-        loop {
-            let sign = if self.is_in_comment { COMMENT_ENDS } else { COMMENT_BEGINS };
-            let found = rest.split_once(sign);
-            let part = if self.is_in_comment { &mut parts.hidden } else { &mut parts.visible };
-            *part += found.map_or(rest, |(before, _)| before);
-            let Some((_, after)) = found else { return parts };
-            parts.hidden += sign;
-            self.is_in_comment = !self.is_in_comment;
-            rest = after;
-        }
-    }
-
-    fn begin_text(&mut self) {
-        if self.lecture.items.last().is_none_or(|last| last.address().is_some()) {
-            // Without an empty heading, it would join the text before it when the order changes.
-            self.lecture.items.push(LectureItem { source: "##".into(), ..LectureItem::of_heading("") });
-        }
-    }
-
-    fn blocks(&mut self) -> Option<&mut Vec<Block>> {
-        if let Content::Text(blocks) = &mut self.lecture.items.last_mut()?.content {
-            Some(blocks)
-        } else {
-            None
-        }
-    }
-
-    fn add_block(&mut self, block: Block) {
-        if let Some(blocks) = self.blocks() {
-            blocks.push(block);
-        }
-    }
-
-    fn add_text(&mut self, line: &str, bullet: Option<&str>, source: &str) {
-        self.begin_text();
-        if let (Some(bullet), Some(Block::Bullets(bullets))) =
-            (bullet, self.blocks().and_then(|blocks| blocks.last_mut()))
-        {
-            bullets.push(bullet.into());
-        } else {
-            self.add_block(
-                bullet.map_or_else(|| Block::Line(line.into()), |first| Block::Bullets(vec![first.into()])),
-            );
-            self.keep("");
-        }
-        self.keep(source);
-    }
-
-    /// Adds a line to the source of the last item.
-    fn keep(&mut self, line: &str) {
-        if let Some(last) = self.lecture.items.last_mut() {
-            last.source += "\n";
-            last.source += line;
-        } else {
-            self.lecture.preamble += line;
-            self.lecture.preamble += "\n";
-        }
-    }
-
-    /// What is still open would swallow an item that is added later.
-    fn finish(mut self) -> Lecture {
-        if self.is_in_code {
-            self.keep(FENCE);
-        } else if self.is_in_comment {
-            self.keep(COMMENT_ENDS);
-        }
-        self.lecture
-    }
 }
 
 #[cfg(test)]
@@ -295,6 +158,13 @@ mod tests {
             ("Open https://lab.example/?lesson=a.", "Open", "?lesson=a"),
             ("See [it](https://x.example/a.pdf) in [the lab](?lesson=a)", "See it in the lab", "?lesson=a"),
             ("- [Figure 7](#logs=(a) 1 1 / (b) 1)", "Figure 7", "#logs=(a) 1 1 / (b) 1"),
+            ("- [Who can\n  win the\n  election?](?lesson=a)", "Who can win the election?", "?lesson=a"),
+            ("Open “https://lab.example/?lesson=a”.", "Open", "?lesson=a"),
+            ("Open \"?lesson=a\"!", "Open", "?lesson=a"),
+            ("Votes (https://lab.example/?lesson=a)", "Votes", "?lesson=a"),
+            ("**https://lab.example/?lesson=a**", "", "?lesson=a"),
+            ("（https://lab.example/?lesson=a）。", "", "?lesson=a"),
+            ("(https://lab.example/#logs=1+2(x))", "", "#logs=1+2(x)"),
             ("- [A mistake](?lesion=02-a)", "A mistake", "?lesion=02-a"),
         ] {
             assert_eq!(titles_and_addresses(line), [(title.into(), Some(address.into()))], "{line}");
@@ -327,7 +197,7 @@ mod tests {
     fn notes_and_settings_are_kept_but_not_shown() {
         let text = "---\r\ntitle: A\r\n---\r\n# One <!-- a -->\r\n<!-- n3\r\n# wins\r\n-->\r\n```\r\n# code\r\n?lesson=a";
         let mut lecture = Lecture::read(text).unwrap();
-        let code = vec![Block::Line("# code".into()), Block::Line("?lesson=a".into())];
+        let code = "```\n# code\n?lesson=a\n```".into();
         assert_eq!((lecture.title(), &lecture.items[0].content), ("One", &Content::Text(code)));
         lecture.items.insert(0, LectureItem::of_address("B", "?lesson=b"));
         lecture.items.push(LectureItem::of_heading("Last"));
@@ -336,7 +206,9 @@ mod tests {
             written.starts_with("---\ntitle: A\n---\n") && written.contains("<!-- n3\n# wins\n-->"),
             "{written}"
         );
-        assert_eq!(Lecture::read(&written), Ok(lecture));
+        assert_eq!(Lecture::read(&written).unwrap().items, lecture.items);
+        let kinds = [FlawKind::HiddenSlide, FlawKind::UnclosedCode];
+        assert_eq!(lecture.flaws, kinds.map(|kind| Flaw { index: 0, kind }));
     }
 
     #[test]
@@ -355,9 +227,43 @@ mod tests {
     #[test]
     fn a_heading_has_the_lines_below_it() {
         let lecture = Lecture::read("\u{feff}# One\r\nFirst\r\n- a\r\n2) b\r\n---\r\n## Two\r\n").unwrap();
-        let blocks = vec![Block::Line("First".into()), Block::Bullets(vec!["a".into(), "b".into()])];
-        assert_eq!(lecture.items[0].content, Content::Text(blocks));
+        assert_eq!(lecture.items[0].content, Content::Text("First\n- a\n2) b".into()));
         assert_eq!((lecture.title(), lecture.items.len()), ("One", 2));
+    }
+
+    fn slides(text: &str) -> Vec<String> {
+        let lecture = Lecture::read(text).unwrap();
+        assert_eq!(Lecture::read(&lecture.text()).as_ref(), Ok(&lecture), "{text}");
+        lecture.items.iter().map(|item| item.address().unwrap_or(item.markdown().trim()).into()).collect()
+    }
+
+    #[test]
+    fn an_underline_makes_a_heading_but_a_separator_does_not() {
+        assert_eq!(
+            slides("One\n===\na\n\nTwo\n---\nb\n\nThree\n-----\n# Four"),
+            ["# One\n\na", "# Two\n\nb", "# Three", "# Four"]
+        );
+        assert_eq!(slides("# One\n\na\n---\n\n# Two\n\nb\n---"), ["# One\n\na", "# Two\n\nb"]);
+    }
+
+    #[test]
+    fn bullets_of_earlier_releases_stay_bullets() {
+        assert_eq!(slides("• a\n?lesson=a\n    - b\n      - c"), ["- a", "?lesson=a", "- b\n  - c"]);
+    }
+
+    #[test]
+    fn an_unclosed_comment_is_marked_and_hides_no_slide() {
+        for note in ["<!-- S3 wins →\na", "<!-- S3\nwins\n\na", "a <!-- S3 wins"] {
+            for end in ["", "<!-- Another note -->"] {
+                let text = format!("# One\n{note}\n# Two\n?lesson=a\n{end}");
+                assert_eq!(slides(&text), ["# One\n\na", "# Two", "?lesson=a"]);
+                assert_eq!(
+                    Lecture::read(&text).unwrap().flaws,
+                    [Flaw { index: 0, kind: FlawKind::UnclosedComment }]
+                );
+            }
+        }
+        assert_eq!(slides("Type `<!--` or `a`<!-- note -->"), ["Type `<!--` or `a`"]);
     }
 
     #[test]
@@ -377,7 +283,7 @@ mod tests {
     #[test]
     fn a_lecture_has_limits() {
         assert!(Lecture::read(&"# a\n".repeat(ITEMS_MAX)).is_ok());
-        assert!(Lecture::read(&"# a\n".repeat(ITEMS_MAX + 1)).unwrap_err().contains("300 moments"));
+        assert!(Lecture::read(&"# a\n".repeat(ITEMS_MAX + 1)).unwrap_err().contains("300 slides"));
         assert!(Lecture::read(&"a".repeat(TEXT_MAX + 1)).unwrap_err().contains("120 kB"));
     }
 }

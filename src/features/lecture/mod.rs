@@ -1,26 +1,38 @@
-//! A lecture: a list of items, through which one key leads. An item is an address of the lab, or a heading with a few lines.
+//! A lecture: a list of items, which one key steps through. An item is a URL of the lab, or a heading with a few lines. The page
+//! calls it a *slide*.
 //!
-//! The text of the lecture is the only thing that the user changes. `src/app/lecture.rs` opens its items, and
-//! `src/input/lecture.rs` takes the steps inside an item.
+//! One lecture is open: the user's own, a ready one, or one from a link. Its text is the only thing that the user changes.
+//! `src/app/lecture.rs` opens its items, and `src/input/lecture.rs` takes the steps inside an item.
 //!
 //! | File | Job |
 //! | --- | --- |
-//! | `list`, `line` | read and write the text |
-//! | `target` | what the address of an item opens |
+//! | `list`, `reader`, `line`, `comments` | divide the text into items, and write it |
+//! | `formatting`, `warnings` | the Markdown of an item, and what a slide cannot show |
+//! | `target` | what the URL of an item opens |
+//! | `saved`, `editing` | the user's own lectures, and their changes |
 //! | `adding` | turns what is on the stage into an item |
-//! | `presentation` | where the lecturer is while presenting |
-//! | `view` | the dialog with the list |
+//! | `presentation`, `origin`, `stored_position` | where the lecturer is, in the URL and after a reload |
+//! | `view`, `chooser` | the dialog |
 //! | `sheet` | what the room sees besides the stage: items with text, and the bar |
 
 pub mod adding;
+mod chooser;
+mod comments;
+mod editing;
+mod formatting;
 mod line;
 pub mod list;
+pub mod origin;
 pub mod presentation;
+mod reader;
+mod saved;
 pub mod sheet;
+mod stored_position;
 pub mod target;
 #[cfg(test)]
 mod tests;
 pub mod view;
+mod warnings;
 
 use recraft_share::{BODY_MAX, Packing, text};
 use recraft_words::t;
@@ -28,22 +40,32 @@ use recraft_words::t;
 use crate::browser::{self, Timeout, Way};
 use crate::features::sharing::LECTURE_LINK;
 use crate::features::sharing::view::Link;
-use crate::keep::{self, TypedText};
-use crate::msg::{Dialog, LectureMsg, Msg};
+use crate::keep::Merged;
+use crate::msg::{LectureMsg, Msg};
 use crate::page::Page;
 use crate::ui::words::file_part;
 
 use adding::Added;
+use editing::Removal;
+use formatting::Formatting;
 use list::{Lecture, LectureItem};
-use presentation::Presentation;
+use origin::Origin;
+use presentation::{Entrance, Presentation};
+use saved::{LectureId, SavedLectures};
 
 /// How long the page says that it has added an item.
 const NOTE_MS: u32 = 4_000;
 
 #[derive(Default)]
 pub struct Lectures {
-    /// `None` until the user needs a lecture.
-    typed: Option<TypedText>,
+    saved: Merged<SavedLectures>,
+    /// Whether `saved` and `chosen` have been read. Most visitors never need them.
+    is_loaded: bool,
+    /// See [`Self::chosen_id`].
+    chosen: Option<LectureId>,
+    /// Which lecture is open. `None` until the user needs one.
+    origin: Option<Origin>,
+    text: String,
     /// What the text says. It is empty while there is a `problem`.
     lecture: Lecture,
     /// The limit that the text exceeds.
@@ -56,20 +78,20 @@ pub struct Lectures {
     shows_text: bool,
     /// Whether the new heading must be selected when the field is there, so that typing replaces it.
     must_select_heading: bool,
-    removed: Option<Removed>,
+    /// The end of a text to which the next rendering must scroll.
+    pub scrolls_to: Option<Entrance>,
+    pub formatting: Formatting,
+    /// The indexes of the items whose text does not fit on a slide.
+    overflowing: Vec<usize>,
+    /// The removals since the dialog opened.
+    removals: Vec<Removal>,
     /// The last item, if this page has added it from the stage.
     added: Option<Added>,
     note: Option<Note>,
-    /// `None` until the dialog has opened.
+    /// `None` until a lecture is open.
     link: Option<Link>,
     /// How many links have been made. Only the latest one is for the present text.
     links: u32,
-}
-
-/// The item that the user has removed last.
-struct Removed {
-    place: usize,
-    item: LectureItem,
 }
 
 /// What the last button has done, if that cannot be seen.
@@ -82,6 +104,11 @@ const fn message(msg: LectureMsg) -> Msg {
     Msg::Lecture(msg)
 }
 
+/// `None` if there is no ready lecture with this name, or if the library has not loaded.
+pub fn ready_text(name: &str, page: &Page) -> Option<String> {
+    page.library.lectures().iter().find(|entry| entry.name() == name).map(|entry| entry.source().into())
+}
+
 impl Lectures {
     pub fn items(&self) -> &[LectureItem] {
         &self.lecture.items
@@ -89,7 +116,7 @@ impl Lectures {
 
     /// Whether the user has worked on a lecture on this page.
     pub const fn is_in_use(&self) -> bool {
-        self.typed.is_some() && !self.lecture.items.is_empty()
+        self.own_id().is_some() && !self.lecture.items.is_empty()
     }
 
     /// Whether the lecture has the keys and the screen.
@@ -97,44 +124,18 @@ impl Lectures {
         self.presentation.is_some() && page.places.presenting
     }
 
-    fn typed(&mut self) -> &mut TypedText {
-        self.typed.get_or_insert_with(|| TypedText::open(keep::LECTURE_TEXT, String::new()))
-    }
-
-    fn text(&self) -> &str {
-        self.typed.as_ref().map_or("", TypedText::as_str)
-    }
-
-    /// Call this after each change of the text.
-    fn read(&mut self) {
-        let read = Lecture::read(self.typed().as_str());
-        self.problem = read.as_ref().err().cloned();
-        self.lecture = read.unwrap_or_default();
-    }
-
     pub fn open_dialog(&mut self, page: &mut Page) {
         page.session.pause();
-        self.typed().refresh();
-        self.read();
-        self.removed = None;
-        self.shows_text = self.problem.is_some();
+        self.load();
+        self.formatting.load(page);
         if let Some(presentation) = &self.presentation {
-            page.places.focus(view::item_id(presentation.place));
+            page.places.focus(view::item_id(presentation.index));
+        } else {
+            self.choose_and_open(self.chosen_id(), page);
         }
-        self.make_link(page);
-    }
-
-    /// Takes another lecture. The one that the user has written can be brought back.
-    ///
-    /// # Errors
-    /// Says which limit it exceeds. Nothing has changed then.
-    pub fn take(&mut self, text: String, page: &mut Page) -> Result<(), String> {
-        Lecture::read(&text)?;
-        self.end(page);
-        self.typed().replace(text);
-        self.shows_text = false;
-        self.follow_text(page);
-        Ok(())
+        self.refresh(page);
+        self.removals.clear();
+        self.shows_text = self.problem.is_some();
     }
 
     pub fn update(&mut self, msg: LectureMsg, page: &mut Page) {
@@ -143,118 +144,84 @@ impl Lectures {
                 self.append(LectureItem::of_address(&title, &address), page);
             }
             LectureMsg::AddHeading => {
-                if self.push(LectureItem::of_heading(t!("A heading")), page) {
+                let heading = LectureItem::of_heading(t!("A heading"));
+                if self.change_items(page, |items| items.push(heading)).is_some() {
                     self.shows_text = true;
                     self.must_select_heading = true;
                     page.places.focus(view::TEXT);
                 }
             }
             LectureMsg::Move { from, to } => self.move_item(from, to, page),
-            LectureMsg::Remove(place) => self.remove(place, page),
-            LectureMsg::PutBack => self.put_back(page),
-            LectureMsg::ShowText(shows) => self.shows_text = shows || self.problem.is_some(),
-            LectureMsg::Type(text) => {
-                self.typed().set(text);
-                self.follow_text(page);
+            LectureMsg::Remove(index) => self.remove_item(index, page),
+            LectureMsg::RemoveLecture => self.remove_lecture(page),
+            LectureMsg::Undo => self.undo(page),
+            LectureMsg::RestoreItem(nth) => {
+                self.removals.clear();
+                self.restore_item(nth, page);
             }
-            LectureMsg::BringBack => {
-                self.end(page);
-                self.typed().bring_back();
-                self.follow_text(page);
+            LectureMsg::RestoreLecture(id) => {
+                self.removals.clear();
+                self.restore_lecture(id, page);
+            }
+            LectureMsg::DeleteRemoved => self.delete_removed(page),
+            LectureMsg::ShowText(shows) => self.shows_text = shows || self.problem.is_some(),
+            LectureMsg::Type(text) => self.type_text(text, page),
+            LectureMsg::New => self.choose_and_open(self.saved.unused_id(), page),
+            LectureMsg::Copy => _ = self.save_copy(self.text.clone(), page),
+            LectureMsg::OpenOwn(id) => self.choose_and_open(id, page),
+            LectureMsg::OpenReady(name) => {
+                if let Some(text) = ready_text(&name, page) {
+                    self.open(Origin::Ready(name), text, page);
+                    self.shows_text = false;
+                    self.added = None;
+                }
             }
             LectureMsg::Open(None) => self.say(list::too_long(), page),
-            LectureMsg::Open(Some(text)) => match self.take(text, page) {
-                Ok(()) => {
-                    page.places.open(Some(Dialog::Lecture));
-                    if self.text().contains(char::REPLACEMENT_CHARACTER) {
-                        self.say(t!("Some letters of this file cannot be read. Save it as UTF-8, and open it again.").into(), page);
-                    }
-                }
-                Err(why) => self.say(why, page),
-            },
+            LectureMsg::Open(Some(text)) => self.open_file(&text, page),
             LectureMsg::Save => self.save(page),
             LectureMsg::Linked(number, link) => {
                 if number == self.links {
                     self.link = Some(link.map_or(Link::TooLong, |link| Link::Made(link.into())));
                 }
             }
+            LectureMsg::ParserLoaded(parser) => self.formatting.receive(parser, &self.lecture.items),
+            LectureMsg::Overflowing(indexes) => self.overflowing = indexes,
+            LectureMsg::End => self.end(page),
             LectureMsg::EndNote => self.note = None,
         }
     }
 
-    /// Call this after a rendering.
-    pub fn select_heading(&mut self) {
+    pub fn after_rendering(&mut self, page: &Page) {
         if std::mem::take(&mut self.must_select_heading) {
             // A field counts in units of UTF-16.
             let length = |text: &str| text.encode_utf16().count() as u32;
-            let end = length(self.text().trim_end());
+            let end = length(self.text.trim_end());
             browser::select_in(view::TEXT, end.saturating_sub(length(t!("A heading"))), end);
         }
-    }
-
-    /// The text has changed in any way, so the places of the items mean something else now.
-    fn follow_text(&mut self, page: &mut Page) {
-        let shown = self.item().cloned();
-        self.read();
-        self.follow_shown(shown.as_ref(), page);
-        self.removed = None;
-        self.added = None;
-        self.make_link(page);
-    }
-
-    fn change_list(&mut self, page: &mut Page, change: impl FnOnce(&mut Vec<LectureItem>)) {
-        let mut changed = self.lecture.clone();
-        change(&mut changed.items);
-        self.typed().set(changed.text());
-        self.follow_text(page);
-    }
-
-    /// Adds an item at the end. Returns whether there is room for it.
-    fn push(&mut self, item: LectureItem, page: &mut Page) -> bool {
-        self.read();
-        let mut longer = self.lecture.clone();
-        longer.items.push(item);
-        let text = longer.text();
-        if let Some(why) = self.problem.clone().or_else(|| Lecture::read(&text).err()) {
-            self.say(why, page);
-            return false;
+        match self.scrolls_to.take() {
+            Some(Entrance::End) => browser::scroll_to_end(sheet::SHEET),
+            Some(_) => browser::scroll_to_start(sheet::SHEET),
+            None => {}
         }
-        // The other items keep their places, so a lecture that is being presented goes on.
-        self.typed().set(text);
-        self.lecture = longer;
-        self.store_place(page);
+        self.measure_probes(page);
+    }
+
+    /// Makes this the text of the open lecture, without saving it.
+    fn show_text(&mut self, text: String, page: &mut Page) {
+        let read = Lecture::read(&text);
+        self.text = text;
+        self.problem = read.as_ref().err().cloned();
+        self.shows_text |= self.problem.is_some();
+        let before = std::mem::replace(&mut self.lecture, read.unwrap_or_default());
+        self.formatting.load(page);
+        self.formatting.parse(&self.lecture.items);
+        self.follow_shown(&before.items, page);
         self.make_link(page);
-        true
-    }
-
-    fn move_item(&mut self, from: usize, to: usize, page: &mut Page) {
-        if from.max(to) >= self.items().len() {
-            return;
-        }
-        self.change_list(page, |items| {
-            let item = items.remove(from);
-            items.insert(to, item);
-        });
-        // The focus goes with the item, so that the next press moves it on.
-        page.places.focus(view::mover_id(to, to < from));
-    }
-
-    fn remove(&mut self, place: usize, page: &mut Page) {
-        let Some(item) = self.items().get(place).cloned() else { return };
-        self.change_list(page, |items| _ = items.remove(place));
-        self.removed = Some(Removed { place, item });
-        page.places.focus(view::PUT_BACK);
-    }
-
-    fn put_back(&mut self, page: &mut Page) {
-        let Some(Removed { place, item }) = self.removed.take() else { return };
-        self.change_list(page, |items| items.insert(place, item));
-        page.places.focus(view::item_id(place));
     }
 
     fn save(&mut self, page: &Page) {
         let title: String = self.lecture.title().chars().take(60).collect();
-        let said = if browser::save(&format!("{}.md", file_part(&title)), "text/markdown", self.text()) {
+        let said = if browser::save(&format!("{}.md", file_part(&title)), "text/markdown", &self.text) {
             t!("Saved to your downloads.")
         } else {
             t!("This browser does not allow the page to save files.")
@@ -272,14 +239,14 @@ impl Lectures {
     fn make_link(&mut self, page: &Page) {
         self.links += 1;
         let address = browser::address();
-        if let Some(ready) = page.library.lectures().iter().find(|ready| ready.source() == self.text()) {
+        if let Some(ready) = page.library.lectures().iter().find(|ready| ready.source() == self.text) {
             self.link = Some(Link::Made(format!("{address}?lecture={}", ready.name()).into()));
             return;
         }
         self.link = Some(Link::Coming);
         let number = self.links;
         let on = page.on.clone();
-        let content = self.text().as_bytes().to_vec();
+        let content = self.text.as_bytes().to_vec();
         browser::pack(Way::Pack, content.clone(), BODY_MAX, move |packed| {
             let code = match packed {
                 Ok(packed) => text::write(Packing::Deflated, &packed),

@@ -1,45 +1,58 @@
-//! Where the lecturer is while presenting. The tab keeps it, so a reload in the hall loses nothing.
+//! Where the lecturer is while presenting.
 
-use recraft_sim::codec_of_record;
+use recraft_words::t;
 
+use crate::input::SlideStep;
 use crate::keep;
 use crate::page::Page;
+use crate::page::browser_tab::SlideEntry;
 
 use super::Lectures;
 use super::list::LectureItem;
+use super::origin::SlideUrl;
 use super::sheet::{BAR, BLANK};
 use super::target::Target;
 
 pub struct Presentation {
-    /// The place of the item in the list.
-    pub place: usize,
+    /// The index of the item in the list.
+    pub index: usize,
     pub shows: Shows,
+    pub answer: LogsAnswer,
     pub trail: Trail,
+}
+
+/// The answer that the room sees at typed logs. It is not part of their run, so the lecture keeps it for a reload.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum LogsAnswer {
+    Hidden,
+    Step(SlideStep),
+    WhyImpossible,
 }
 
 /// The visits of a lecture. They tell an item from a detour, and lead the browser's Back button.
 #[derive(Clone)]
 pub struct Trail {
-    /// The visit that was on the stage when the lecture began.
+    /// The highest number of a visit when the lecture began.
     pub before: u32,
     /// The visit on the stage, which can be behind a text.
     pub visit: u32,
     /// The simulated time at which it has opened, in microseconds.
     pub began_us: u64,
-    items: Vec<Visited>,
+    pub(super) items: Vec<Visited>,
+    pub(super) detours: Vec<Visited>,
 }
 
-#[derive(Clone, Copy)]
-struct Visited {
-    visit: u32,
-    place: usize,
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Visited {
+    pub visit: u32,
+    pub index: usize,
 }
 
 /// What the room sees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shows {
     Text,
-    /// The address of the item is on its way.
+    /// The URL of the item is on its way.
     Opening(Entrance),
     /// The activity of the item, or a detour from it.
     Stage,
@@ -62,32 +75,31 @@ pub enum Entrance {
     History,
 }
 
-struct Stored {
-    /// Another address in the same tab can have brought another lecture.
-    text: String,
-    place: usize,
-    is_on_stage: bool,
-    trail: Trail,
-}
-
-codec_of_record!(Stored { text, place, is_on_stage, trail });
-codec_of_record!(Trail { before, visit, began_us, items });
-codec_of_record!(Visited { visit, place });
-
 impl Trail {
     pub fn new(page: &Page) -> Self {
         let visit = page.activities.now().number;
-        Self { before: visit, visit, began_us: 0, items: Vec::new() }
+        Self {
+            before: page.activities.highest_number(),
+            visit,
+            began_us: 0,
+            items: Vec::new(),
+            detours: Vec::new(),
+        }
     }
 
-    /// The visit on the stage is that of the item at this place.
-    pub fn note_item(&mut self, place: usize) {
-        self.items.push(Visited { visit: self.visit, place });
+    /// The visit on the stage is that of the item at this index.
+    pub fn note_item(&mut self, index: usize) {
+        self.items.push(Visited { visit: self.visit, index });
     }
 
-    /// The place of the item that has opened this visit. `None` for a detour.
-    pub fn place_of(&self, visit: u32) -> Option<usize> {
-        self.items.iter().find(|visited| visited.visit == visit).map(|visited| visited.place)
+    /// The lecturer has opened the visit on the stage while at this item.
+    pub fn note_detour(&mut self, index: usize) {
+        self.detours.push(Visited { visit: self.visit, index });
+    }
+
+    /// The index of the item that has opened this visit. `None` for a detour.
+    pub fn index_of(&self, visit: u32) -> Option<usize> {
+        self.items.iter().find(|visited| visited.visit == visit).map(|visited| visited.index)
     }
 }
 
@@ -99,7 +111,7 @@ impl Shows {
 
 impl Presentation {
     pub fn is_on_detour(&self) -> bool {
-        self.shows == Shows::Stage && self.trail.place_of(self.trail.visit) != Some(self.place)
+        self.shows == Shows::Stage && self.trail.index_of(self.trail.visit) != Some(self.index)
     }
 }
 
@@ -121,10 +133,10 @@ impl Lectures {
 
     /// The item at which the lecturer is.
     pub fn item(&self) -> Option<&LectureItem> {
-        self.items().get(self.presentation.as_ref()?.place)
+        self.items().get(self.presentation.as_ref()?.index)
     }
 
-    /// What its address says. `None` for a text.
+    /// What its URL says. `None` for a text.
     pub fn target(&self) -> Option<Result<Target, String>> {
         self.item()?.address().map(Target::read)
     }
@@ -141,56 +153,73 @@ impl Lectures {
         if let Some(presentation) = &mut self.presentation {
             presentation.shows = shows;
         }
-        self.store_place(page);
+        self.store_position(page);
     }
 
-    /// The list has changed. The lecturer stays at the item that was `shown`, wherever it is now.
-    pub(super) fn follow_shown(&mut self, shown: Option<&LectureItem>, page: &mut Page) {
+    /// How the browser's history names the item at this index.
+    pub fn slide_entry(&self, index: usize, shows: &Shows) -> Option<SlideEntry> {
+        Some(SlideEntry {
+            url: SlideUrl { origin: self.origin.clone()?, index }.write(),
+            title: t!("{lecture}, slide {number}", lecture = self.lecture.title(), number = index + 1),
+            awaits_visit: matches!(shows, Shows::Opening(Entrance::Beginning | Entrance::End)),
+        })
+    }
+
+    /// Whether the room has seen this visit at this slide of the present lecture.
+    pub fn has_shown(&self, url: &SlideUrl, visit: u32) -> bool {
+        let Some(Presentation { trail, .. }) = &self.presentation else { return false };
+        let visited = Visited { visit, index: url.index };
+        self.origin.as_ref() == Some(&url.origin)
+            && (trail.items.contains(&visited) || trail.detours.contains(&visited))
+    }
+
+    /// Goes to an item whose visit is on the stage, or is coming back.
+    pub fn return_to(&mut self, index: usize, page: &mut Page) {
+        if let Some(presentation) = &mut self.presentation {
+            presentation.index = index;
+        }
+        self.show(Shows::Stage, page);
+    }
+
+    /// The list had the items `before`. The lecturer stays at the shown one, wherever it is now.
+    pub(super) fn follow_shown(&mut self, before: &[LectureItem], page: &mut Page) {
         let items = &self.lecture.items;
         let (Some(presentation), Some(last)) = (&mut self.presentation, items.len().checked_sub(1)) else {
             return self.end(page);
         };
+        if items == before {
+            return;
+        }
         let was_on_detour = presentation.is_on_detour();
-        let same = (0..=last).filter(|&place| items.get(place) == shown);
-        if let Some(place) = same.min_by_key(|place| place.abs_diff(presentation.place)) {
-            presentation.place = place;
+        // In another language, a scene has another title.
+        let is_shown = |item: &LectureItem| match before.get(presentation.index) {
+            Some(shown) if shown.address().is_some() => shown.address() == item.address(),
+            shown => shown == Some(item),
+        };
+        let same = (0..=last).filter(|&index| is_shown(&items[index]));
+        if let Some(index) = same.min_by_key(|index| index.abs_diff(presentation.index)) {
+            presentation.index = index;
         } else {
-            presentation.place = presentation.place.min(last);
+            presentation.index = presentation.index.min(last);
             presentation.shows = Shows::Interrupted;
+            presentation.answer = LogsAnswer::Hidden;
         }
         presentation.trail.items.clear();
+        presentation.trail.detours.clear();
         if presentation.shows == Shows::Stage && !was_on_detour {
-            presentation.trail.note_item(presentation.place);
+            presentation.trail.note_item(presentation.index);
         }
-        self.store_place(page);
+        self.store_position(page);
     }
 
     pub fn end(&mut self, page: &mut Page) {
-        if self.presentation.take().is_some()
-            && let Some(stored) = page.beside_visits(keep::LECTURE_PLACE)
-        {
+        if self.presentation.take().is_none() {
+            return;
+        }
+        page.places.presenting = false;
+        page.leave_slide();
+        if let Some(stored) = page.beside_visits(keep::LECTURE_POSITION) {
             stored.forget();
-        }
-    }
-
-    pub fn store_place(&self, page: &mut Page) {
-        let Some(Presentation { place, shows, trail }) = &self.presentation else { return };
-        let is_on_stage = *shows == Shows::Stage;
-        let stored = Stored { text: self.text().into(), place: *place, is_on_stage, trail: trail.clone() };
-        if let Some(storage) = page.beside_visits_mut(keep::LECTURE_PLACE) {
-            storage.set_value(&stored);
-        }
-    }
-
-    /// Call this after a reload.
-    pub fn restore(&mut self, page: &Page) {
-        let stored = page.beside_visits(keep::LECTURE_PLACE).and_then(|stored| stored.value::<Stored>());
-        let Some(Stored { text, place, is_on_stage, trail }) = stored else { return };
-        self.typed().show(text);
-        self.read();
-        if place < self.items().len() {
-            let shows = if is_on_stage { Shows::Stage } else { Shows::Interrupted };
-            self.presentation = Some(Presentation { place, shows, trail });
         }
     }
 }

@@ -2,13 +2,13 @@
 //!
 //! # What tests can rely on
 //!
-//! The bar is `#lecture-bar`. `data-place` has the place of the item, from 0, and `data-moments` their number. `data-shows` is
+//! The bar is `#lecture-bar`. `data-place` has the index of the item, from 0, and `data-moments` their number. `data-shows` is
 //! `text`, `opening`, `stage`, `chart`, `logs` or `refused`.
 
 use recraft_words::{NUMBERS, t};
 
 use crate::input::{Intent, Source};
-use crate::msg::{Dialog, Msg};
+use crate::msg::{Dialog, LectureMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::icon::Icon;
@@ -16,7 +16,8 @@ use crate::ui::names::styled;
 use crate::ui::press::{icon_button, press};
 
 use super::Lectures;
-use super::list::{Block, Content, LectureItem};
+use super::formatting::draw;
+use super::list::{Content, LectureItem};
 use super::presentation::Shows;
 
 pub const BAR: &str = "lecture-bar";
@@ -24,17 +25,20 @@ pub const SHEET: &str = "lecture-sheet";
 pub const BLANK: &str = "blank-screen";
 pub const NEXT: &str = "lecture-next";
 pub const BACK: &str = "lecture-back";
+const NO_POINTS: &str = "no-points";
 
-/// A heading with its lines.
-pub fn text(item: &LectureItem) -> Element {
-    let Content::Text(blocks) = &item.content else { return sheet(item) };
-    let block = |block: &Block| match block {
-        Block::Line(line) => p("").child(styled(line, NUMBERS)),
-        Block::Bullets(bullets) => {
-            el("ul").children(bullets.iter().map(|bullet| el("li").child(styled(bullet, NUMBERS))))
-        }
-    };
-    sheet(item).children(blocks.iter().map(block))
+/// A heading with its lines. Without the parser, the room sees them as they were typed.
+pub fn text(item: &LectureItem, lectures: &Lectures) -> Element {
+    let formatting = &lectures.formatting;
+    if let Some(presentation) = &lectures.presentation
+        && let Some(document) = formatting.document(presentation.index)
+    {
+        return empty_sheet(item).child(draw(&document.nodes));
+    }
+    let Content::Text(markdown) = &item.content else { return sheet(item) };
+    sheet(item)
+        .class_if("opening", formatting.is_loading)
+        .child(p("as-typed").child(styled(markdown, NUMBERS)))
 }
 
 pub fn opening(item: &LectureItem) -> Element {
@@ -45,17 +49,21 @@ pub fn refused(item: &LectureItem, why: &str) -> Element {
     sheet(item).child(
         div("refusal")
             .role("alert")
-            .child(p("").child(el("strong").child(t!("This moment cannot open."))))
+            .child(p("").child(el("strong").child(t!("This slide cannot open."))))
             .child(p("").child(why.to_owned())),
     )
 }
 
+fn empty_sheet(item: &LectureItem) -> Element {
+    let label = if item.title.is_empty() { t!("Text") } else { &item.title };
+    section("lecture-sheet").id(SHEET).attr("tabindex", "0").label(label.to_owned())
+}
+
 fn sheet(item: &LectureItem) -> Element {
-    let sheet = section("lecture-sheet").id(SHEET).attr("tabindex", "0");
     if item.title.is_empty() {
-        return sheet.label(t!("Text"));
+        return empty_sheet(item);
     }
-    sheet.label(item.title.clone()).child(el("h2").child(styled(&item.title, NUMBERS)))
+    empty_sheet(item).child(el("h2").child(styled(&item.title, NUMBERS)))
 }
 
 /// The title of an item above its logs. It is the lecturer's question.
@@ -68,11 +76,16 @@ pub fn question(item: &LectureItem) -> Option<Element> {
 
 pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
     let shows = lectures.shows(page)?;
-    let place = lectures.presentation.as_ref()?.place;
+    let index = lectures.presentation.as_ref()?.index;
     let title = &lectures.item()?.title;
     let count = lectures.items().len();
     let on = &page.on;
+    let mut no_points = None;
+    if *shows == Shows::Stage && withholds_points(page) {
+        no_points = Some(span("no-points").id(NO_POINTS).child(t!("No points")));
+    }
     let shows = match shows {
+        Shows::Text if lectures.formatting.is_loading => "opening",
         Shows::Text => "text",
         Shows::Opening(_) | Shows::Interrupted => "opening",
         Shows::Stage => "stage",
@@ -82,9 +95,9 @@ pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
     };
     let list = button("button quiet moments")
         .id("lecture-list")
-        .title(t!("Show all moments of the lecture"))
+        .title(t!("Show all slides of the lecture"))
         .on_click(press(on, Msg::Open(Some(Dialog::Lecture))))
-        .child(span("count").child(t!("{number} of {count}", number = place + 1, count)))
+        .child(span("count").child(t!("{number} of {count}", number = index + 1, count)))
         .child(span("word").child(styled(title, NUMBERS)));
     let way = |id: &'static str, tip: &'static str, intent| {
         button("button").id(id).title(tip).on_click(press(on, Msg::Input(intent, Source::Clicker)))
@@ -98,22 +111,59 @@ pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
     let leave = icon_button(Icon::Shrink, t!("End presenter view"), t!("End presenter view"))
         .id("lecture-leave")
         .on_click(press(on, Msg::Present(false)));
-    let heard = t!("Moment {number} of {count}: {title}", number = place + 1, count, title);
+    let heard = t!("Slide {number} of {count}: {title}", number = index + 1, count, title);
     Some(
         el("nav")
             .class("lecture-bar")
             .id(BAR)
             .label(t!("Lecture"))
             .attr("tabindex", "-1")
-            .attr("data-place", place.to_string())
+            .attr("data-place", index.to_string())
             .attr("data-moments", count.to_string())
             .attr("data-shows", shows)
             .child(leave)
             .child(list)
             .child(span("hidden-visually").role("status").child(heard))
+            .child(no_points)
             .child(back)
             .child(next),
     )
+}
+
+/// Whether the stage has a lesson, a question or a task that a lecture has opened.
+fn withholds_points(page: &Page) -> bool {
+    !page.activities.counts() && (page.session.has_lesson() || page.session.has_task())
+}
+
+/// What replaces the bar outside the presenter view, where a lesson of a lecture looks like homework.
+pub fn banner(lectures: &Lectures, page: &Page) -> Option<Element> {
+    if lectures.is_presented(page) {
+        return None;
+    }
+    let link = |id: &'static str, words: &'static str, msg| {
+        button("link").id(id).on_click(press(&page.on, msg)).child(words)
+    };
+    let mut banner = div("lecture-banner").role("region").label(t!("Lecture"));
+    if withholds_points(page) {
+        banner =
+            banner.child(p("").id(NO_POINTS).child(t!("This is part of a lecture, so it gives no points.")));
+        if let Some(name) = page.activity().name_in_course() {
+            let begin = Msg::Lessons(LessonsMsg::Begin(name.into()));
+            banner = banner.child(link("lecture-for-points", t!("Open for points"), begin));
+        }
+    } else if lectures.presentation.is_some() {
+        banner = banner.child(p("").child(t!("The lecture is paused."))).child(link(
+            "lecture-end",
+            t!("End lecture"),
+            Msg::Lecture(LectureMsg::End),
+        ));
+    } else {
+        return None;
+    }
+    if lectures.presentation.is_some() {
+        banner = banner.child(link("lecture-continue", t!("Continue lecture"), Msg::Present(true)));
+    }
+    Some(banner)
 }
 
 /// The black screen, with which the lecturer turns the room's attention away from the picture.

@@ -50,7 +50,7 @@ pub fn no_quiz() -> &'static str {
     t!("A quiz gives points, so it cannot be in a lecture. Add single questions instead.")
 }
 
-fn query_of(place: &str) -> String {
+pub fn query_of(place: &str) -> String {
     let query = options(place).collect::<Vec<_>>().join("&");
     percent_decode_str(&query).decode_utf8_lossy().into_owned()
 }
@@ -85,7 +85,7 @@ impl Target {
         }
         let Some(opens) = opens(place, &start) else {
             return Err(t!(
-                "This address names nothing that a lecture can show. Open the moment in the lab, and add it with the key M."
+                "This URL names nothing that a lecture can show. Open the scene in the lab, and add it with the key M."
             )
             .into());
         };
@@ -93,7 +93,7 @@ impl Target {
             && last < first
         {
             return Err(t!(
-                "This moment begins at step {first}, so it cannot end at step {last}.",
+                "This slide begins at step {first}, so it cannot end at step {last}.",
                 first,
                 last
             ));

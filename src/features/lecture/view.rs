@@ -1,72 +1,90 @@
-//! The dialog of the lecture: its items as a list or as text, the ways to share it, and the ready lectures.
+//! The dialog of the lecture: its items as a list or as text, and the ways to share it.
 
 use recraft_script::slide::Slide;
 use recraft_words::{NUMBERS, t};
 use yew::prelude::*;
 
-use crate::browser::{self, Home, take_files, value_of};
+use crate::browser::{self, Home, WorkFailure, value_of};
 use crate::features::sharing::qr;
 use crate::features::sharing::view::Link;
-use crate::keep::TypedText;
 use crate::msg::{LectureMsg, Msg, PresentationMsg};
 use crate::page::Page;
 use crate::page::library::Library;
 use crate::ui::copy_field::{self, CopyField};
-use crate::ui::earlier::earlier_text;
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::styled;
 use crate::ui::press::{add_to_lecture, grey, icon_button, press};
 
-use super::list::{Block, Content, Lecture, LectureItem, TEXT_MAX};
+use super::editing::Removal;
+use super::formatting::summary;
+use super::list::{Content, LectureItem};
 use super::target::{Opens, Target};
-use super::{Lectures, message};
+use super::{Lectures, chooser, message};
 
 pub(super) const TEXT: &str = "lecture-text";
+pub(super) const PRESENT: &str = "lecture-present";
 pub(super) const PUT_BACK: &str = "lecture-put-back";
 /// How many letters of a text or of logs the list shows.
 const SHOWN_MAX: usize = 80;
 
-pub(super) fn item_id(place: usize) -> String {
-    format!("moment-{place}")
+pub(super) fn item_id(index: usize) -> String {
+    format!("moment-{index}")
 }
 
-pub(super) fn mover_id(place: usize, is_up: bool) -> String {
-    format!("moment-{}-{place}", if is_up { "up" } else { "down" })
+pub(super) fn mover_id(index: usize, is_up: bool) -> String {
+    format!("moment-{}-{index}", if is_up { "up" } else { "down" })
 }
 
-fn action(id: &'static str, words: &'static str, msg: LectureMsg, on: &Callback<Msg>) -> Element {
+pub(super) fn action(id: &'static str, words: &'static str, msg: LectureMsg, on: &Callback<Msg>) -> Element {
     button("button").id(id).on_click(press(on, message(msg))).child(words)
 }
 
 pub fn lecture(lectures: &Lectures, page: &Page) -> Html {
     let on = &page.on;
-    let is_empty = lectures.items().is_empty();
-    let has_earlier = lectures.typed.as_ref().is_some_and(TypedText::has_earlier);
-    let mut dialog = div("lecture stack")
+    let content = if lectures.shows_text { text(lectures, page) } else { list(lectures, page) };
+    let sharing = if lectures.text.is_empty() { None } else { Some(sharing(lectures, on)) };
+    let problem = |why: String| p("refusal").role("alert").child(why);
+    div("lecture stack")
         .id("lecture")
         .child(p("dim").child(t!(
-            "A lecture is a list of moments. One key leads through all of them: Page Down. To add what is on the stage, press M."
+            "A lecture is a list of slides. One key steps through all of them: Page Down. To add what is on the stage, press M."
         )))
+        .child(chooser::chooser(lectures, page))
+        .child(chooser::heading(lectures, on))
         .child(buttons(lectures, on))
-        .child(lectures.problem.as_ref().map(|why| p("refusal").role("alert").child(why)));
-    if lectures.shows_text {
-        dialog = dialog.child(text(lectures, on));
-    } else {
-        dialog = dialog.child(list(lectures, page));
+        .children(problems(lectures).into_iter().map(problem))
+        .child(content)
+        .child(chooser::removed(lectures, on))
+        .child(sharing)
+        .child(lectures.probes())
+        .into()
+}
+
+/// What is wrong with the lecture as a whole.
+fn problems(lectures: &Lectures) -> Vec<String> {
+    let mut problems = Vec::from_iter(lectures.problem.clone());
+    if lectures.saved.unstored().next().is_some() {
+        problems.push(t!("Your changes are not saved, because the storage of your browser is full or blocked. Save your lecture as a file.").into());
     }
-    if has_earlier {
-        dialog = dialog.child(earlier_text("lecture-earlier", message(LectureMsg::BringBack), on));
+    if lectures.items().is_empty() {
+        problems.extend(lectures.warnings(0).into_iter().map(str::to_owned));
+    } else if lectures.formatting.document(0).is_none() && !lectures.formatting.is_loading {
+        problems.push(WorkFailure::NotLoaded.words().into());
     }
-    if !is_empty {
-        dialog = dialog.child(sharing(lectures, on));
-    }
-    dialog.child(others(is_empty, page)).into()
+    problems
+}
+
+/// Fills a row with the latest removal, and the button that undoes it.
+pub(super) fn just_removed(row: Element, title: &str, on: &Callback<Msg>) -> Element {
+    row.class("removed")
+        .child(span("dim").child(t!("“{title}” is removed.", title)))
+        .child(action(PUT_BACK, t!("Put it back"), LectureMsg::Undo, on).once())
 }
 
 fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
-    let why_not = if lectures.items().is_empty() { Some(t!("Add a moment first.")) } else { None };
-    let mut present = grey(button("button primary").id("lecture-present"), why_not).child(Icon::Play.draw());
+    let why_not = if lectures.items().is_empty() { Some(t!("Add a slide first.")) } else { None };
+    let mut present = grey(button("button primary").id(PRESENT), why_not).child(Icon::Play.draw());
     present = match &lectures.presentation {
         Some(_) => present.on_click(press(on, Msg::Choose(Box::new(Msg::Present(true))))).child(t!("Go on")),
         None => present.on_click(press(on, Msg::Presentation(PresentationMsg::At(0)))).child(t!("Present")),
@@ -82,75 +100,93 @@ fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
         )
 }
 
-fn text(lectures: &Lectures, on: &Callback<Msg>) -> Element {
+fn text(lectures: &Lectures, page: &Page) -> Element {
+    let on = &page.on;
     let field = el("textarea")
         .id(TEXT)
         .label(t!("The lecture as text"))
         .attr("aria-describedby", "lecture-how")
-        .attr("rows", "14")
+        .attr("rows", "10")
         .attr("wrap", "off")
         .attr("spellcheck", "false")
         .attr("autocapitalize", "off")
-        .value(lectures.text().to_owned())
+        .value(lectures.text.clone())
         .on_input(on.reform(|event: InputEvent| message(LectureMsg::Type(value_of(&event)))));
-    fragment().child(field).child(p("dim small").id("lecture-how").child(t!(
-        "A line that begins with # is a heading. The lines below it are its text. A line with an address of the lab is a moment on the stage."
-    )))
+    let how = p("dim small").id("lecture-how").child(t!(
+        "A line that begins with # starts a slide, with its text in Markdown below. A line with a URL of the lab is a slide on the stage."
+    ));
+    let mut warnings = Vec::new();
+    for (index, item) in lectures.items().iter().enumerate() {
+        let refusal = about(item, &page.library).err();
+        for text in refusal.as_deref().into_iter().chain(lectures.warnings(index)) {
+            warnings.push(p("").child(t!("Slide {number}: {text}", number = index + 1, text)));
+        }
+    }
+    fragment().child(field).child(
+        div("")
+            .child(div("lecture-warnings").id("lecture-warnings").role("status").children(warnings))
+            .child(how),
+    )
 }
 
 fn list(lectures: &Lectures, page: &Page) -> Element {
     let mut rows: Vec<Element> =
-        (0..).zip(lectures.items()).map(|(place, item)| row(place, item, lectures, page)).collect();
-    if let Some(removed) = &lectures.removed {
-        let said = t!("“{title}” is removed.", title = &removed.item.title);
-        let undo = action(PUT_BACK, t!("Put it back"), LectureMsg::PutBack, &page.on);
-        rows.insert(removed.place, el("li").class("removed").child(span("dim").child(said)).child(undo));
+        (0..).zip(lectures.items()).map(|(index, item)| row(index, item, lectures, page)).collect();
+    if let Some(removed) = lectures.removed_items().last()
+        && lectures.removals.last().copied() == lectures.own_id().map(Removal::Item)
+    {
+        rows.insert(removed.index.min(rows.len()), just_removed(el("li"), &removed.title, &page.on));
     }
     if rows.is_empty() {
-        return p("empty").child(t!("This lecture has no moments yet."));
+        return p("empty").child(t!("This lecture has no slides yet."));
     }
-    el("ol").class("moment-list").label(t!("Moments")).children(rows)
+    el("ol").class("moment-list").label(t!("Slides")).children(rows)
 }
 
-fn row(place: usize, item: &LectureItem, lectures: &Lectures, page: &Page) -> Element {
+fn row(index: usize, item: &LectureItem, lectures: &Lectures, page: &Page) -> Element {
     let on = &page.on;
+    let summary = lectures.formatting.document(index).map(summary).unwrap_or_default();
+    let warnings =
+        lectures.warnings(index).into_iter().map(|warning| el("small").class("bad").child(warning));
     let about = match about(item, &page.library) {
+        Ok(_) if !summary.is_empty() => el("small").child(shortened(&summary)),
         Ok(about) => el("small").child(about),
         Err(problem) => el("small").class("bad").child(problem),
     };
-    let is_shown = lectures.presentation.as_ref().is_some_and(|presentation| presentation.place == place);
+    let is_shown = lectures.presentation.as_ref().is_some_and(|presentation| presentation.index == index);
     let present = button("moment")
-        .id(item_id(place))
-        .title(t!("Present from this moment"))
+        .id(item_id(index))
+        .title(t!("Present from this slide"))
         .truth("aria-current", is_shown)
-        .on_click(press(on, Msg::Presentation(PresentationMsg::At(place))))
-        .child(span("count").child((place + 1).to_string()))
+        .on_click(press(on, Msg::Presentation(PresentationMsg::At(index))))
+        .child(span("count").child((index + 1).to_string()))
         .child(
             span("word")
                 .class_if("has-text", item.address().is_none())
                 .child(styled(&item.title, NUMBERS))
-                .child(about),
+                .child(about)
+                .children(warnings),
         );
-    let number = place + 1;
+    let number = index + 1;
     let mover = |icon, label: String, to: Option<usize>, is_up| {
-        let made = icon_button(icon, label.clone(), label).id(mover_id(place, is_up));
+        let made = icon_button(icon, label.clone(), label).id(mover_id(index, is_up));
         match to {
-            Some(to) => made.on_click(press(on, message(LectureMsg::Move { from: place, to }))),
+            Some(to) => made.on_click(press(on, message(LectureMsg::Move { from: index, to }))),
             // Unlike a disabled button, it keeps the focus when its item has reached the end.
             None => made.truth("aria-disabled", true),
         }
     };
-    let below = if number < lectures.items().len() { Some(place + 1) } else { None };
-    let remove = t!("Remove moment {number}", number);
+    let below = if number < lectures.items().len() { Some(index + 1) } else { None };
+    let remove = t!("Remove slide {number}", number);
     el("li")
         .child(present)
-        .child(mover(Icon::ChevronUp, t!("Move moment {number} up", number), place.checked_sub(1), true))
-        .child(mover(Icon::ChevronDown, t!("Move moment {number} down", number), below, false))
+        .child(mover(Icon::ChevronUp, t!("Move slide {number} up", number), index.checked_sub(1), true))
+        .child(mover(Icon::ChevronDown, t!("Move slide {number} down", number), below, false))
         .child(
             icon_button(Icon::Close, remove.clone(), remove)
-                .id(format!("moment-remove-{place}"))
+                .id(format!("moment-remove-{index}"))
                 .once()
-                .on_click(press(on, message(LectureMsg::Remove(place)))),
+                .on_click(press(on, message(LectureMsg::Remove(index)))),
         )
 }
 
@@ -158,13 +194,8 @@ fn row(place: usize, item: &LectureItem, lectures: &Lectures, page: &Page) -> El
 pub(super) fn about(item: &LectureItem, library: &Library) -> Result<String, String> {
     let address = match &item.content {
         Content::Address(address) => address,
-        Content::Text(blocks) => {
-            return Ok(match blocks.first() {
-                Some(Block::Line(line)) => shortened(line),
-                Some(Block::Bullets(bullets)) => shortened(&bullets.join(" · ")),
-                None => t!("Heading").into(),
-            });
-        }
+        Content::Text(markdown) if markdown.is_empty() => return Ok(t!("Heading").into()),
+        Content::Text(_) => return Ok(t!("Text").into()),
     };
     let target = Target::read(address)?;
     if let Some(problem) = target.problem(library) {
@@ -198,7 +229,7 @@ fn about_logs(text: &str) -> String {
     about
 }
 
-fn shortened(text: &str) -> String {
+pub(super) fn shortened(text: &str) -> String {
     let text = text.replace("**", "").replace('`', "");
     match text.char_indices().nth(SHOWN_MAX) {
         Some((end, _)) => format!("{}…", &text[..end]),
@@ -238,44 +269,4 @@ fn sharing(lectures: &Lectures, on: &Callback<Msg>) -> Element {
         }
     }
     part.child(div("row").child(action("lecture-save", t!("Save as a file"), LectureMsg::Save, on)))
-}
-
-fn others(is_empty: bool, page: &Page) -> Element {
-    let on = &page.on;
-    let ready = page.library.lectures().iter().map(|entry| {
-        let lecture = Lecture::read(entry.source()).unwrap_or_default();
-        button("button")
-            .id(format!("lecture-of-{}", entry.name()))
-            .on_click(press(on, message(LectureMsg::Open(Some(entry.source().into())))))
-            .child(lecture.title().to_owned())
-    });
-    let opener = on.clone();
-    let open = move |event: Event| {
-        let on = opener.clone();
-        take_files(&event, TEXT_MAX as u32, move |given| {
-            if let Some((_, text)) = given.into_iter().next() {
-                on.emit(message(LectureMsg::Open(text)));
-            }
-        });
-    };
-    let file = el("input")
-        .attr("type", "file")
-        .id("lecture-file")
-        .attr("accept", ".md,.markdown,.txt")
-        .on_change(open);
-    let mut buttons = div("row")
-        .children(ready)
-        .child(el("label").class("button file").child(t!("Open a file…")).child(file));
-    if !is_empty {
-        buttons = buttons.child(action(
-            "lecture-new",
-            t!("Start an empty one"),
-            LectureMsg::Open(Some(String::new())),
-            on,
-        ));
-    }
-    section("stack")
-        .child(el("h3").child(t!("Take another lecture")))
-        .child(p("dim").child(t!("You can change each of them. A lecture that you have written is kept.")))
-        .child(buttons)
 }

@@ -194,7 +194,7 @@ impl Course {
         if page.embedded.is_some() || self.progress.place(name) == 0 {
             return false;
         }
-        if page.activity().has_name(name) {
+        if page.activity().has_name(name) && page.activities.counts() {
             let has_attempt = page.session.is_in_attempt();
             if has_attempt {
                 page.places.open(None);

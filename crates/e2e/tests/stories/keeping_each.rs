@@ -209,13 +209,16 @@ fn expect_rule(page: &Page, tab: u32) -> Outcome {
 
 fn write_lecture(page: &Page, tab: u32) -> Outcome {
     page.open_as_is("preset=five&seed=1&panels=0")?;
-    crate::lecture::write(page, &format!("# The lecture of tab {tab}"))
+    // The second tab types over the lecture of the first one.
+    crate::lecture::write(page, &format!("# Tab {tab} has lecture {tab}"))
 }
 
 fn expect_lecture(page: &Page, tab: u32) -> Outcome {
     close_all(page)?;
     page.open_tool("#menu-lecture")?;
-    page.wait_for_text(&format!("The lecture of tab {tab}"))
+    page.wait_until("the lecture of this tab", || {
+        Ok(page.find("#lecture-title")?.text()? == format!("Tab {tab} has lecture {tab}"))
+    })
 }
 
 fn type_logs(page: &Page, tab: u32) -> Outcome {

@@ -1,4 +1,4 @@
-//! A lecture: collecting its moments, presenting them with one key, and sharing them.
+//! A lecture: collecting its slides, presenting them with one key, and sharing them.
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
 
@@ -41,19 +41,19 @@ pub(crate) fn text_of_lecture(page: &Page) -> Outcome<String> {
     Ok(text)
 }
 
-/// Presses Page Down until the lecture says that it has ended. Returns what each moment has shown.
+/// Presses Page Down until the lecture says that it has ended. Returns what each slide has shown.
 pub(crate) fn walk_to_the_end(page: &Page) -> Outcome<Vec<String>> {
     const PRESSES_MAX: usize = 1_000;
     let mut shown: Vec<String> = Vec::new();
     for _ in 0..PRESSES_MAX {
-        let (place, shows, has_ended): (usize, String, bool) = page.wait_for("an open moment", || {
+        let (place, shows, has_ended): (usize, String, bool) = page.wait_for("an open slide", || {
             page.script(
                 "const { place, shows } = document.getElementById('lecture-bar')?.dataset ?? { shows: 'opening' };
                  if (shows === 'opening' || 'justArrived' in document.documentElement.dataset) return null;
                  return [Number(place), shows, document.getElementById('lecture-note') !== null];",
             )
         })?;
-        assert!(place <= shown.len(), "the key has skipped moment {}", shown.len());
+        assert!(place <= shown.len(), "the key has skipped slide {}", shown.len());
         if place == shown.len() {
             shown.push(shows);
         }
@@ -62,15 +62,15 @@ pub(crate) fn walk_to_the_end(page: &Page) -> Outcome<Vec<String>> {
         }
         page.press(key::PAGE_DOWN)?;
     }
-    panic!("the key is stuck at moment {}", shown.len());
+    panic!("the key is stuck at slide {}", shown.len());
 }
 
 fn runs_with_one_key(name: &str, kind: &str) {
     in_each_browser(|page| {
         page.open_as_is(&format!("lecture={name}"))?;
-        let moments = page.find("#lecture-bar")?.attribute("data-moments")?.unwrap_or_default();
+        let slides = page.find("#lecture-bar")?.attribute("data-moments")?.unwrap_or_default();
         let shown = walk_to_the_end(page)?;
-        assert_eq!(shown.len().to_string(), moments);
+        assert_eq!(shown.len().to_string(), slides);
         assert!(
             shown.iter().all(|shows| shows != "refused") && shown.iter().any(|shows| shows == kind),
             "{shown:?}"
@@ -110,25 +110,25 @@ fn one_press_adds_anything_on_the_stage() {
         page.open_as_is("lesson=05-repairing-logs&step=2")?;
         at_beat(page, 1)?;
         page.press("m")?;
-        page.wait_for_text("is moment 1 of your lecture")?;
+        page.wait_for_text("is slide 1 of “Your lecture”")?;
         page.press("n")?;
         at_beat(page, 2)?;
         page.find("#header-add")?.click()?;
-        page.wait_for_text("Moment 1 of your lecture now ends with this step.")?;
+        page.wait_for_text("Slide 1 of your lecture now ends with this step.")?;
         page.open_as_is("practice=03-winner-7-e4")?;
         page.find("#lesson")?;
         page.press("m")?;
-        page.wait_for_text("is moment 2 of")?;
+        page.wait_for_text("is slide 2 of")?;
         page.open_as_is("preset=three&seed=7&panels=0")?;
         page.press("2cm")?;
-        page.wait_for_text("is moment 3 of")?;
+        page.wait_for_text("is slide 3 of")?;
         page.press("s")?;
         page.find("#logs-text:focus")?.fill("1 2\n1")?;
         page.find("#logs-add")?.click()?;
-        page.wait_for_text("is moment 4 of")?;
+        page.wait_for_text("is slide 4 of")?;
         page.open_as_is("scenario=7-slow-disk")?;
         page.find("#what-if-moment")?.click()?;
-        page.wait_for_text("is moment 5 of")?;
+        page.wait_for_text("is slide 5 of")?;
         page.press(key::ESCAPE)?;
         let text = text_of_lecture(page)?;
         for address in [
@@ -176,8 +176,8 @@ fn the_list_is_reordered_and_nothing_is_lost() {
             Ok(page.find("#lecture-link")?.value()?.ends_with("?lecture=raft"))
         })?;
         page.find("#lecture-new")?.click()?;
-        page.wait_for_text("This lecture has no moments yet.")?;
-        page.find("#lecture-earlier")?.click()?;
+        page.wait_for_text("This lecture has no slides yet.")?;
+        page.find("#lecture-own-0")?.click()?;
         page.find("#moment-1")?.click()?;
         at(page, 1, "refused")?;
         press(page, key::PAGE_DOWN)?;
@@ -254,7 +254,7 @@ fn a_student_opens_the_link_and_a_reload_keeps_the_place() {
         page.go_to("about:blank")?;
         page.go_to(&link)?;
         at(page, 0, "text")?;
-        page.expect_accessible("a moment with text")?;
+        page.expect_accessible("a slide with text")?;
         reload(page)?;
         assert_eq!(page.find("#lecture-sheet h2")?.text()?, "Week <b>3</b>");
         press(page, key::RIGHT)?;
@@ -277,6 +277,10 @@ fn a_student_opens_the_link_and_a_reload_keeps_the_place() {
         page.find("#moment-3")?.click()?;
         at(page, 3, "logs")?;
         reload(page)?;
+        at(page, 3, "logs")?;
+        let bookmark: String = page.script("return location.href;")?;
+        page.go_to("about:blank")?;
+        page.go_to(&bookmark)?;
         at(page, 3, "logs")
     });
 }
@@ -359,5 +363,29 @@ fn a_lecture_neither_shows_nor_loses_an_answer_of_a_quiz() {
         crate::lessons::choose(page, 0)?;
         page.find("#lesson-next")?.click()?;
         wait_until(page, "localStorage.getItem('recraft-work')?.length > 0")
+    });
+}
+
+#[test]
+fn the_key_shows_all_of_a_text_that_does_not_fit() {
+    const IS_AT_END: &str = "document.querySelector('#lecture-sheet a')?.getBoundingClientRect().bottom \
+        < document.getElementById('lecture-bar').offsetTop";
+    in_each_browser(|page| {
+        page.open_as_is("preset=three&seed=1&panels=0")?;
+        write(
+            page,
+            &format!("# Long\n{}   - [The paper](https://raft.example)\n# Short", "1. A line\n".repeat(14)),
+        )?;
+        page.wait_for_text("Slide 1: This text does not fit")?;
+        assert_eq!(page.all("#lecture-warnings p")?.len(), 1);
+        page.find("#lecture-present")?.click()?;
+        page.find("#lecture-sheet ol ul a[target=_blank]")?;
+        assert!(!page.script::<bool>(&format!("return {IS_AT_END};"))?);
+        press(page, key::PAGE_DOWN)?;
+        wait_until(page, IS_AT_END)?;
+        press(page, key::PAGE_DOWN)?;
+        at(page, 1, "text")?;
+        press(page, key::PAGE_UP)?;
+        wait_until(page, IS_AT_END)
     });
 }

@@ -1,0 +1,69 @@
+use recraft_sim::code;
+
+use super::*;
+
+fn outline(nodes: &[Node]) -> String {
+    let of_node = |node: &Node| match node {
+        Node::Text(text) => text.clone(),
+        Node::Element { kind: Kind::Paragraph | Kind::Preformatted, children } => outline(children),
+        Node::Element { kind: Kind::Link { url }, children } => format!("{url}({})", outline(children)),
+        Node::Element { kind, children } => format!("{kind:?}({})", outline(children)),
+    };
+    nodes.iter().map(of_node).collect()
+}
+
+fn read(text: &str) -> Document {
+    parse(&[text.into()]).remove(0)
+}
+
+#[test]
+fn ordinary_markdown_keeps_its_structure() {
+    for (text, expected) in [
+        ("- that of\n  the candidate", "BulletList(ListItem(that of the candidate))"),
+        ("2. a\n   - b\n3. c", "NumberedList { start: 2 }(ListItem(aBulletList(ListItem(b)))ListItem(c))"),
+        ("[a](HTTPS://x.example) <b@x.example>", "HTTPS://x.example(a) mailto:b@x.example(b@x.example)"),
+        (
+            "**选举：**节点选出**“领导者”**和，**任期**。",
+            "Strong(选举：)节点选出Strong(“领导者”)和，Strong(任期)。",
+        ),
+        ("(**a**), **b**: **`c`**s `d**(e)`", "(Strong(a)), Strong(b): Strong(Code(c))s Code(d**(e))"),
+        ("[1 1 2]: S1", "[1 1 2]: S1"),
+        ("C_old and C_new cost $5 or $6, 1 < 2", "C_old and C_new cost $5 or $6, 1 < 2"),
+    ] {
+        let document = read(text);
+        assert_eq!(outline(&document.nodes), expected);
+        assert_eq!(document.unsupported, [], "{text}");
+    }
+}
+
+#[test]
+fn what_a_slide_cannot_show_stays_text_and_is_reported() {
+    for (text, unsupported) in [
+        ("![A *log*](https://x.example/a.png)", Unsupported::Picture),
+        ("| a | b |\n| - | - |\n| 1 | 2 |", Unsupported::Table),
+        ("$a_1 * b_2$ and $$c$$", Unsupported::Formula),
+        ("a <b>b</b>", Unsupported::Html),
+        ("<script>\nalert(1)\n</script>", Unsupported::Html),
+        ("[^1]: Ongaro", Unsupported::Footnote),
+        ("[a](javascript:alert(1)) <data:text/html,a> [b](notes.pdf) [c](//x.example)", Unsupported::Link),
+    ] {
+        let document = read(text);
+        assert_eq!(outline(&document.nodes), text);
+        assert_eq!(document.unsupported, [unsupported], "{text}");
+    }
+}
+
+#[test]
+fn a_link_can_be_defined_on_another_slide() {
+    let documents = parse(&["[The paper][1]".into(), "[1]: https://x.example".into()]);
+    assert_eq!(outline(&documents[0].nodes), "https://x.example(The paper)");
+}
+
+#[test]
+fn nesting_has_a_limit() {
+    for sign in ["> ", "1. "] {
+        let document = read(&(sign.repeat(30_000) + "a"));
+        assert_eq!(document.unsupported, [Unsupported::DeepNesting]);
+        assert_eq!(code::read_own(&code::write(&document)), Ok(document));
+    }
+}

@@ -1,0 +1,99 @@
+//! The formatted text of the slides. Its parser loads when the first lecture opens.
+
+use recraft_markdown::{Document, Kind, Node};
+use recraft_words::punctuation::with_whole_logs;
+use yew::Html;
+
+use crate::browser::MarkdownParser;
+use crate::msg::LectureMsg;
+use crate::page::Page;
+use crate::ui::element::{Element, el, fragment};
+
+use super::list::LectureItem;
+use super::message;
+
+#[derive(Default)]
+pub struct Formatting {
+    parser: Option<MarkdownParser>,
+    pub is_loading: bool,
+    /// One for each item, or none without the parser.
+    documents: Vec<Document>,
+}
+
+impl Formatting {
+    /// Starts to load the parser, also after a failure.
+    pub fn load(&mut self, page: &Page) {
+        if self.parser.is_none() && !self.is_loading {
+            self.is_loading = true;
+            let on = page.on.clone();
+            MarkdownParser::load(move |parser| on.emit(message(LectureMsg::ParserLoaded(parser))));
+        }
+    }
+
+    pub fn receive(&mut self, parser: Option<MarkdownParser>, items: &[LectureItem]) {
+        self.parser = parser;
+        self.is_loading = false;
+        self.parse(items);
+    }
+
+    pub fn parse(&mut self, items: &[LectureItem]) {
+        if let Some(parser) = &self.parser {
+            self.documents = parser.parse(items.iter().map(LectureItem::markdown)).unwrap_or_default();
+        }
+    }
+
+    pub fn document(&self, index: usize) -> Option<&Document> {
+        self.documents.get(index)
+    }
+}
+
+pub fn draw(nodes: &[Node]) -> Element {
+    fragment().children(nodes.iter().map(draw_node))
+}
+
+fn draw_node(node: &Node) -> Html {
+    let (kind, children) = match node {
+        Node::Text(text) => return with_whole_logs(text).into(),
+        Node::Element { kind, children } => (kind, children),
+    };
+    let element = match kind {
+        Kind::Heading => el("h2"),
+        Kind::Paragraph => el("p"),
+        Kind::Quote => el("blockquote"),
+        Kind::Preformatted => el("pre"),
+        Kind::BulletList => el("ul"),
+        Kind::NumberedList { start } => el("ol").attr("start", *start),
+        Kind::ListItem => el("li"),
+        Kind::Strong => el("strong"),
+        Kind::Emphasis => el("em"),
+        Kind::Strikethrough => el("s"),
+        Kind::Code => el("code"),
+        Kind::Link { url } => {
+            el("a").attr("href", url.clone()).attr("target", "_blank").attr("rel", "noopener noreferrer")
+        }
+        Kind::LineBreak => return el("br").into(),
+    };
+    element.child(draw(children)).into()
+}
+
+/// The words below the heading, in one line.
+pub fn summary(document: &Document) -> String {
+    let mut text = String::new();
+    add_words(&document.nodes, &mut text);
+    text.lines().filter(|line| !line.trim().is_empty()).collect::<Vec<_>>().join(" · ")
+}
+
+fn add_words(nodes: &[Node], text: &mut String) {
+    for node in nodes {
+        match node {
+            Node::Text(words) => *text += words,
+            Node::Element { kind: Kind::Heading, .. } => {}
+            Node::Element { kind, children } => {
+                if matches!(kind, Kind::Paragraph | Kind::Preformatted | Kind::ListItem | Kind::LineBreak) {
+                    text.push('\n');
+                }
+                add_words(children, text);
+            }
+        }
+    }
+}

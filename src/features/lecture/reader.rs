@@ -1,0 +1,236 @@
+//! Divides the text of a lecture into its items, line by line. The Markdown inside an item is left to `recraft_markdown`.
+
+use super::comments::{CommentState, Parts};
+use super::line::{Linked, bullet_of, heading_of, links_in};
+use super::list::{Content, Flaw, FlawKind, Lecture, LectureItem};
+
+const FENCE: &str = "```";
+/// Over how many more lines the words of a link can wrap.
+const WRAPS_MAX: usize = 4;
+
+pub fn read(text: &str) -> Lecture {
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let lines: Vec<&str> = text.split(['\n', '\r']).collect();
+    let (settings, later) = lines.split_at(front_matter(&lines));
+    let mut reader = Reader { later, ..Reader::default() };
+    for line in settings {
+        reader.keep(line);
+    }
+    while let Some(line) = reader.later.split_off_first() {
+        reader.read_line(line);
+    }
+    reader.finish()
+}
+
+/// How many lines at the beginning are the settings of a site generator, between two lines of dashes.
+fn front_matter(lines: &[&str]) -> usize {
+    let [first, second, later @ ..] = lines else { return 0 };
+    if first.trim() != "---" || !second.contains(':') || second.starts_with('#') {
+        return 0;
+    }
+    later.iter().position(|line| line.trim() == "---").map_or(0, |end| end + 3)
+}
+
+/// Whether the line begins or ends a block of code. Code within one line has its end in the same line.
+fn is_fence(line: &str) -> bool {
+    line.starts_with(FENCE) && !line.trim_start_matches('`').contains('`')
+}
+
+fn is_rule(line: &str) -> bool {
+    line.len() >= 3 && line.chars().all(|sign| "-=*_".contains(sign))
+}
+
+/// Removes the indentation of a list. Below a line with a URL, a nested list has lost its parent, and would be read as code.
+fn unindented(markdown: &str) -> String {
+    let markdown = markdown.trim_start_matches('\n').trim_end();
+    let content = markdown.trim_start();
+    if bullet_of(content).is_none() {
+        return markdown.into();
+    }
+    let indent = &markdown[..markdown.len() - content.len()];
+    markdown.lines().map(|line| line.strip_prefix(indent).unwrap_or(line)).collect::<Vec<_>>().join("\n")
+}
+
+#[derive(Default)]
+struct Reader<'a> {
+    /// The lines after the present one.
+    later: &'a [&'a str],
+    lecture: Lecture,
+    comment: CommentState,
+    is_in_code: bool,
+    /// Whether the last visible line was a heading or text, and no empty line has followed.
+    is_in_paragraph: bool,
+}
+
+impl Reader<'_> {
+    fn read_line(&mut self, source: &str) {
+        if self.comment != CommentState::Inside && is_fence(source.trim()) {
+            self.comment = CommentState::Outside;
+            self.is_in_code = !self.is_in_code;
+            return self.add_text(source, source);
+        }
+        if self.is_in_code {
+            return self.add_text(source, source);
+        }
+        let unwrapped = self.take_wrapped_link(source);
+        let source = unwrapped.as_deref().unwrap_or(source);
+        let parts = self.comment.split(source, self.later);
+        self.read_parts(&parts, source);
+        if parts.has_unclosed_comment {
+            self.report(FlawKind::UnclosedComment);
+        }
+        if parts.hides_slide {
+            self.report(FlawKind::HiddenSlide);
+        }
+    }
+
+    fn read_parts(&mut self, parts: &Parts, source: &str) {
+        let line = parts.visible.trim();
+        if source.trim().is_empty() || is_rule(line) {
+            self.is_in_paragraph = false;
+            self.add_markdown("");
+            return self.keep(&parts.hidden);
+        }
+        if line.is_empty() {
+            return self.keep(source);
+        }
+        if let Some(heading) = heading_of(line) {
+            return self.add_heading(heading, source.into());
+        }
+        let bullet = bullet_of(line);
+        let links = links_in(bullet.unwrap_or(line));
+        if !links.is_empty() {
+            self.add_links(&links, parts, source);
+        } else if bullet.is_some() && line.starts_with('•') {
+            self.add_text(&parts.visible.replacen('•', "-", 1), source);
+        } else if bullet.is_none()
+            && let Some(underline) = self.take_underline()
+        {
+            self.add_heading(line, format!("{source}\n{underline}"));
+        } else {
+            self.add_text(&parts.visible, source);
+        }
+    }
+
+    /// Joins this line with the next ones, if the words of a link to the lab continue there.
+    fn take_wrapped_link(&mut self, line: &str) -> Option<String> {
+        let (_, words) = line.rsplit_once('[')?;
+        if words.contains(']') || heading_of(line.trim()).is_some() {
+            return None;
+        }
+        let mut joined = line.trim_end().to_owned();
+        for (index, next) in self.later.iter().take(WRAPS_MAX).enumerate() {
+            let next = next.trim();
+            if next.is_empty() || heading_of(next).is_some() || bullet_of(next).is_some() {
+                return None;
+            }
+            joined += " ";
+            joined += next;
+            let Some(bracket) = next.find(['[', ']']) else { continue };
+            if !next[bracket..].starts_with("](") || links_in(next).is_empty() {
+                return None;
+            }
+            self.later = &self.later[index + 1..];
+            return Some(joined);
+        }
+        None
+    }
+
+    /// Takes the next line, if it makes the present one a heading.
+    fn take_underline(&mut self) -> Option<String> {
+        if self.is_in_paragraph || self.comment != CommentState::Outside {
+            return None;
+        }
+        let (next, later) = self.later.split_first()?;
+        let mut underline = next.trim();
+        if !is_rule(underline) || !underline.starts_with(['-', '=']) {
+            return None;
+        }
+        if underline == "---" {
+            // Before a heading and at the end, three dashes only separate slides, as in other programs.
+            let following = later.iter().find(|line| !line.trim().is_empty())?;
+            if heading_of(following.trim()).is_some() {
+                return None;
+            }
+            // With four, it stays a heading when the order changes.
+            underline = "----";
+        }
+        self.later = later;
+        Some(underline.into())
+    }
+
+    fn add_heading(&mut self, title: &str, source: String) {
+        self.is_in_paragraph = true;
+        self.lecture.items.push(LectureItem { source, ..LectureItem::of_heading(title) });
+    }
+
+    fn add_links(&mut self, links: &[Linked], parts: &Parts, source: &str) {
+        self.is_in_paragraph = false;
+        if let [Linked { title, address }] = links {
+            let content = Content::Address(address.clone());
+            return self.lecture.items.push(LectureItem {
+                title: title.clone(),
+                content,
+                source: source.into(),
+            });
+        }
+        // Each of them needs a line of its own, so that it can move alone.
+        self.lecture
+            .items
+            .extend(links.iter().map(|link| LectureItem::of_address(&link.title, &link.address)));
+        if !parts.hidden.is_empty() {
+            self.keep(&parts.hidden);
+        }
+    }
+
+    fn add_text(&mut self, visible: &str, source: &str) {
+        if self.lecture.items.last().is_none_or(|last| last.address().is_some()) {
+            // Without an empty heading, it would join the text before it when the order changes.
+            self.add_heading("", "##".into());
+        }
+        self.is_in_paragraph = true;
+        self.add_markdown(visible);
+        self.keep(source);
+    }
+
+    fn add_markdown(&mut self, line: &str) {
+        if let Some(LectureItem { content: Content::Text(markdown), .. }) = self.lecture.items.last_mut() {
+            *markdown += line;
+            *markdown += "\n";
+        }
+    }
+
+    /// Adds a line to the source of the last item.
+    fn keep(&mut self, line: &str) {
+        let source = match self.lecture.items.last_mut() {
+            Some(last) => &mut last.source,
+            None => &mut self.lecture.preamble,
+        };
+        *source += "\n";
+        *source += line;
+    }
+
+    fn report(&mut self, kind: FlawKind) {
+        let index = self.lecture.items.len().saturating_sub(1);
+        let mut of_item = self.lecture.flaws.iter().rev().take_while(|flaw| flaw.index == index);
+        if of_item.all(|flaw| flaw.kind != kind) {
+            self.lecture.flaws.push(Flaw { index, kind });
+        }
+    }
+
+    fn finish(mut self) -> Lecture {
+        if self.is_in_code {
+            self.report(FlawKind::UnclosedCode);
+            // Otherwise it would swallow an item that is added later.
+            self.add_text(FENCE, FENCE);
+        }
+        self.lecture.preamble = self.lecture.preamble.trim().into();
+        for item in &mut self.lecture.items {
+            item.source.truncate(item.source.trim_end().len());
+            if let Content::Text(markdown) = &mut item.content {
+                *markdown = unindented(markdown);
+            }
+        }
+        self.lecture
+    }
+}

@@ -1,0 +1,189 @@
+//! The user's own lectures, with everything that was removed from them. All tabs share them.
+
+use recraft_sim::{code, codec_of_record};
+
+use crate::browser;
+use crate::keep::{self, Merge, Merged, MergedKey};
+
+use super::list::Lecture;
+
+/// Identifies a lecture, whatever its title. It is random, so that its URL does not open another lecture in another browser.
+pub type LectureId = u64;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SavedLecture {
+    pub id: LectureId,
+    /// Its first heading. It can be empty.
+    pub title: String,
+    pub text: String,
+    pub is_removed: bool,
+    /// The latest one is the last.
+    pub removed_items: Vec<RemovedItem>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RemovedItem {
+    pub index: usize,
+    pub title: String,
+    pub source: String,
+}
+
+#[derive(Clone, Default)]
+struct Collection {
+    lectures: Vec<SavedLecture>,
+    /// The lecture that was changed last. A new tab continues with it.
+    latest: LectureId,
+}
+
+codec_of_record!(SavedLecture { id, title, text, is_removed, removed_items });
+codec_of_record!(RemovedItem { index, title, source });
+codec_of_record!(Collection { lectures, latest });
+
+#[derive(Default)]
+pub struct SavedLectures {
+    current: Collection,
+    /// What the storage has. It differs only while the storage is full or blocked.
+    stored: Vec<SavedLecture>,
+}
+
+impl Merge for SavedLectures {
+    const KEY: MergedKey = keep::LECTURES;
+
+    fn read(text: &str) -> Self {
+        let current: Collection =
+            keep::bytes_of(text).and_then(|bytes| code::read_own(&bytes).ok()).unwrap_or_default();
+        Self { stored: current.lectures.clone(), current }
+    }
+
+    fn write(&self) -> Option<String> {
+        Some(keep::text_of(code::write(&self.current)))
+    }
+
+    /// Keeps the changes that this tab could not store. If the other tab has changed the same lecture, both versions stay.
+    fn merge(&mut self, stored: Self) {
+        let own = std::mem::replace(self, stored);
+        for lecture in own.unstored() {
+            match self.get_mut(lecture.id) {
+                None => self.current.lectures.push(lecture.clone()),
+                Some(other) if own.stored.contains(other) => other.clone_from(lecture),
+                Some(_) => _ = self.add(&lecture.text),
+            }
+        }
+    }
+
+    fn note_stored(&mut self) {
+        self.stored.clone_from(&self.current.lectures);
+    }
+}
+
+impl SavedLectures {
+    /// All lectures, the oldest first. This includes the removed ones.
+    pub fn all(&self) -> &[SavedLecture] {
+        &self.current.lectures
+    }
+
+    pub fn listed(&self) -> impl Iterator<Item = &SavedLecture> {
+        self.all().iter().filter(|lecture| !lecture.is_removed)
+    }
+
+    /// `None` also if it is removed.
+    pub fn get(&self, id: LectureId) -> Option<&SavedLecture> {
+        self.listed().find(|lecture| lecture.id == id)
+    }
+
+    pub fn get_mut(&mut self, id: LectureId) -> Option<&mut SavedLecture> {
+        self.current.lectures.iter_mut().find(|lecture| lecture.id == id)
+    }
+
+    /// A new lecture is not saved until it has a text, so an unknown one is empty.
+    pub fn text(&self, id: LectureId) -> &str {
+        self.get(id).map_or("", |lecture| &lecture.text)
+    }
+
+    pub fn is_removed(&self, id: LectureId) -> bool {
+        self.all().iter().any(|lecture| lecture.id == id && lecture.is_removed)
+    }
+
+    /// The lecture that was changed last, or a new one.
+    pub fn latest(&self) -> LectureId {
+        match self.get(self.current.latest).or_else(|| self.listed().last()) {
+            Some(lecture) => lecture.id,
+            None => self.unused_id(),
+        }
+    }
+
+    pub fn unused_id(&self) -> LectureId {
+        let mut id = browser::fresh_seed();
+        while self.all().iter().any(|lecture| lecture.id == id) {
+            id += 1;
+        }
+        id
+    }
+
+    pub fn unstored(&self) -> impl Iterator<Item = &SavedLecture> {
+        self.all().iter().filter(|lecture| !self.stored.contains(lecture))
+    }
+
+    /// Adds a lecture, unless one has the same text.
+    pub fn add(&mut self, text: &str) -> LectureId {
+        let same = self.listed().find(|lecture| lecture.text == text);
+        let id = same.map_or_else(|| self.unused_id(), |lecture| lecture.id);
+        self.set_text(id, text);
+        id
+    }
+
+    pub fn set_text(&mut self, id: LectureId, text: &str) {
+        if self.get_mut(id).is_none() {
+            self.current.lectures.push(SavedLecture { id, ..SavedLecture::default() });
+        }
+        self.current.latest = id;
+        let Some(saved) = self.get_mut(id) else { return };
+        saved.text = text.into();
+        if let Ok(lecture) = Lecture::read(text) {
+            saved.title = lecture.heading().unwrap_or_default().into();
+        }
+    }
+
+    /// Deletes the removed lectures, and the removed items of this lecture.
+    pub fn delete_removed(&mut self, id: Option<LectureId>) {
+        self.current.lectures.retain(|lecture| !lecture.is_removed);
+        if let Some(lecture) = id.and_then(|id| self.get_mut(id)) {
+            lecture.removed_items.clear();
+        }
+    }
+}
+
+/// Reads the lectures. Adds those of earlier releases, and those that this tab could not store before a reload.
+pub fn load() -> Merged<SavedLectures> {
+    let mut saved = Merged::<SavedLectures>::stored();
+    let earlier = keep::LECTURE_TEXT.all_texts();
+    let unstored: Vec<SavedLecture> = keep::UNSTORED_LECTURES.value().unwrap_or_default();
+    if earlier.is_empty() && unstored.is_empty() {
+        return saved;
+    }
+    change(&mut saved, |saved| {
+        for lecture in unstored {
+            if saved.get_mut(lecture.id).is_none() {
+                saved.current.lectures.push(lecture);
+            } else {
+                saved.add(&lecture.text);
+            }
+        }
+        for text in &earlier {
+            saved.add(text);
+        }
+    });
+    if saved.unstored().next().is_none() {
+        keep::LECTURE_TEXT.forget();
+    }
+    saved
+}
+
+/// Makes a change and stores it. What the person's storage refuses goes into that of the tab.
+pub fn change(saved: &mut Merged<SavedLectures>, change: impl FnOnce(&mut SavedLectures)) {
+    saved.change(|saved| {
+        change(saved);
+        true
+    });
+    keep::UNSTORED_LECTURES.set_value(&saved.unstored().cloned().collect::<Vec<_>>());
+}
