@@ -120,7 +120,7 @@ pub struct App {
     is_new: Cell<bool>,
     focus: Option<FocusKeeper>,
     _composition: Option<[Listener; 3]>,
-    _double_clicks: Option<Listener>,
+    _pointer: Vec<Listener>,
     _keys: Option<[Listener; 2]>,
     _other_tabs: Option<Listener>,
     _leaving: Option<[Listener; 2]>,

@@ -110,7 +110,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         is_new: Default::default(),
         focus: browser::FocusKeeper::new(),
         _composition: browser::protect_composition(),
-        _double_clicks: browser::guard_double_clicks(),
+        _pointer: listen_to_pointer(),
         _keys: listen_to_keys(on),
         _other_tabs: keep::on_other_tab({
             let on = on.clone();
@@ -249,4 +249,9 @@ impl App {
         }
         self.refresh();
     }
+}
+
+fn listen_to_pointer() -> Vec<Listener> {
+    let activity = browser::watch_pointer_activity().into_iter().flatten();
+    activity.chain(browser::guard_double_clicks()).collect()
 }

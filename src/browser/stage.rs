@@ -83,9 +83,10 @@ impl Stage {
         top..top + parent.client_height() as f32
     }
 
-    /// Draws a picture at the resolution of the device.
-    pub fn draw(&mut self, scene: &Scene) {
+    /// Draws a picture at the resolution of the device, with this magnification.
+    pub fn draw(&mut self, scene: &Scene, magnification: f32) {
         let is_resized = self.prepare();
+        scale(&self.context, magnification);
         let Backdrop { last, pictures } = &mut self.backdrop;
         let is_new = is_resized || !scene.has_backdrop_of(last);
         if is_new {
@@ -101,11 +102,11 @@ impl Stage {
             if is_new {
                 picture.set_width(self.canvas.width());
                 picture.set_height(self.canvas.height());
-                scale(context);
+                scale(context, magnification);
                 canvas::draw_layer(context, scene, kept);
             }
             copy(picture, &self.context);
-            scale(&self.context);
+            scale(&self.context, magnification);
             canvas::draw_layer(&self.context, scene, over);
         }
     }
@@ -150,7 +151,7 @@ impl Stage {
             self.canvas.set_width(device(width));
             self.canvas.set_height(device(height));
         }
-        scale(&self.context);
+        scale(&self.context, 1.0);
         is_resized
     }
 }
@@ -160,10 +161,11 @@ fn ratio() -> f64 {
     super::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0)
 }
 
-/// Lets the next commands measure in CSS pixels.
-fn scale(context: &CanvasRenderingContext2d) {
+/// Lets the next commands measure in units of `magnification` CSS pixels.
+fn scale(context: &CanvasRenderingContext2d, magnification: f32) {
+    let unit = ratio() * f64::from(magnification);
     // Cannot fail, because the scale is finite and not zero.
-    let _ = context.set_transform(ratio(), 0.0, 0.0, ratio(), 0.0, 0.0);
+    let _ = context.set_transform(unit, 0.0, 0.0, unit, 0.0, 0.0);
 }
 
 /// Copies a whole picture, pixel by pixel.

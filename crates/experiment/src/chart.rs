@@ -348,9 +348,20 @@ impl Chart {
     /// What the marks of the picture mean.
     #[must_use]
     pub fn legend(&self) -> String {
-        let mut said = vec![t!(
+        self.legend_after(t!(
             "Each dot is one run. ◆ is the median, on a line that shows how sure it is. | marks 95 %."
-        )];
+        ))
+    }
+
+    /// The same for a picture without the interval of the median and the mark at 95 %.
+    #[must_use]
+    pub fn brief_legend(&self) -> String {
+        self.legend_after(t!("Each dot is one run. ◆ is the median."))
+    }
+
+    /// Adds the marks that only some charts have to the sentences about the usual ones.
+    fn legend_after(&self, usual: &str) -> String {
+        let mut said = vec![usual];
         if self.rows.iter().any(|row| !row.published.is_empty()) {
             said.push(t!("○ is a published median."));
         }

@@ -11,7 +11,7 @@ use recraft_protocol::types::{Index, Term};
 use recraft_sim::requests::Requests;
 use recraft_sim::setup::Setup;
 use recraft_telling::data::written;
-use recraft_telling::node_log::brief_content;
+use recraft_telling::node_log::{BEFORE_CONDITION, brief_content};
 use recraft_telling::words::reconfiguration::config_letter;
 
 use crate::geometry::{Point, Rect};
@@ -153,7 +153,8 @@ pub(crate) fn says_nothing(operation: &Operation, term: Term, index: Index) -> b
 
 /// The width in which [`shortened`] need not cut the written value itself.
 pub(crate) fn least_width(value: &str, size: f32) -> f32 {
-    let Some((key, own)) = [" = ", " := ", " + "].iter().find_map(|sign| value.split_once(sign)) else {
+    let value = value.split_once(BEFORE_CONDITION).map_or(value, |(write, _)| write);
+    let Some((key, own)) = [" = ", " + "].iter().find_map(|sign| value.split_once(sign)) else {
         return width(value, size);
     };
     if own.starts_with(char::is_alphabetic) {
@@ -170,9 +171,20 @@ pub(crate) fn shortened(value: &str, size: f32, room: f32) -> String {
     if fits(value) {
         return value.to_owned();
     }
-    let tight = value.replace(" = ", "=").replace(" + ", "+").replace(" := ", ":=");
+    let tight = value.replace(" = ", "=").replace(" + ", "+");
     if fits(&tight) {
         return tight;
+    }
+    if let Some((write, _)) = tight.split_once(BEFORE_CONDITION) {
+        // The key goes before the condition does, because "seat=bob" would claim that Bob gets the seat.
+        let start = write.find('=').unwrap_or(0);
+        let is_word = write[start..].trim_start_matches('=').starts_with(char::is_alphabetic);
+        let keyless = if is_word { tight[start..].trim_start_matches('=') } else { &tight[start..] };
+        if fits(keyless) {
+            return keyless.to_owned();
+        }
+        let own = keyless.split(BEFORE_CONDITION).next().unwrap_or(keyless);
+        return shortened(own, size, room);
     }
     // A number alone would look like a term, so its sign stays. The key is the last choice, because all its writes look equal.
     let part = match tight.split_once(['=', '+']) {

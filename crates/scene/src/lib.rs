@@ -30,6 +30,7 @@
 //! - A lesson gives each step a [`Cue`](recraft_history::lesson::Cue). The kinds of marks that it does not show are never made.
 //!   [`Light`](scene::Light) says what its caption names, and all else is painted faintly.
 //! - [`staging`] turns a step of a lesson into its picture, for the page and for all exports.
+//! - The presenter view draws the picture with a [`magnification`].
 //! - The [`board`] is a second layout: the logs as rows below each other.
 //! - A [`thing`] is the look of a key with its value, and a [`face`] is what a cell says about its entry.
 //! - A [`proposal`] is a split or a merge that the user is still planning. It is drawn like one in progress.
@@ -69,6 +70,7 @@ pub mod kin;
 pub mod lanes;
 pub mod layout;
 pub mod log_timeline;
+pub mod magnification;
 pub mod motion;
 pub mod name_look;
 mod order;

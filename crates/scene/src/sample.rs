@@ -80,6 +80,7 @@ impl Sampler {
             Sign::Cut => return vec![Mark::Hull(hull), self.cut()],
             Sign::Lost => self.flight(Glyph::Ack, Fare::Broken(0.7)),
             Sign::Client => Mark::Client(ClientMark {
+                is_large: false,
                 id: ClientId(1),
                 at: self.centre(),
                 size: self.size * 0.4,
@@ -103,6 +104,7 @@ impl Sampler {
     fn node(&self, face: Face) -> NodeMark {
         let down = if matches!(face, Face::Leader { .. }) { 0.58 } else { 0.5 };
         NodeMark {
+            is_large: false,
             id: NodeId(1),
             name: NodeId(1).to_string(),
             name_size: None,
@@ -319,6 +321,7 @@ impl Sampler {
         let path = Bow::between(pt(0.0, at.y), pt(self.size, at.y), 0.0, 0.0, 0.0);
         let carries = matches!(glyph, Glyph::Append | Glyph::PulledLog);
         Mark::Flight(FlightMark {
+            is_large: false,
             label_at: pt(0.0, 0.0),
             id: FlightId(1),
             glyph,

@@ -357,6 +357,8 @@ pub struct NodeMark {
     pub hovered: bool,
     /// Whether it is involved in a violation.
     pub alarmed: bool,
+    /// Whether even its values have the size of words: see [`View::large`](crate::view::View::large).
+    pub is_large: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -376,6 +378,8 @@ pub struct ClientMark {
     pub room: f32,
     pub selected: bool,
     pub hovered: bool,
+    /// Whether even its values have the size of words: see [`View::large`](crate::view::View::large).
+    pub is_large: bool,
 }
 
 /// The external manager. It is a box, because it is no node.
@@ -464,6 +468,8 @@ pub struct FlightMark {
     pub held: bool,
     pub selected: bool,
     pub hovered: bool,
+    /// Whether even its values have the size of words: see [`View::large`](crate::view::View::large).
+    pub is_large: bool,
 }
 
 impl FlightMark {

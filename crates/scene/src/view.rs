@@ -47,7 +47,7 @@ pub enum Grip {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct View {
-    /// In CSS pixels.
+    /// In CSS pixels, before any magnification.
     pub width: f32,
     pub height: f32,
     pub theme: Theme,
@@ -75,7 +75,7 @@ pub struct View {
     pub is_puzzle: bool,
     /// Whether simulated time passes.
     pub runs: bool,
-    /// Whether the last row of a room must be able to read the key line and the clients.
+    /// Whether the picture is [magnified](crate::magnification) for a room. Then even values have the size of words, and cells have no small terms.
     pub large: bool,
     /// Whether the run stands still for a caption. Then a swarm of messages is thinned out to those that matter.
     pub tidy: bool,

@@ -84,7 +84,21 @@ pub fn brief_content(entry: &Entry) -> String {
             Operation::Put { key, value } => format!("{key} = {value}"),
             Operation::Append { key, value } => format!("{key} + {value}"),
             Operation::Delete { key } => format!("{key} ×"),
-            Operation::CompareAndSet { key, value, .. } => format!("{key} := {value}"),
+            Operation::CompareAndSet { key, expected, value } => {
+                format!("{key} = {value}{BEFORE_CONDITION}{}", condition(expected.as_deref()))
+            }
         },
+    }
+}
+
+/// The space before the condition in a [`brief_content`]. It lets a narrow cell find the condition in any language.
+pub const BEFORE_CONDITION: char = '\u{a0}';
+
+/// The condition of a compare-and-set, as it follows the write.
+#[must_use]
+pub fn condition(expected: Option<&str>) -> String {
+    match expected {
+        Some(value) => t!("if it is {value}", value),
+        None => t!(in "compare-and-set": "if free").to_owned(),
     }
 }

@@ -69,7 +69,7 @@ pub fn targets(card: &MoveCard, page: &Page) -> Element {
 }
 
 /// Moves each button onto its thing. Call this after the stage is drawn.
-pub fn pin(presses: &[Press], scene: &Scene) {
+pub fn pin(presses: &[Press], scene: &Scene, magnification: f32) {
     for (id, press) in on_stage(presses) {
         let area = scene.area_of(press.spot);
         // The AND is not in each picture, but the next attempt can still need it.
@@ -80,10 +80,10 @@ pub fn pin(presses: &[Press], scene: &Scene) {
         set_variable(&id, "visibility", if area.is_some() { "visible" } else { "hidden" });
         set_variable(&id, "--loose", if is_loose { "grid" } else { "none" });
         if let Some(area) = area {
-            let middle = area.centre();
+            let middle = area.centre().times(magnification);
             set_variable(&id, "translate", &format!("{:.1}px {:.1}px", middle.x, middle.y));
-            set_variable(&id, "--wide", &format!("{:.0}px", area.w));
-            set_variable(&id, "--high", &format!("{:.0}px", area.h));
+            set_variable(&id, "--wide", &format!("{:.0}px", area.w * magnification));
+            set_variable(&id, "--high", &format!("{:.0}px", area.h * magnification));
         }
     }
 }

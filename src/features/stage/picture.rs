@@ -3,6 +3,8 @@
 use recraft_history::lesson::{Cue, Kind, Layout, Spot};
 use recraft_scene::compose::{frame, frame_with, logged};
 use recraft_scene::first_screen;
+use recraft_scene::geometry::{Point, pt};
+use recraft_scene::magnification::magnification;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::staging::Staging;
@@ -31,10 +33,11 @@ impl Stage {
     /// Draws the stage after this much real time.
     pub fn draw(&mut self, real_ms: f64, page: &Page) {
         let view = self.view(page);
+        let magnification = self.magnification(page);
         if let Some(log) = page.log() {
             self.scene = logged(&log.moment(), &view);
             if let Some(stage) = &mut self.surface {
-                stage.draw(&self.scene);
+                stage.draw(&self.scene, magnification);
             }
             return;
         }
@@ -49,7 +52,7 @@ impl Stage {
             if fade >= 1.0 {
                 stage.keep();
             }
-            stage.draw(&self.scene);
+            stage.draw(&self.scene, magnification);
             if fade > 0.0 {
                 stage.draw_kept(fade);
             }
@@ -68,9 +71,33 @@ impl Stage {
         self.motion.is_settled()
     }
 
+    /// The size of the canvas in CSS pixels.
+    fn size(&self) -> (f64, f64) {
+        self.surface.as_ref().map_or((0.0, 0.0), browser::Stage::size)
+    }
+
+    /// How many CSS pixels one unit of the scene takes.
+    fn magnification(&self, page: &Page) -> f32 {
+        if !page.places.presenting || page.is_first_screen() {
+            return 1.0;
+        }
+        let (width, height) = self.size();
+        let node_count =
+            if page.has_run() { self.world(page).everyone().len() } else { self.scene.nodes().count() };
+        magnification(width as f32, height as f32, node_count)
+    }
+
+    /// The point of the scene that is at this point of the canvas.
+    pub(super) fn in_scene(&self, on_canvas: Point, page: &Page) -> Point {
+        on_canvas.times(1.0 / self.magnification(page))
+    }
+
     /// What the picture shows, and how.
     pub fn view(&self, page: &Page) -> View {
-        let (width, height) = self.surface.as_ref().map_or((0.0, 0.0), browser::Stage::size);
+        let (width, height) = self.size();
+        let magnification = self.magnification(page);
+        let width = width as f32 / magnification;
+        let height = height as f32 / magnification;
         let playback = page.playback();
         let time = if !playback.is_moving() {
             Time::Stands
@@ -87,15 +114,15 @@ impl Stage {
             reduced_motion: page.device.is_still(),
             camera: self.hand.camera,
             grip: self.hand.grip,
-            covered: covered(width as f32, height as f32, page),
+            covered: covered(width, height, page),
             asks: page.activity().hides_the_answer(&page.session) || self.is_unanswered_slide(page),
             has_headline: !page.session.guide().has_card()
                 && !page.is_first_screen()
                 && page.embedded.as_ref().is_none_or(|embed| embed.shows("caption")),
-            large: page.places.presenting,
+            large: magnification > 1.0,
             you: page.session.you_in_picture(),
             told: page.session.told_violation(),
-            ..View::live(width as f32, height as f32, time)
+            ..View::live(width, height, time)
         };
         let mut view = self.staging(page).view(page.session.shown_world(), &stage);
         view.board = self.board(view.board, page);
@@ -207,25 +234,24 @@ impl Stage {
     /// Moves what lies on top of the picture to its place: the targets of a move, the ring of the first screen, and the buttons of
     /// the selected message or node.
     pub fn pin(&self, page: &Page) {
-        targets::pin(&page.session.presses(), &self.scene);
+        let magnification = self.magnification(page);
+        let on_canvas = |at: Point| (f64::from(at.x * magnification), f64::from(at.y * magnification));
+        targets::pin(&page.session.presses(), &self.scene, magnification);
         if page.is_first_screen()
             && let Some(node) = self.scene.node(YOU)
         {
             browser::set_variable("maybe-you", "--at", &format!("{}px {}px", node.at.x, node.at.y));
             browser::set_variable("maybe-you", "--node", &format!("{}px", node.radius));
         }
-        let size = (f64::from(self.scene.width), f64::from(self.scene.height));
+        let size = self.size();
         if let Some(id) = node_with_tools(page) {
             // The buttons keep a distance from their point, so this is inside the node.
-            let at = self
-                .scene
-                .node(id)
-                .map(|node| (f64::from(node.at.x), f64::from(node.at.y - node.radius / 2.0)));
+            let at = self.scene.node(id).map(|node| on_canvas(pt(node.at.x, node.at.y - node.radius / 2.0)));
             return browser::pin(&self.tools, at, size);
         }
         let Some(Target::Flight(id)) = page.session.selected_on_stage() else { return };
         let mark = self.scene.flights().find(|flight| flight.id == id);
-        let at = mark.map(|mark| (f64::from(mark.at.x), f64::from(mark.at.y)));
+        let at = mark.map(|mark| on_canvas(mark.at));
         browser::pin(&self.tools, at, size);
     }
 }

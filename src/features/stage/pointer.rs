@@ -41,6 +41,7 @@ impl Change {
 
 impl Stage {
     pub fn point(&mut self, phase: Phase, pointer: Pointer, page: &mut Page) -> Change {
+        let pointer = Pointer { at: self.in_scene(pointer.at, page), ..pointer };
         let takes_presses = page.takes_presses() && self.preview.is_none();
         let is_second_press = page.pressed_ms.is_some_and(|ms| pointer.at_ms - ms < DOUBLE_PRESS_MS);
         if phase == Phase::Down && is_second_press && !takes_presses {

@@ -27,7 +27,7 @@ impl Stage {
         match look {
             StageMsg::Wheel(by, x, y) => {
                 let factor = (-by as f32 * WHEEL).clamp(-0.5, 0.5).exp();
-                self.hand.zoom(factor, pt(x as f32, y as f32), &self.scene);
+                self.hand.zoom(factor, self.in_scene(pt(x as f32, y as f32), page), &self.scene);
             }
             StageMsg::Closer(true) => self.hand.zoom(STEP, middle, &self.scene),
             StageMsg::Closer(false) => self.hand.zoom(1.0 / STEP, middle, &self.scene),

@@ -62,7 +62,7 @@ pub fn chart(props: &Props) -> Html {
         .id("dots")
         .class_if("with-never", chart.has_never())
         .class_if("many", is_long)
-        .style(format!("--parts:{}", chart.axis.ticks.len() - 1))
+        .style(format!("--parts:{};--rows:{}", chart.axis.ticks.len() - 1, chart.rows.len()))
         .child(
             div("dots-row head")
                 .attr("aria-hidden", "true")

@@ -27,7 +27,7 @@ pub fn figure(state: &WhatIf, lab: &AttrValue, on: &Callback<Msg>) -> Html {
         .into()
 }
 
-/// The chart for a lecture hall.
+/// The chart for a lecture hall. It has few words, because the lecturer explains the experiment.
 pub fn for_the_room(state: &WhatIf, on: &Callback<Msg>) -> Element {
     let sheet = div("chart-figure").child(view::problems(state));
     let Some(played) = &state.played else { return sheet.child(view::waiting(state)) };
@@ -37,9 +37,8 @@ pub fn for_the_room(state: &WhatIf, on: &Callback<Msg>) -> Element {
         .child(p("dim").id("what-if-progress").child(heading(design, &played.chart)))
         .child(view::dots(played, on))
         .child(view::selection(played, on))
+        .child(p("dim").child(played.chart.brief_legend()))
         .child(view::verdict(state, played))
-        .child(p("dim").child(played.chart.legend()))
-        .children(design.about.iter().map(|paragraph| p("").child(paragraph)))
 }
 
 fn findings(state: &WhatIf, played: &OpenExperiment, lab: &AttrValue, on: &Callback<Msg>) -> Element {

@@ -3,6 +3,7 @@
 
 mod access;
 mod aids;
+mod back_row;
 mod before_the_program;
 mod begin;
 mod board;

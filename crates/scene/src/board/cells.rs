@@ -16,8 +16,6 @@ use super::columns::Column;
 use super::grid::Grid;
 use super::{Entry, PlacedBoard, Row};
 
-/// The smallest text that the last row of a room can read, in pixels.
-const HALL_LETTERS: f32 = 20.0;
 /// The room between the edge of a cell and its texts, in pixels.
 const INSET: f32 = 2.0;
 /// The size of a face that steps back, relative to the others.
@@ -40,10 +38,9 @@ impl Lettering {
     pub(super) fn of(grid: &Grid, view: &View) -> Self {
         let (h, letters) = (grid.cell_height(), grid.row_letters());
         let face = (1.15 * grid.letters).min(0.5 * h).max(letters).floor();
-        let least = if view.large { HALL_LETTERS.min(letters) } else { LEAST_LETTERS };
         let share = if needs_terms(view) { 0.85 } else { 0.6 };
-        let corner = (share * letters).min(0.36 * h).max(least).floor();
-        let has_second_line = h >= corner + least + 3.0 * INSET;
+        let corner = (share * letters).min(0.36 * h).max(LEAST_LETTERS).floor();
+        let has_second_line = h >= corner + LEAST_LETTERS + 3.0 * INSET;
         Self { face, corner: if has_second_line { Some(corner) } else { None } }
     }
 }
@@ -207,10 +204,17 @@ impl PlacedBoard<'_> {
         if cell.frame.contains(&beside.bounds(), -INSET) && is_free(beside.bounds()) {
             cell.notes.push(beside);
         } else if let Some(corner) = cell.notes.first()
+            && self.lettering.corner.is_some()
             && width(text, LEAST_LETTERS) + 2.0 * INSET <= cell.frame.w
         {
             let at = pt(cell.frame.centre().x, corner.at.y);
             cell.notes = vec![Words::new(text, at, LEAST_LETTERS, cell.text_ink())];
+            // A face that was beside the term moves up.
+            if let Some(face) = &mut cell.face {
+                let free = at.y - 0.5 * LEAST_LETTERS;
+                face.size = face.size.min((free - cell.frame.y - INSET).floor());
+                face.at.y = face.at.y.min(free - 0.5 * face.size);
+            }
         }
     }
 

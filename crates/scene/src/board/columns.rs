@@ -2,6 +2,7 @@
 
 use recraft_history::lesson::Shown;
 use recraft_protocol::types::Index;
+use recraft_telling::node_log::BEFORE_CONDITION;
 
 use crate::face::{CellFace, least_width};
 use crate::layout::{LEAST_LETTERS, SMALL};
@@ -113,6 +114,9 @@ impl Columns {
         if !is_whole && !is_narrow && board.has_values() {
             single = single.max(LONG_VALUE * letters);
         }
+        if is_whole && fitted.is_none() && harmed().next().is_none() {
+            single = single.max(width_for_conditions(board, end).min(room / end.max(1) as f32));
+        }
         // This is asked for each wish, so it counts digits and writes no text.
         let digit = width("0", heading);
         let digits_of = |index: Index| {
@@ -183,6 +187,20 @@ impl Columns {
         let is_later = self.unfolded.is_some_and(|open| open < fold.first);
         if is_later { fold.last.min(fold.first + self.window - 1) } else { fold.last }
     }
+}
+
+/// The width of a column in which each compare-and-set keeps its condition. 0 if the logs have none.
+fn width_for_conditions(board: &Board<'_>, end: Index) -> f32 {
+    let entries = board.rows().flat_map(|row| (1..=end).filter_map(|index| (row.entry)(index)));
+    let mut widest: f32 = 0.0;
+    // With the commands of a load, the columns would change their width all the time.
+    for entry in entries.filter(|entry| !board.is_of_load(entry)) {
+        let face = board.face(&entry);
+        if face.text().contains(BEFORE_CONDITION) {
+            widest = widest.max(face.width(LEAST_LETTERS) + 2.0 * AROUND_VALUE);
+        }
+    }
+    widest
 }
 
 /// The width that each index needs for its own faces, so that dots and letters leave their room to the values. `None` if

@@ -17,9 +17,8 @@ use crate::view::View;
 
 use super::Board;
 
-/// The largest text, in pixels: on a screen, and for the last row of a room.
+/// The largest text, in pixels.
 const LETTERS: f32 = 21.0;
-const LETTERS_LARGE: f32 = 26.0;
 /// The distance between two rows, relative to the text size. The text shrinks until the rows have the first one.
 const LEAST_PITCH: f32 = 2.3;
 const MOST_PITCH: f32 = 4.6;
@@ -73,7 +72,6 @@ pub(crate) struct Seating {
     has_you: bool,
     /// Whether a lesson has only the kinds of marks that it names.
     chooses_marks: bool,
-    is_large: bool,
 }
 
 /// The geometry of the board, apart from its nodes. All lengths are in pixels.
@@ -135,7 +133,6 @@ impl Seating {
             shows_clients: board.cue.uses(Kind::Clients) || clients.iter().any(Client::is_wronged),
             has_you: view.you.is_some(),
             chooses_marks: board.cue.is_sparing,
-            is_large: view.large,
         }
     }
 
@@ -174,7 +171,7 @@ impl Seating {
             None if is_narrow => 26.0,
             None => 34.0,
         };
-        let most = if self.is_large { LETTERS_LARGE } else { LETTERS }.min(view.width / ems);
+        let most = LETTERS.min(view.width / ems);
         let letters = most.min(area.h / (others + rows * LEAST_PITCH)).max(LEAST_LETTERS).floor();
         let most_pitch = if is_narrow { MOST_PITCH_NARROW } else { MOST_PITCH };
         let pitch = ((area.h - others * letters) / rows).clamp(2.0, most_pitch * letters);

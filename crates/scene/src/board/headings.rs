@@ -19,13 +19,7 @@ const SMALLER: f32 = 0.8;
 
 /// The size of these texts, if those in the rows have `letters` pixels.
 pub(super) fn heading_size(letters: f32, view: &View) -> f32 {
-    if view.width < SMALL {
-        LEAST_LETTERS
-    } else if view.large {
-        letters
-    } else {
-        (SMALLER * letters).max(LEAST_LETTERS).floor()
-    }
+    if view.width < SMALL { LEAST_LETTERS } else { (SMALLER * letters).max(LEAST_LETTERS).floor() }
 }
 
 impl PlacedBoard<'_> {

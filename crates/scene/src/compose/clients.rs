@@ -57,6 +57,7 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
             voice,
             why: if voice == Voice::Waits { reason(subject, group) } else { String::new() },
             room: seat.room,
+            is_large: view.large,
             selected: view.selection == Some(Target::Client(id)),
             hovered: view.hover == Some(Target::Client(id)),
         };

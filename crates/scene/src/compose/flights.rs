@@ -29,6 +29,8 @@ const CLEAR_OF_END: f32 = 1.8;
 
 /// A reader can look at so many messages beside a caption.
 const TIDY_MAX: usize = 6;
+/// In a large picture, half of a symbol has at least this size, so that the sign on it has the size of words.
+const LEAST_SIZE_LARGE: f32 = 9.3;
 
 /// If there are more messages than this for each pixel of a node's radius, similar messages are drawn
 /// together. So a larger stage shows more of them separately.
@@ -61,6 +63,7 @@ pub(super) fn only(
         tidy(&mut shown, subject, view);
     }
     let size = motion.seen().grid.map_or((scene.unit * 0.2).max(5.5), |grid| grid.message_size());
+    let size = if view.large { size.max(LEAST_SIZE_LARGE) } else { size };
     let is_crowded = shown.len() as f32 > (CROWD * scene.unit).clamp(24.0, 110.0);
     let frames = motion.seen().outlines.iter().map(|outline| outline.frame);
     let area = frames.reduce(|all, frame| all.joined(&frame)).unwrap_or_default().grown(-size);
@@ -265,6 +268,7 @@ impl Traffic<'_> {
             path,
             share,
             size: self.size,
+            is_large: self.view.large,
             ink: subject.ink(message.origin, Tone::Line),
             cells: first_entries.map(|origin| subject.ink(*origin, Tone::Solid)).collect(),
             more: if is_brief { 0 } else { contents.entry_count.saturating_sub(cells) },

@@ -10,7 +10,7 @@ use crate::geometry::{Point, Rect, limited};
 use crate::layout::{Clearance, LEAST_LETTERS};
 use crate::motion::{Motion, STRIP_CELLS, skipped_indexes};
 use crate::palette::{Ink, Tone};
-use crate::scene::{Cell, CellTerms, Look, Mark, Scene, Strip};
+use crate::scene::{BOLD, Cell, CellTerms, Look, Mark, Scene, Strip};
 use crate::subject::{Entry, Log, Node, Role, Subject};
 use crate::view::{Target, View};
 
@@ -60,8 +60,8 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
         clearance.aside *= clearance.share_at_terms;
         clearance.below -= TERMS_BELOW;
     }
-    // A reader who has asked for the terms needs cells that are large enough for them, however near an outline is.
-    let least_pitch = if view.terms { LEGIBLE_PITCH } else { LEAST_PITCH };
+    // A reader who has asked for the terms, or who sits in the back row, needs legible cells, however near an outline is.
+    let least_pitch = if view.terms || view.large { LEGIBLE_PITCH } else { LEAST_PITCH };
     let mut room = room(&places).min((2.0 * clearance.aside).max(least_pitch * STRIP_CELLS as f32));
     let in_use = || subject.clusters.iter().filter(|cluster| cluster.log_end.is_some());
     if subject.has_titles() && !motion.seen().is_ring() && !subject.cue.is_sparing {
@@ -70,7 +70,8 @@ pub(super) fn logs(subject: &Subject, view: &View, motion: &Motion, scene: &mut 
     }
     let longest = in_use().map(|cluster| motion.log_end(cluster.id)).fold(0.0, f32::max);
     let cells = longest.clamp(FEWEST_CELLS, STRIP_CELLS as f32);
-    let value_pitch = value_pitch(subject);
+    // Values are bold. Elsewhere, they shrink a little instead.
+    let value_pitch = if view.large { BOLD } else { 1.0 } * value_pitch(subject);
     for node in &subject.nodes {
         let Some((at, radius)) = motion.at(node.id) else { continue };
         if is_wanted(subject, view, node) && scene.frame().overlaps(&Rect::square(at, 2.5 * radius)) {
@@ -154,7 +155,7 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
     );
     let terms = match (view.terms, subject.cue.shows(Kind::Terms)) {
         (true, _) => CellTerms::Large,
-        (false, true) if !subject.is_under_load => CellTerms::Small,
+        (false, true) if !subject.is_under_load && !view.large => CellTerms::Small,
         (false, _) => CellTerms::Hidden,
     };
     let committed = if subject.cue.shows(Kind::Band) { cluster.committed } else { None };

@@ -50,6 +50,7 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             badge(subject, view, node, shows_term, &mut terms)
         };
         scene.marks.push(Mark::Node(NodeMark {
+            is_large: view.large,
             id: node.id,
             name: names.get(node.id).unwrap_or_else(|| node.name.clone()),
             name_size: None,

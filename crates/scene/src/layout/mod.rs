@@ -77,7 +77,6 @@ impl Head {
         let (key, state) = match (view.width < SMALL, view.height < LOW) {
             (true, _) => (18.0, 30.0),
             (_, true) => (20.0, 32.0),
-            _ if view.large => (36.0, 55.0),
             _ => (26.0, 40.0),
         };
         let key = if plan.uses.keys { key + Self::KEY_GAP } else { 0.0 };
@@ -240,10 +239,13 @@ struct Scale {
 impl Scale {
     fn of(view: &View, plan: &Plan) -> Self {
         let View { width, height, .. } = *view;
-        let ring = (0.118 * height).min(width * if width < 600.0 || !plan.is_ring() { 0.118 } else { 0.1 });
+        // A magnified stage is low, so a ring uses more of its height. Columns need that room for their arrows.
+        let share_of_height = if view.large && plan.is_ring() { 0.15 } else { 0.118 };
+        let ring = (share_of_height * height)
+            .min(width * if width < 600.0 || !plan.is_ring() { 0.118 } else { 0.1 });
         Self {
             ring,
-            title: (0.3 * ring).clamp(if view.large && width >= SMALL { 22.0 } else { 15.0 }, 24.0),
+            title: (0.3 * ring).clamp(15.0, 24.0),
             word: (0.22 * ring).max(LEAST_LETTERS),
             spare: if plan.has_unaware_spare { 2.5 } else { 1.02 } * ring,
             margin: MARGIN.min(0.035 * width.min(height)),

@@ -33,7 +33,7 @@ pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
         return person(client, brush);
     };
     let (y, full) = (client.at.y, client.letters());
-    let name = Face::middle(Ink::Text, 0.9 * full).bold();
+    let name = Face::middle(Ink::Text, client.name_size()).bold();
     let is_short = !client.name.is_empty() && width(&client.name, name.size) < 1.6 * client.size;
     if let Some(x) = name_x {
         person(client, brush);
@@ -57,13 +57,14 @@ pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
             }
             Part::Thing(own) => {
                 let side = if own.fruit.is_some() { FRUIT } else { LABEL } * size;
-                thing(own, Place::new(pt(left + room / 2.0, y), side, room), brush);
+                let place = Place::new(pt(left + room / 2.0, y), side, room);
+                thing(own, Place { is_large: client.is_large, ..place }, brush);
             }
         }
         left += room;
     }
     if let Some(why) = why {
-        let face = Face { size: client.size, bold: false, align: Align::Start, ink: Ink::Muted };
+        let face = Face { size: client.reason_size(), bold: false, align: Align::Start, ink: Ink::Muted };
         brush.text(&client.why, pt(why.x, y), face);
     }
 }
@@ -74,6 +75,15 @@ impl ClientMark {
         self.size / 0.95
     }
 
+    fn name_size(&self) -> f32 {
+        if self.is_large { self.letters() } else { 0.9 * self.letters() }
+    }
+
+    /// The text size of the reason why it waits.
+    fn reason_size(&self) -> f32 {
+        if self.is_large { self.letters() } else { self.size }
+    }
+
     /// `None` if it says nothing.
     fn speech(&self) -> Option<Speech> {
         if self.says.is_empty() {
@@ -81,7 +91,8 @@ impl ClientMark {
         }
         let full = self.letters();
         let says = |size: f32| self.says.iter().map(|part| breadth_of(part, size, self.voice)).sum::<f32>();
-        let name = if self.name.is_empty() { 0.0 } else { BOLD * width(&self.name, 0.9 * full) + 0.3 * full };
+        let name =
+            if self.name.is_empty() { 0.0 } else { BOLD * width(&self.name, self.name_size()) + 0.3 * full };
         let free = self.room - (2.6 + EDGES) * full;
         // If there is too little room, the letters become smaller, and then the name is left out.
         let least = LEAST_LETTERS.min(full);
@@ -94,7 +105,7 @@ impl ClientMark {
             says(size) + EDGES * full,
             2.0 * self.size,
         );
-        let why = Rect { x: bubble.right() + 0.6 * full, w: width(&self.why, self.size), ..bubble };
+        let why = Rect { x: bubble.right() + 0.6 * full, w: width(&self.why, self.reason_size()), ..bubble };
         let has_why = !self.why.is_empty() && why.right() < self.at.x - full + self.room;
         Some(Speech { name_x: (name > 0.0).then_some(x), bubble, size, why: has_why.then_some(why) })
     }

@@ -48,7 +48,7 @@ fn things(flight: &FlightMark, brush: &mut dyn Brush) {
     for (place, own) in flight.things.iter().enumerate() {
         let at = pt(left + side * (place as f32 + 0.5), flight.at.y);
         let size = if own.fruit.is_some() { side } else { 1.3 * side };
-        thing(own, Place::new(at, size, 2.2 * side), brush);
+        thing(own, Place { is_large: flight.is_large, ..Place::new(at, size, 2.2 * side) }, brush);
     }
 }
 

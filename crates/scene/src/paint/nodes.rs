@@ -352,7 +352,11 @@ fn data(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
         let ghost = if ink == Ink::OnSolid { ink } else { Ink::Muted };
         things::thing(
             thing,
-            Place { ghost, ..Place::new(at, size * thing.grown, room * thing.grown) },
+            Place {
+                ghost,
+                is_large: node.is_large,
+                ..Place::new(at, size * thing.grown, room * thing.grown)
+            },
             brush,
         );
     }

@@ -146,11 +146,13 @@ pub(crate) struct Place {
     /// The colour of what is not there.
     pub(crate) ghost: Ink,
     pub(crate) alpha: f32,
+    /// Whether a label grows until its value has the size of words.
+    pub(crate) is_large: bool,
 }
 
 impl Place {
     pub(crate) const fn new(at: Point, size: f32, room: f32) -> Self {
-        Self { at, size, room, ghost: Ink::Muted, alpha: 1.0 }
+        Self { at, size, room, ghost: Ink::Muted, alpha: 1.0, is_large: false }
     }
 }
 
@@ -244,7 +246,9 @@ fn draw_fruit(fruit: Fruit, thing: &Thing, place: Place, brush: &mut dyn Brush) 
 
 /// A label with a value on it, like that of a suitcase.
 fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
-    let high = LABEL * place.size;
+    let least = if place.is_large { LEAST_LETTERS } else { 0.0 };
+    let high = (LABEL * place.size).max(1.25 * least);
+    let wished = (LABEL * high).max(least);
     let at = place.at;
     let alpha = place.alpha;
     let room = place.room.max(1.15 * high);
@@ -252,12 +256,14 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
     let named = thing.key.map(|key| Thing { value: format!("{key}={}", thing.value), ..thing.clone() });
     let named = named.filter(|named| BOLD * width(&named.value, LEAST_LETTERS) + 0.6 * high + 2.0 <= room);
     let thing = named.as_ref().unwrap_or(thing);
-    let hole = BOLD * width(&thing.value, LABEL * high) + high <= room && thing.value.chars().count() > 1;
+    let hole = BOLD * width(&thing.value, wished) + high <= room && thing.value.chars().count() > 1;
     let edge = if hole { high } else { 0.6 * high };
     // The text becomes smaller before it becomes shorter.
     let fitting = (room - edge) / (BOLD * width(&thing.value, 1.0)).max(0.1);
-    let size = (LABEL * high).min(fitting.max(LEAST_LETTERS.min(LABEL * high)));
-    let mut text = clip(&thing.value, size, (room - edge) / BOLD);
+    let size = wished.min(fitting.max(LEAST_LETTERS));
+    // A text that has shrunk to fit exactly must not be cut because of a rounding error.
+    let mut text =
+        if size <= fitting { thing.value.clone() } else { clip(&thing.value, size, (room - edge) / BOLD) };
     if text == "…" {
         // With dots alone, all values would look equal.
         text = thing.initial().value;

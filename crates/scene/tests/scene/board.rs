@@ -7,6 +7,7 @@ use recraft_scene::compose::{frame, still, still_at};
 use recraft_scene::face::CellFace;
 use recraft_scene::geometry::Rect;
 use recraft_scene::hit::hit;
+use recraft_scene::magnification::magnification;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Band, BoardCell, BoardMark, CellKind, Mark, RowMark, Scene, Words};
 use recraft_scene::svg::svg;
@@ -99,10 +100,11 @@ fn slide_29_has_all_its_numbers_in_a_hall_and_on_a_phone() {
         assert_eq!(read(row(&scene, 7)), "1 1 1 2* 2* 2* 3* 3* 3* 3*");
         assert!(bands(&scene).is_empty() && scene.rows().all(|row| row.letters >= 13.0));
     }
-    let drawn = svg(&still(&world, &View { large: true, ..view(HALL) }));
+    let factor = magnification(HALL.0, HALL.1, world.everyone().len());
+    let drawn = svg(&still(&world, &View { large: true, ..view((HALL.0 / factor, HALL.1 / factor)) }));
     let sizes = drawn.split("font-size=\"").skip(1).map(|rest| rest.split('"').next()?.parse::<f32>().ok());
     let sizes: Vec<f32> = sizes.collect::<Option<_>>().expect("sizes are numbers");
-    assert!(sizes.len() > 90 && sizes.iter().all(|size| *size >= 20.0), "{sizes:?}");
+    assert!(sizes.len() > 90 && sizes.iter().all(|size| size * factor >= 20.0), "{sizes:?}");
 }
 
 /// Each cell is the entry that the node has there, and each entry has a cell.

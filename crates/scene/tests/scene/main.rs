@@ -1,12 +1,14 @@
 //! Tests of the picture. They check the marks of a scene, without a browser.
 
 mod access;
+mod back_row;
 mod ballots;
 mod board;
 mod changes;
 mod check;
 mod clips;
 mod columns;
+mod commands;
 mod crossing;
 mod cuts;
 mod data;

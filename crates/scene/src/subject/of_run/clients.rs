@@ -8,6 +8,7 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::client::ClientView;
 use recraft_sim::command::Command;
 use recraft_telling::data::{Fault, Says, written};
+use recraft_telling::node_log::condition;
 use recraft_words::t;
 
 use crate::facts::Facts;
@@ -101,24 +102,37 @@ fn question(facts: &Facts, operation: &Operation, partner: Option<NodeId>) -> Ve
     let key = spoken(key);
     // A fruit shows its key, but a label does not.
     let shows_key = value.as_ref().is_some_and(|value| value.fruit.is_some());
+    let has_short_key = value.as_ref().is_some_and(|value| value.key.is_some());
     let words = match (operation, partner) {
         (Operation::Get { .. }, Some(node)) => t!("{node}, {key}?", node = facts.names.of(node), key),
         (Operation::Get { .. }, None) => t!("{key}?", key),
         (Operation::Delete { .. }, _) => t!("delete {key}", key),
         (Operation::Append { .. }, _) => t!("{key}: add", key),
         _ if shows_key => t!("write").to_owned(),
+        (Operation::CompareAndSet { .. }, _) => format!("{key} ="),
+        _ if has_short_key => format!("{key} ="),
         _ => t!("write {key}", key),
     };
     let mut parts = vec![Part::Word(words)];
-    parts.extend(value.map(Part::Thing));
+    parts.extend(value.map(without_key));
+    if let Operation::CompareAndSet { expected, .. } = operation {
+        let expected =
+            expected.as_deref().map(|value| Thing::new(facts.requests, key, value, Presence::Kept).value);
+        parts.push(Part::Word(condition(expected.as_deref())));
+    }
     parts
+}
+
+/// A value in a bubble. The request has already named its key.
+fn without_key(value: Thing) -> Part {
+    Part::Thing(Thing { key: None, ..value })
 }
 
 fn response(facts: &Facts, operation: &Operation, response: &Response) -> Vec<Part> {
     match response {
         Response::Done => vec![Part::Word("\u{2713}".to_owned())],
         Response::Value(Some(value)) | Response::Unchanged(Some(value)) => {
-            let got = Part::Thing(Thing::of_value(facts.requests, operation.key(), value, Presence::Kept));
+            let got = without_key(Thing::of_value(facts.requests, operation.key(), value, Presence::Kept));
             if operation.is_write() { vec![Part::Word(t!("no:").to_owned()), got] } else { vec![got] }
         }
         Response::Value(None) | Response::Unchanged(None) => vec![Part::Word(format!("({})", t!("none")))],
