@@ -39,11 +39,17 @@ fn each_item_can_open_and_a_change_of_the_order_keeps_the_text() {
 fn screens(lecture: &str) -> Vec<String> {
     let mut screens: Vec<String> = Vec::new();
     for line in lecture.lines() {
-        match targets(line).pop().map(|target| target.opens) {
-            Some(Opens::Named(name)) if let Some(scene) = scenario(&name) => {
-                screens.extend(scene.lesson().script.beats.iter().map(|beat| words_of(&beat.says)));
+        match targets(line).pop() {
+            Some(Target { opens: Opens::Named(name), start }) if let Some(scene) = scenario(&name) => {
+                let (_link_to_lesson, beats) = scene.lesson().script.beats.split_last().unwrap();
+                assert_eq!(
+                    (start.step, start.last),
+                    (None, Some(beats.len())),
+                    "show all other steps of {name}"
+                );
+                screens.extend(beats.iter().map(|beat| words_of(&beat.says)));
             }
-            Some(Opens::Logs(_)) => screens.extend([line.into(), line.into()]),
+            Some(Target { opens: Opens::Logs(_), .. }) => screens.extend([line.into(), line.into()]),
             Some(_) => screens.push(line.into()),
             None if line.starts_with('#') => screens.push(line.into()),
             None => *screens.last_mut().unwrap() += line,

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, PRACTICE};
 use recraft_script::model::Instruction;
-use recraft_script::parse;
 use recraft_script::player::{Report, Telling};
 use recraft_script::practice::{Question, again, new_question, question, with_seed};
+use recraft_script::{parse, with_edition};
 
 use crate::stories::{must_fail, must_pass};
 
@@ -241,7 +241,7 @@ fn an_answer_about_a_side_names_the_leader_in_its_picture() {
 #[test]
 fn an_answer_about_a_losing_side_names_the_candidate_in_its_picture() {
     let entry = Entry::all_practice().into_iter().find(|entry| entry.name() == "14-split-cut").unwrap();
-    let report = again(entry.source(), 7, Edition::try_from(4).unwrap()).unwrap().report;
+    let report = question(&with_edition(entry.source(), Edition::try_from(4).unwrap()), 7).unwrap().report;
     let explanation = whys(&report).join(" ");
     assert!(explanation.contains("n2 can get") && explanation.contains("n5 can get"), "{explanation}");
 }
