@@ -41,3 +41,10 @@ fn a_bubble_names_a_key_once_and_keeps_its_value() {
         assert!(texts.contains("|x =|1|"), "at {height}: {texts}");
     }
 }
+
+#[test]
+fn an_arrow_separates_a_refusal_from_its_condition() {
+    let world = after("puts seat = ann\nuntil k1 is answered\nk1 sets seat = bob if it is absent");
+    let texts = texts(&world, 1280.0, 500.0);
+    assert!(texts.ends_with("|bob|if free|→ no:|ann"), "{texts}");
+}

@@ -133,7 +133,11 @@ fn response(facts: &Facts, operation: &Operation, response: &Response) -> Vec<Pa
         Response::Done => vec![Part::Word("\u{2713}".to_owned())],
         Response::Value(Some(value)) | Response::Unchanged(Some(value)) => {
             let got = without_key(Thing::of_value(facts.requests, operation.key(), value, Presence::Kept));
-            if operation.is_write() { vec![Part::Word(t!("no:").to_owned()), got] } else { vec![got] }
+            if operation.is_write() {
+                vec![Part::Word(format!("\u{2192} {}", t!("no:"))), got]
+            } else {
+                vec![got]
+            }
         }
         Response::Value(None) | Response::Unchanged(None) => vec![Part::Word(format!("({})", t!("none")))],
         Response::WrongShard | Response::Superseded => vec![Part::Word(t!("not done").to_owned())],
