@@ -225,3 +225,15 @@ fn the_list_and_the_text_mark_what_a_slide_cannot_show() {
     lab.run("#lecture-as-text");
     assert!(lab.text("lecture-warnings").contains("Slide 2: A comment is not closed."));
 }
+
+#[test]
+fn a_lesson_of_a_lecture_cannot_be_handed_in() {
+    let mut lab = Lab::with_lecture(HOMEWORK);
+    lab.run("Escape");
+    lab.send(Msg::Open(Some(Dialog::HandIn)));
+    assert!(!lab.controls().contains_key("hand-in-name"));
+    assert!(lab.text("hand-in-no-points").contains("no points"));
+    lab.run("Escape #lecture-for-points");
+    lab.send(Msg::Open(Some(Dialog::HandIn)));
+    assert!(lab.controls().contains_key("hand-in-name"));
+}

@@ -41,6 +41,8 @@ pub struct HandIn {
     /// `None` if the work is no task.
     counts_as_solved: Option<bool>,
     work: Option<Work>,
+    /// Whether a lecture has opened what is on the stage. Then there is no work.
+    is_in_lecture: bool,
     /// Which answers the work lacks.
     missing: Option<String>,
     /// What the student did in the run that the code contains.
@@ -146,6 +148,11 @@ impl HandIn {
 
     /// Gives the dialog the work of the lesson or task on the stage, or else that of the quiz.
     pub fn prepare(&mut self, page: &mut Page, quiz: Option<&Work>) {
+        self.is_in_lecture = !page.activities.counts();
+        if self.is_in_lecture {
+            self.work = None;
+            return self.write();
+        }
         self.take_stored_attempt(Event::Changed, page);
         self.work = self.work_on_stage(page).or_else(|| quiz.cloned());
         self.missing = self.work.as_ref().and_then(|work| answer_notes::missing_answers(work, &page.session));
@@ -231,6 +238,12 @@ impl HandIn {
 }
 
 pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
+    if state.is_in_lecture {
+        return p("empty")
+            .id("hand-in-no-points")
+            .child(t!("This is part of a lecture, so it gives no points."))
+            .into();
+    }
     if state.work.is_none() {
         return p("empty").child(t!("Open a lesson or a task first. Then you can hand in your work.")).into();
     }
