@@ -237,3 +237,15 @@ fn a_lesson_of_a_lecture_cannot_be_handed_in() {
     lab.send(Msg::Open(Some(Dialog::HandIn)));
     assert!(lab.controls().contains_key("hand-in-name"));
 }
+
+#[test]
+fn undo_in_the_text_returns_to_the_lecture_that_was_typed_over() {
+    let text = "# Week three\n# Elections";
+    let mut lab = writing(text);
+    for replacement in ["", "# Other", ""] {
+        type_text(&mut lab, replacement);
+        type_text(&mut lab, text);
+    }
+    type_text(&mut lab, &format!("{text}!"));
+    assert_eq!(stored_lectures(), ["Week three, Elections!", "Other"]);
+}

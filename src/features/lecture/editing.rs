@@ -19,6 +19,13 @@ pub(super) enum Removal {
     Lecture(LectureId),
 }
 
+/// The user has replaced most of a lecture's text, and now edits a copy.
+#[derive(Clone, Copy)]
+pub(super) struct Replacement {
+    original: LectureId,
+    copy: LectureId,
+}
+
 impl Lectures {
     /// Reads the user's lectures when they are first needed, and later takes the changes of other tabs.
     pub(super) fn load(&mut self) {
@@ -58,6 +65,7 @@ impl Lectures {
     pub fn open(&mut self, origin: Origin, text: String, page: &mut Page) {
         if self.origin.as_ref() != Some(&origin) {
             self.end(page);
+            self.replacement = None;
         }
         self.origin = Some(origin);
         self.show_text(text, page);
@@ -142,12 +150,33 @@ impl Lectures {
         if text == self.text {
             return;
         }
+        if self.undo_replacement(&text, page) {
+            return;
+        }
         let is_placeholder = self.items() == [LectureItem::of_heading(t!("A heading"))];
         if types_over(&self.text, &text) && !is_placeholder {
-            self.save_copy(text, page);
+            let original = self.own_id();
+            let copy = self.save_copy(text, page);
+            self.replacement = original.map(|original| Replacement { original, copy });
         } else {
             self.save_text(text, page);
         }
+    }
+
+    /// Returns to the original lecture if this is its text again, so that its bookmarks show the next changes. The copy stays
+    /// unless it is empty. Returns whether the original is open now.
+    fn undo_replacement(&mut self, text: &str, page: &mut Page) -> bool {
+        let Some(Replacement { original, copy }) = self.replacement else { return false };
+        self.load();
+        let is_original_text = self.saved.get(original).is_some_and(|lecture| lecture.text == text);
+        if self.own_id() != Some(copy) || !is_original_text {
+            return false;
+        }
+        self.replacement = None;
+        self.note = None;
+        saved::change(&mut self.saved, |saved| saved.delete_if_empty(copy));
+        self.save_as(original, text.into(), page);
+        true
     }
 
     /// Changes the items of the open lecture. `None` if the result would exceed a limit.

@@ -46,7 +46,7 @@ use crate::page::Page;
 use crate::ui::words::file_part;
 
 use adding::Added;
-use editing::Removal;
+use editing::{Removal, Replacement};
 use formatting::Formatting;
 use list::{Lecture, LectureItem};
 use origin::Origin;
@@ -85,6 +85,7 @@ pub struct Lectures {
     overflowing: Vec<usize>,
     /// The removals since the dialog opened.
     removals: Vec<Removal>,
+    replacement: Option<Replacement>,
     /// The last item, if this page has added it from the stage.
     added: Option<Added>,
     note: Option<Note>,

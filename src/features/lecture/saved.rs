@@ -144,6 +144,12 @@ impl SavedLectures {
         }
     }
 
+    pub fn delete_if_empty(&mut self, id: LectureId) {
+        let is_empty =
+            |lecture: &SavedLecture| lecture.text.trim().is_empty() && lecture.removed_items.is_empty();
+        self.current.lectures.retain(|lecture| lecture.id != id || !is_empty(lecture));
+    }
+
     /// Deletes the removed lectures, and the removed items of this lecture.
     pub fn delete_removed(&mut self, id: Option<LectureId>) {
         self.current.lectures.retain(|lecture| !lecture.is_removed);
