@@ -249,3 +249,12 @@ fn undo_in_the_text_returns_to_the_lecture_that_was_typed_over() {
     type_text(&mut lab, &format!("{text}!"));
     assert_eq!(stored_lectures(), ["Week three, Elections!", "Other"]);
 }
+
+#[test]
+fn a_later_step_ends_no_slide_of_another_lecture() {
+    let mut lab = Lab::open("?lecture=raft");
+    let count = lab.app.lectures.items().len();
+    lab.send(Msg::Lessons(LessonsMsg::Begin("02-leader-election".into())));
+    lab.run("wait m PageDown #lecture-list #lecture-add");
+    assert_eq!(lab.app.lectures.items().len(), count + 1, "{}", lab.text("lecture-note"));
+}

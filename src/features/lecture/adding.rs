@@ -50,12 +50,13 @@ impl Lectures {
 
     fn add_run(&mut self, page: &mut Page) {
         self.load();
+        self.refresh(page);
         let visit = page.activities.now().number;
         let step = step_on_stage(page);
         if let (Some(added), Some(step)) = (&self.added, step)
             && added.visit == visit
             && added.step < step
-            && let Some(index) = self.index_of_added()
+            && let Some(index) = self.index_of_added(page)
         {
             return self.end_item(index, step, page);
         }
@@ -103,9 +104,11 @@ impl Lectures {
     }
 
     /// The index of the item that was added last. The user or another tab can have moved or removed it.
-    fn index_of_added(&self) -> Option<usize> {
+    fn index_of_added(&self, page: &Page) -> Option<usize> {
         let address = self.added.as_ref()?.address.as_deref()?;
-        let lecture = Lecture::read(self.saved.text(self.chosen_id())).ok()?;
+        let text =
+            if self.collects_in_open_lecture(page) { &self.text } else { self.saved.text(self.chosen_id()) };
+        let lecture = Lecture::read(text).ok()?;
         lecture.items.iter().rposition(|item| item.address() == Some(address))
     }
 

@@ -194,7 +194,14 @@ impl Lectures {
         }
     }
 
-    /// The same for the lecture that collects slides from the stage. Outside the dialog, this is never one that the user only views.
+    /// Whether slides from the stage go into the open lecture, or else into the chosen one. Outside the dialog, they never go
+    /// into a lecture that the user only views.
+    pub(super) fn collects_in_open_lecture(&self, page: &Page) -> bool {
+        let presents_own = self.presentation.is_some() && self.own_id().is_some();
+        page.places.dialog == Some(Dialog::Lecture) || presents_own
+    }
+
+    /// Like [`Self::change_items`], for the lecture that collects slides from the stage.
     pub(super) fn change_collected(
         &mut self,
         page: &mut Page,
@@ -202,8 +209,7 @@ impl Lectures {
     ) -> Option<Lecture> {
         self.load();
         self.refresh(page);
-        let presents_own = self.presentation.is_some() && self.own_id().is_some();
-        if page.places.dialog == Some(Dialog::Lecture) || presents_own {
+        if self.collects_in_open_lecture(page) {
             self.change_items(page, change)?;
             return Some(self.lecture.clone());
         }
