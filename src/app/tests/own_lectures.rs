@@ -1,6 +1,7 @@
 //! A teacher's lectures are safe, the URL names their slides, and a student's homework counts after them.
 
 use crate::browser;
+use crate::features::lecture::list::ITEMS_MAX;
 use crate::keep::{self, TypedText};
 use crate::msg::{Dialog, LectureMsg, LessonsMsg, Msg};
 
@@ -257,4 +258,15 @@ fn a_later_step_ends_no_slide_of_another_lecture() {
     lab.send(Msg::Lessons(LessonsMsg::Begin("02-leader-election".into())));
     lab.run("wait m PageDown #lecture-list #lecture-add");
     assert_eq!(lab.app.lectures.items().len(), count + 1, "{}", lab.text("lecture-note"));
+}
+
+#[test]
+fn a_lecture_above_its_limit_has_a_file_but_no_link() {
+    let mut lab = writing(&"# A\n".repeat(ITEMS_MAX));
+    lab.wait();
+    assert!(lab.text("lecture").contains("With this link"));
+    type_text(&mut lab, &"# A\n".repeat(ITEMS_MAX + 1));
+    lab.wait();
+    assert!(!lab.text("lecture").contains("With this link"));
+    assert!(lab.controls().contains_key("lecture-save"));
 }

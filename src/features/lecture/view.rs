@@ -241,6 +241,8 @@ fn sharing(lectures: &Lectures, on: &Callback<Msg>) -> Element {
     let mut part = section("stack").child(el("h3").child(t!("For your students")));
     match &lectures.link {
         _ if browser::home() == Home::Package => {}
+        // The lab would refuse this link.
+        _ if lectures.problem.is_some() => {}
         Some(link @ Link::Made(text)) => {
             let copied = copy_field::Props {
                 id: "lecture-link",
