@@ -270,3 +270,12 @@ fn a_lecture_above_its_limit_has_a_file_but_no_link() {
     assert!(!lab.text("lecture").contains("With this link"));
     assert!(lab.controls().contains_key("lecture-save"));
 }
+
+#[test]
+fn a_slide_is_named_by_its_words() {
+    let mut lab = Lab::with_lecture(&format!("# *Why* [Raft](https://x.example)? ##\n{SANDBOX}\nNo heading"));
+    assert!(lab.text("lecture-list").ends_with("Why Raft?"));
+    lab.run("#lecture-list #moment-remove-2");
+    assert!(lab.text("moment-0").contains("Why Raft?"));
+    assert!(lab.text("lecture").contains("“No heading” is removed."));
+}

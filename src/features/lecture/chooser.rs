@@ -14,7 +14,7 @@ use crate::ui::press::press;
 use super::editing::Removal;
 use super::list::{Lecture, TEXT_MAX};
 use super::origin::Origin;
-use super::saved::SavedLecture;
+use super::saved::{RemovedItem, SavedLecture};
 use super::view::{action, just_removed, shortened};
 use super::{Lectures, message};
 
@@ -23,6 +23,15 @@ pub(super) const OPEN: &str = "lecture-open";
 
 fn title_of(lecture: &SavedLecture) -> String {
     if lecture.title.is_empty() { t!("Your lecture").into() } else { shortened(&lecture.title) }
+}
+
+/// The title of a removed slide, or else the beginning of its text.
+pub(super) fn name_of(item: &RemovedItem) -> String {
+    if item.title.is_empty() {
+        shortened(item.source.trim_start_matches("##").trim())
+    } else {
+        shortened(&item.title)
+    }
 }
 
 fn choice(title: String, is_open: bool) -> Element {
@@ -130,7 +139,7 @@ pub fn removed(lectures: &Lectures, on: &Callback<Msg>) -> Option<Element> {
         rows.push(el("li").class("removed").child(span("").id(words_id).child(words)).child(restore));
     };
     for (nth, item) in lectures.removed_items().iter().enumerate().rev() {
-        let text = shortened(if item.title.is_empty() { &item.source } else { &item.title });
+        let text = name_of(item);
         add_row(t!("Slide {number}: {text}", number = item.index + 1, text), LectureMsg::RestoreItem(nth));
     }
     for lecture in lectures.saved.all().iter().filter(|lecture| lecture.is_removed) {

@@ -45,6 +45,15 @@ impl Formatting {
     pub fn document(&self, index: usize) -> Option<&Document> {
         self.documents.get(index)
     }
+
+    /// The title of the item at this index, without the Markdown of its heading.
+    pub fn title(&self, index: usize, item: &LectureItem) -> String {
+        let first = self.document(index).and_then(|document| document.nodes.first());
+        let Some(Node::Element { kind: Kind::Heading, children }) = first else { return item.title.clone() };
+        let mut title = String::new();
+        add_words(children, &mut title);
+        title
+    }
 }
 
 pub fn draw(nodes: &[Node]) -> Element {

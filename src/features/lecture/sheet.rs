@@ -77,7 +77,7 @@ pub fn question(item: &LectureItem) -> Option<Element> {
 pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {
     let shows = lectures.shows(page)?;
     let index = lectures.presentation.as_ref()?.index;
-    let title = &lectures.item()?.title;
+    let title = &lectures.formatting.title(index, lectures.item()?);
     let count = lectures.items().len();
     let on = &page.on;
     let mut no_points = None;

@@ -135,7 +135,10 @@ fn list(lectures: &Lectures, page: &Page) -> Element {
     if let Some(removed) = lectures.removed_items().last()
         && lectures.removals.last().copied() == lectures.own_id().map(Removal::Item)
     {
-        rows.insert(removed.index.min(rows.len()), just_removed(el("li"), &removed.title, &page.on));
+        rows.insert(
+            removed.index.min(rows.len()),
+            just_removed(el("li"), &chooser::name_of(removed), &page.on),
+        );
     }
     if rows.is_empty() {
         return p("empty").child(t!("This lecture has no slides yet."));
@@ -163,7 +166,7 @@ fn row(index: usize, item: &LectureItem, lectures: &Lectures, page: &Page) -> El
         .child(
             span("word")
                 .class_if("has-text", item.address().is_none())
-                .child(styled(&item.title, NUMBERS))
+                .child(styled(&lectures.formatting.title(index, item), NUMBERS))
                 .child(about)
                 .children(warnings),
         );
