@@ -1,8 +1,9 @@
 //! Turns the events of pulldown-cmark into a [`Document`].
 
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 
 use pulldown_cmark::{BrokenLink, CowStr, Event, LinkType, Options, Parser, Tag};
+use recraft_words::wide::is_wide;
 
 use crate::{Document, Kind, Node, Unsupported};
 
@@ -10,6 +11,7 @@ use crate::{Document, Kind, Node, Unsupported};
 const DEPTH_MAX: usize = 24;
 /// Unicode reserves this code point for internal use. The parser takes it for a letter, and the result does not contain it.
 const PADDING: &str = "\u{fdd0}";
+const HANGUL: RangeInclusive<char> = '\u{ac00}'..='\u{d7a3}';
 /// Tables, formulas and footnotes are recognised only to report them.
 const OPTIONS: Options = Options::ENABLE_STRIKETHROUGH
     .union(Options::ENABLE_TABLES)
@@ -127,6 +129,7 @@ impl<'a, Events: Iterator<Item = (Event<'a>, Range<usize>)>> Builder<'a, Events>
                 Event::Start(tag) => self.element(tag, range, depth),
                 Event::Text(words) => text(&words),
                 Event::Code(code) => Node::Element { kind: Kind::Code, children: vec![text(&code)] },
+                Event::SoftBreak if self.is_in_chinese(&range) => continue,
                 Event::SoftBreak => text(" "),
                 Event::HardBreak => Node::Element { kind: Kind::LineBreak, children: Vec::new() },
                 Event::InlineMath(_) | Event::DisplayMath(_) => self.report(Unsupported::Formula, range),
@@ -157,6 +160,16 @@ impl<'a, Events: Iterator<Item = (Event<'a>, Range<usize>)>> Builder<'a, Events>
         } else {
             typed
         }
+    }
+
+    /// Whether this line break is between two wide characters. Chinese has no spaces, so wrapping must not add one.
+    fn is_in_chinese(&self, line_break: &Range<usize>) -> bool {
+        let is_markup = |sign: char| " \t>*_".contains(sign) || PADDING.contains(sign);
+        // Korean is wide, too, but has spaces between its words.
+        let is_chinese = |sign: char| is_wide(sign) && !HANGUL.contains(&sign);
+        let before = self.source.get(..line_break.start).unwrap_or_default().trim_end_matches(is_markup);
+        let after = self.source.get(line_break.end..).unwrap_or_default().trim_start_matches(is_markup);
+        before.ends_with(is_chinese) && after.starts_with(is_chinese)
     }
 
     fn skip_element(&mut self) {

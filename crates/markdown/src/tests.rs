@@ -27,6 +27,8 @@ fn ordinary_markdown_keeps_its_structure() {
             "Strong(选举：)节点选出Strong(“领导者”)和，Strong(任期)。",
         ),
         ("(**a**), **b**: **`c`**s `d**(e)`", "(Strong(a)), Strong(b): Strong(Code(c))s Code(d**(e))"),
+        ("- 节点投\n  票，\n  **任期**\n  n1", "BulletList(ListItem(节点投票，Strong(任期) n1))"),
+        ("리더\n선출", "리더 선출"),
         ("[1 1 2]: S1", "[1 1 2]: S1"),
         ("C_old and C_new cost $5 or $6, 1 < 2", "C_old and C_new cost $5 or $6, 1 < 2"),
     ] {
