@@ -114,3 +114,19 @@ fn tools_wait_for_the_pointer_and_cover_nothing() {
         Ok(())
     });
 }
+
+#[test]
+fn a_phone_shows_all_answers_of_a_lecture() {
+    on_projector(|page| {
+        page.open_as_is("preset=three&seed=1&panels=0")?;
+        crate::lecture::write(page, "?scenario=hall-timers")?;
+        page.find("#lecture-present:not([aria-disabled])")?.click()?;
+        page.resize(crate::lanes::SMALL_PHONE)?;
+        page.find(".choices li:nth-child(3)")?;
+        page.wait_until("a question that does not scroll", || {
+            page.script(
+                "const card = document.getElementById('lesson'); return card.scrollHeight <= card.clientHeight + 1;",
+            )
+        })
+    });
+}
