@@ -247,8 +247,12 @@ fn undo_in_the_text_returns_to_the_lecture_that_was_typed_over() {
         type_text(&mut lab, replacement);
         type_text(&mut lab, text);
     }
+    // Delete all, paste, and undo twice.
+    for step in ["", "# A pasted text with many words", "", text] {
+        type_text(&mut lab, step);
+    }
     type_text(&mut lab, &format!("{text}!"));
-    assert_eq!(stored_lectures(), ["Week three, Elections!", "Other"]);
+    assert_eq!(stored_lectures(), ["Week three, Elections!", "Other", "A pasted text with many words"]);
 }
 
 #[test]
@@ -278,4 +282,6 @@ fn a_slide_is_named_by_its_words() {
     lab.run("#lecture-list #moment-remove-2");
     assert!(lab.text("moment-0").contains("Why Raft?"));
     assert!(lab.text("lecture").contains("“No heading” is removed."));
+    lab.run("#moment-remove-0");
+    assert!(lab.text("lecture").contains("“Why Raft?” is removed."));
 }

@@ -28,6 +28,7 @@ fn title_of(lecture: &SavedLecture) -> String {
 /// The title of a removed slide, or else the beginning of its text.
 pub(super) fn name_of(item: &RemovedItem) -> String {
     if item.title.is_empty() {
+        // A text without a heading is stored with an empty one.
         shortened(item.source.trim_start_matches("##").trim())
     } else {
         shortened(&item.title)

@@ -19,13 +19,6 @@ pub(super) enum Removal {
     Lecture(LectureId),
 }
 
-/// The user has replaced most of a lecture's text, and now edits a copy.
-#[derive(Clone, Copy)]
-pub(super) struct Replacement {
-    original: LectureId,
-    copy: LectureId,
-}
-
 impl Lectures {
     /// Reads the user's lectures when they are first needed, and later takes the changes of other tabs.
     pub(super) fn load(&mut self) {
@@ -65,7 +58,7 @@ impl Lectures {
     pub fn open(&mut self, origin: Origin, text: String, page: &mut Page) {
         if self.origin.as_ref() != Some(&origin) {
             self.end(page);
-            self.replacement = None;
+            self.typed_over.clear();
         }
         self.origin = Some(origin);
         self.show_text(text, page);
@@ -155,26 +148,25 @@ impl Lectures {
         }
         let is_placeholder = self.items() == [LectureItem::of_heading(t!("A heading"))];
         if types_over(&self.text, &text) && !is_placeholder {
-            let original = self.own_id();
-            let copy = self.save_copy(text, page);
-            self.replacement = original.map(|original| Replacement { original, copy });
+            if let Some(original) = self.own_id() {
+                self.typed_over.push(original);
+            }
+            self.save_copy(text, page);
         } else {
             self.save_text(text, page);
         }
     }
 
-    /// Returns to the original lecture if this is its text again, so that its bookmarks show the next changes. The copy stays
-    /// unless it is empty. Returns whether the original is open now.
+    /// Returns to a lecture that was typed over if this is its text again, so that its bookmarks show the next changes. The copy
+    /// stays unless it is empty. Returns whether the original is open now.
     fn undo_replacement(&mut self, text: &str, page: &mut Page) -> bool {
-        let Some(Replacement { original, copy }) = self.replacement else { return false };
         self.load();
-        let is_original_text = self.saved.get(original).is_some_and(|lecture| lecture.text == text);
-        if self.own_id() != Some(copy) || !is_original_text {
-            return false;
-        }
-        self.replacement = None;
+        let has_text = |id: &&LectureId| self.saved.get(**id).is_some_and(|lecture| lecture.text == text);
+        let Some(&original) = self.typed_over.iter().find(has_text) else { return false };
         self.note = None;
-        saved::change(&mut self.saved, |saved| saved.delete_if_empty(copy));
+        if let Some(copy) = self.own_id() {
+            saved::change(&mut self.saved, |saved| saved.delete_if_empty(copy));
+        }
         self.save_as(original, text.into(), page);
         true
     }
@@ -243,7 +235,9 @@ impl Lectures {
     }
 
     pub(super) fn remove_item(&mut self, index: usize, page: &mut Page) {
-        let Some(LectureItem { title, source, .. }) = self.items().get(index).cloned() else { return };
+        let Some(item) = self.items().get(index) else { return };
+        let title = self.formatting.title(index, item);
+        let source = item.source.clone();
         let Some(id) = self.change_items(page, |items| _ = items.remove(index)) else { return };
         self.change_saved(id, |lecture| lecture.removed_items.push(RemovedItem { index, title, source }));
         self.removals.push(Removal::Item(id));

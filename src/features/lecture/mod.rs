@@ -46,7 +46,7 @@ use crate::page::Page;
 use crate::ui::words::file_part;
 
 use adding::Added;
-use editing::{Removal, Replacement};
+use editing::Removal;
 use formatting::Formatting;
 use list::{Lecture, LectureItem};
 use origin::Origin;
@@ -85,7 +85,8 @@ pub struct Lectures {
     overflowing: Vec<usize>,
     /// The removals since the dialog opened.
     removals: Vec<Removal>,
-    replacement: Option<Replacement>,
+    /// The lectures whose text the user has replaced on the way to the open one. Undo in the field can return to each.
+    typed_over: Vec<LectureId>,
     /// The last item, if this page has added it from the stage.
     added: Option<Added>,
     note: Option<Note>,

@@ -146,7 +146,7 @@ impl HandIn {
         on_stage(page.activity(), &page.session).map(|work| self.works.with_earlier(work))
     }
 
-    /// Gives the dialog the work of the lesson or task on the stage, or else that of the quiz.
+    /// Gives the dialog the work of the lesson or task on the stage, or else that of the quiz. What a lecture has opened is no work.
     pub fn prepare(&mut self, page: &mut Page, quiz: Option<&Work>) {
         self.is_in_lecture = !page.activities.counts();
         if self.is_in_lecture {
