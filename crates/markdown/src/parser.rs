@@ -162,13 +162,13 @@ impl<'a, Events: Iterator<Item = (Event<'a>, Range<usize>)>> Builder<'a, Events>
         }
     }
 
-    /// Whether this line break is between two wide characters. Chinese has no spaces, so wrapping must not add one.
+    /// Whether this line break is between two Chinese characters. Chinese has no spaces, so wrapping must not add one.
     fn is_in_chinese(&self, line_break: &Range<usize>) -> bool {
-        let is_markup = |sign: char| " \t>*_".contains(sign) || PADDING.contains(sign);
+        let is_neutral = |sign: char| " \t>*_~[“”‘’…—".contains(sign) || PADDING.contains(sign);
         // Korean is wide, too, but has spaces between its words.
         let is_chinese = |sign: char| is_wide(sign) && !HANGUL.contains(&sign);
-        let before = self.source.get(..line_break.start).unwrap_or_default().trim_end_matches(is_markup);
-        let after = self.source.get(line_break.end..).unwrap_or_default().trim_start_matches(is_markup);
+        let before = self.source.get(..line_break.start).unwrap_or_default().trim_end_matches(is_neutral);
+        let after = self.source.get(line_break.end..).unwrap_or_default().trim_start_matches(is_neutral);
         before.ends_with(is_chinese) && after.starts_with(is_chinese)
     }
 

@@ -28,6 +28,7 @@ fn ordinary_markdown_keeps_its_structure() {
         ),
         ("(**a**), **b**: **`c`**s `d**(e)`", "(Strong(a)), Strong(b): Strong(Code(c))s Code(d**(e))"),
         ("- 节点投\n  票，\n  **任期**\n  n1", "BulletList(ListItem(节点投票，Strong(任期) n1))"),
+        ("选出\n“领导者”", "选出“领导者”"),
         ("리더\n선출", "리더 선출"),
         ("[1 1 2]: S1", "[1 1 2]: S1"),
         ("C_old and C_new cost $5 or $6, 1 < 2", "C_old and C_new cost $5 or $6, 1 < 2"),
