@@ -74,9 +74,9 @@ fn the_lab_works_offline_after_one_visit() {
         run_a_search(page)?;
         go(page, &format!("{}?lecture=raft&lang=es", lab.url()))?;
         page.wait_for_text("Raft en 45 minutos")?;
-        page.find("#lecture-sheet:not(:has(.as-typed))")?;
+        page.find("#lecture-sheet:has(strong):not(:has(.as-typed))")?;
         page.find("#lecture-list")?.click()?;
-        page.find(".moment:not(:has(.has-text))")?.click()?;
+        page.find("#moment-1")?.click()?;
         page.find("#lecture-bar[data-shows=stage]")?;
         // Some files are not stored, and the browser reports these requests as failed.
         page.forget_reports()
@@ -153,7 +153,7 @@ fn the_single_file_version_works_from_the_disk() {
         page.wait_until("all lessons", || Ok(page.all(".stop")?.len() >= 16))?;
         // It also contains the parser for the text of a lecture.
         go(page, &format!("file://{}?lecture=raft", file.display()))?;
-        page.find("#lecture-sheet:not(:has(.as-typed))")?;
+        page.find("#lecture-sheet:has(strong):not(:has(.as-typed))")?;
         go(page, &format!("file://{}?lesson=99-nothing", file.display()))?;
         page.wait_for_text("There is no lesson called “99-nothing”")
     });
