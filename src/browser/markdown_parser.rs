@@ -9,7 +9,7 @@ use web_sys::js_sys::{Function, Uint8Array};
 
 #[wasm_bindgen]
 extern "C" {
-    /// See `assets/boot.js`.
+    /// Resolves to the parser's function. `assets/boot.js` provides this, because it knows where the programs are.
     #[wasm_bindgen(catch, js_name = recraftMarkdown)]
     async fn load_parser() -> Result<JsValue, JsValue>;
 }

@@ -61,7 +61,7 @@ pub struct Lectures {
     saved: Merged<SavedLectures>,
     /// Whether `saved` and `chosen` have been read. Most visitors never need them.
     is_loaded: bool,
-    /// See [`Self::chosen_id`].
+    /// The lecture that this tab works on. Read it through [`Self::chosen_id`], because it may have been removed.
     chosen: Option<LectureId>,
     /// Which lecture is open. `None` until the user needs one.
     origin: Option<Origin>,

@@ -21,7 +21,7 @@ struct Position {
     trail: Trail,
 }
 
-/// The form of [`keep::LECTURE_POSITION_1`].
+/// The earlier form, under [`keep::LECTURE_POSITION_1`]. A tab that reloads after an update still has it.
 struct Position1 {
     text: String,
     index: usize,
