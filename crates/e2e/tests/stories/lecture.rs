@@ -14,6 +14,12 @@ fn at(page: &Page, place: usize, shows: &str) -> Outcome {
     page.find(&format!("#lecture-bar[data-place='{place}'][data-shows={shows}]")).map(drop)
 }
 
+/// The text of the slide at this index. It is hidden while the Markdown parser loads, so this waits for the parser.
+fn text_at(page: &Page, index: usize) -> Outcome<String> {
+    at(page, index, "text")?;
+    page.find("#lecture-sheet")?.text()
+}
+
 fn at_beat(page: &Page, beat: usize) -> Outcome {
     page.find(&format!("#lesson[data-place='{beat}'][data-moving=false]")).map(drop)
 }
@@ -181,8 +187,8 @@ fn the_list_is_reordered_and_nothing_is_lost() {
         page.find("#moment-1")?.click()?;
         at(page, 1, "refused")?;
         press(page, key::PAGE_DOWN)?;
-        assert_eq!(page.find("#lecture-sheet:focus")?.text()?, "One");
-        Ok(())
+        assert_eq!(text_at(page, 2)?, "One");
+        page.find("#lecture-sheet:focus").map(drop)
     });
 }
 
@@ -256,7 +262,7 @@ fn a_student_opens_the_link_and_a_reload_keeps_the_place() {
         at(page, 0, "text")?;
         page.expect_accessible("a slide with text")?;
         reload(page)?;
-        assert_eq!(page.find("#lecture-sheet h2")?.text()?, "Week <b>3</b>");
+        assert_eq!(text_at(page, 0)?.lines().next(), Some("Week <b>3</b>"));
         press(page, key::RIGHT)?;
         at_beat(page, 0)?;
         press(page, key::PAGE_DOWN)?;
@@ -343,8 +349,7 @@ fn the_lecturer_keeps_the_place_while_the_list_changes() {
         page.find(".app:not([inert]) #lecture-list")?.click()?;
         page.find("#moment-remove-1")?.click()?;
         page.find("#lecture-present")?.click()?;
-        at(page, 1, "text")?;
-        assert_eq!(page.find("#lecture-sheet")?.text()?, "Three");
+        assert_eq!(text_at(page, 1)?, "Three");
         Ok(())
     });
 }
