@@ -126,9 +126,10 @@ impl Stage {
     /// Draws the kept picture over the current one, with this opacity.
     pub fn draw_kept(&self, alpha: f32) {
         let Some((kept, _)) = &self.kept else { return };
+        self.context.save();
         self.context.set_global_alpha(f64::from(alpha));
         copy(kept, &self.context);
-        self.context.set_global_alpha(1.0);
+        self.context.restore();
     }
 
     /// Draws a space-time diagram at the resolution of the device.

@@ -64,12 +64,12 @@ fn each_screen_of_the_ready_lectures_is_large_and_fits() {
     });
 }
 
+fn has_opacity(page: &Page, id: &str, opacity: u8) -> Outcome<bool> {
+    page.script(&format!("return getComputedStyle(document.getElementById('{id}')).opacity === '{opacity}';"))
+}
+
 fn wait_for_opacity(page: &Page, id: &str, opacity: u8) -> Outcome {
-    page.wait_until(&format!("opacity {opacity} of #{id}"), || {
-        page.script(&format!(
-            "return getComputedStyle(document.getElementById('{id}')).opacity === '{opacity}';"
-        ))
-    })
+    page.wait_until(&format!("opacity {opacity} of #{id}"), || has_opacity(page, id, opacity))
 }
 
 fn edge(page: &Page, id: &str, side: &str) -> Outcome<f64> {
@@ -91,13 +91,17 @@ fn tools_wait_for_the_pointer_and_cover_nothing() {
         page.find("#lecture-next")?.focus()?;
         wait_for_opacity(page, "hall", 0)?;
 
-        page.hover_at(600.0, 20.0)?;
-        wait_for_opacity(page, "hall", 1)?;
-        wait_for_opacity(page, "hands-0", 1)?;
+        // The tools fade when the pointer rests, so it keeps moving.
+        page.wait_until("the tools to appear", || {
+            page.hover_at(600.0, 20.0)?;
+            page.hover_at(640.0, 20.0)?;
+            Ok(has_opacity(page, "hall", 1)? && has_opacity(page, "hands-0", 1)?)
+        })?;
         assert!((edge(page, "stage", "bottom")? - bottom_of_stage).abs() < 0.5);
         assert!(edge(page, "hall", "top")? >= edge(page, "lesson", "bottom")?);
 
         page.resize(ZOOMED)?;
+        page.wait_for_rest()?;
         assert!(edge(page, "lesson", "bottom")? <= edge(page, "lecture-bar", "top")? + 0.5);
 
         page.resize(PROJECTOR)?;
