@@ -31,9 +31,13 @@ const ENDS_WITHIN: Duration = Duration::from_secs(10);
 const UNTIL_CLOSED: &str = r#"profile=$1; shift; "$@" & cat; trap "" TERM; kill 0; wait; rm -rf "$profile""#;
 
 /// Starts Firefox without a start page, spare processes, extensions or background requests.
+///
+/// By default, Firefox aborts a running script when it ends the process of a page that was left, and then still sends `pagehide`.
+/// The interrupted program can panic at this event, which would fail the test on the next page. So scripts run to their end here.
 const FIREFOX_PREFERENCES: &str = r#"
 user_pref("browser.startup.page", 0);
 user_pref("browser.newtabpage.enabled", false);
+user_pref("dom.abort_script_on_child_shutdown", false);
 user_pref("dom.ipc.processPrelaunch.enabled", false);
 user_pref("extensions.enabledScopes", 0);
 user_pref("extensions.webextensions.remote", false);
