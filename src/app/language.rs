@@ -1,5 +1,7 @@
 //! Changes the language: the page is loaded again in the new language, at the same place.
 
+use recraft_words::t;
+
 use crate::activity::Activity;
 use crate::browser;
 use crate::features::sharing::model::NewLink;
@@ -14,6 +16,12 @@ const LINK_MAX: usize = 30_000;
 impl App {
     /// Loads the page again in this language, with everything that was on the stage.
     pub fn speak(&mut self, name: &str) {
+        if !self.lectures.survive_reload() {
+            self.page.places.open(None);
+            return self.page.complain(t!(
+                "Changing the language would lose your lecture, because your browser cannot store it. Save it as a file, reload the page, and try again."
+            ));
+        }
         keep::LANGUAGE.set(Some(name));
         self.page.session.pause();
         // The language in an old address would override the chosen one.

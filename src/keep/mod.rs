@@ -35,7 +35,7 @@ pub use merged::{Merge, Merged, MergedKey};
 pub use of_tab::{BesideVisits, OfTab, bytes_of, text_of};
 pub use student::{Student, forget_student};
 #[cfg(test)]
-pub use test_storage::{make_full, use_tab};
+pub use test_storage::{make_full, make_local_full, use_tab};
 pub use things::*;
 pub use typed_text::{TextKey, TypedText, types_over};
 

@@ -13,6 +13,7 @@ struct Browser {
     tabs: BTreeMap<usize, Values>,
     tab: usize,
     is_full: bool,
+    is_local_full: bool,
 }
 
 impl Browser {
@@ -37,6 +38,11 @@ pub fn make_full(is_full: bool) {
     BROWSER.with_borrow_mut(|browser| browser.is_full = is_full);
 }
 
+/// Fills only the storage that all tabs share.
+pub fn make_local_full() {
+    BROWSER.with_borrow_mut(|browser| browser.is_local_full = true);
+}
+
 pub fn clear() {
     BROWSER.take();
 }
@@ -49,6 +55,7 @@ pub fn set(storage: Storage, key: &str, value: Option<&str>) -> bool {
     BROWSER.with_borrow_mut(|browser| {
         match value {
             Some(_) if browser.is_full => return false,
+            Some(_) if browser.is_local_full && matches!(storage, Storage::Local) => return false,
             Some(value) => browser.values(storage).insert(key.to_owned(), value.to_owned()),
             None => browser.values(storage).remove(key),
         };

@@ -285,3 +285,24 @@ fn a_slide_is_named_by_its_words() {
     lab.run("#moment-remove-0");
     assert!(lab.text("lecture").contains("“Why Raft?” is removed."));
 }
+
+#[test]
+fn with_a_full_storage_a_reload_presents_the_latest_text() {
+    let mut lab = writing("# A\n# B");
+    keep::make_local_full();
+    type_text(&mut lab, "# A\n# B\n# C");
+    lab.run("#moment-2 reload reload");
+    assert_eq!(lab.text("lecture-sheet"), "C");
+    assert!(lab.app.lectures.survive_reload());
+    assert_eq!(lectures_of(&mut lab), ["A, B, C"]);
+}
+
+#[test]
+fn the_language_stays_if_the_reload_would_lose_a_lecture() {
+    let mut lab = writing("# A");
+    keep::make_full(true);
+    type_text(&mut lab, "# AB");
+    lab.send(Msg::Language("es".into()));
+    assert!(lab.text("notice").contains("would lose your lecture"));
+    assert_eq!(titles(&lab), "AB");
+}

@@ -121,6 +121,11 @@ impl Lectures {
         self.own_id().is_some() && !self.lecture.items.is_empty()
     }
 
+    /// Whether the browser has stored all changes of the user's lectures.
+    pub fn survive_reload(&self) -> bool {
+        self.saved.survive_reload()
+    }
+
     /// Whether the lecture has the keys and the screen.
     pub const fn is_presented(&self, page: &Page) -> bool {
         self.presentation.is_some() && page.places.presenting

@@ -35,6 +35,15 @@ struct Collection {
     latest: LectureId,
 }
 
+/// The changes that the person's storage has refused.
+#[derive(Default, PartialEq, Eq)]
+struct UnstoredChanges {
+    changed: Vec<SavedLecture>,
+    /// The stored versions of these lectures. They show whether another tab has changed them, too.
+    originals: Vec<SavedLecture>,
+}
+
+codec_of_record!(UnstoredChanges { changed, originals });
 codec_of_record!(SavedLecture { id, title, text, is_removed, removed_items });
 codec_of_record!(RemovedItem { index, title, source });
 codec_of_record!(Collection { lectures, latest });
@@ -59,16 +68,10 @@ impl Merge for SavedLectures {
         Some(keep::text_of(code::write(&self.current)))
     }
 
-    /// Keeps the changes that this tab could not store. If the other tab has changed the same lecture, both versions stay.
     fn merge(&mut self, stored: Self) {
-        let own = std::mem::replace(self, stored);
-        for lecture in own.unstored() {
-            match self.get_mut(lecture.id) {
-                None => self.current.lectures.push(lecture.clone()),
-                Some(other) if own.stored.contains(other) => other.clone_from(lecture),
-                Some(_) => _ = self.add(&lecture.text),
-            }
-        }
+        let changes = self.unstored_changes();
+        *self = stored;
+        self.apply(changes);
     }
 
     fn note_stored(&mut self) {
@@ -124,6 +127,30 @@ impl SavedLectures {
         self.all().iter().filter(|lecture| !self.stored.contains(lecture))
     }
 
+    fn unstored_changes(&self) -> UnstoredChanges {
+        UnstoredChanges {
+            changed: self.unstored().cloned().collect(),
+            originals: self.stored.iter().filter(|stored| !self.all().contains(stored)).cloned().collect(),
+        }
+    }
+
+    /// Makes these changes again. If another tab has changed the same lecture, both versions stay.
+    fn apply(&mut self, changes: UnstoredChanges) {
+        for lecture in changes.changed {
+            match self.get_mut(lecture.id) {
+                None => self.current.lectures.push(lecture),
+                Some(stored) if changes.originals.contains(stored) => *stored = lecture,
+                Some(_) => _ = self.add(&lecture.text),
+            }
+        }
+    }
+
+    /// Whether each change is in the person's storage or in that of the tab.
+    pub fn survive_reload(&self) -> bool {
+        let changes = self.unstored_changes();
+        changes.changed.is_empty() || keep::UNSTORED_LECTURES.value() == Some(changes)
+    }
+
     /// Adds a lecture, unless one has the same text.
     pub fn add(&mut self, text: &str) -> LectureId {
         let same = self.listed().find(|lecture| lecture.text == text);
@@ -163,18 +190,12 @@ impl SavedLectures {
 pub fn load() -> Merged<SavedLectures> {
     let mut saved = Merged::<SavedLectures>::stored();
     let earlier = keep::LECTURE_TEXT.all_texts();
-    let unstored: Vec<SavedLecture> = keep::UNSTORED_LECTURES.value().unwrap_or_default();
-    if earlier.is_empty() && unstored.is_empty() {
+    let unstored: UnstoredChanges = keep::UNSTORED_LECTURES.value().unwrap_or_default();
+    if earlier.is_empty() && unstored.changed.is_empty() {
         return saved;
     }
     change(&mut saved, |saved| {
-        for lecture in unstored {
-            if saved.get_mut(lecture.id).is_none() {
-                saved.current.lectures.push(lecture);
-            } else {
-                saved.add(&lecture.text);
-            }
-        }
+        saved.apply(unstored);
         for text in &earlier {
             saved.add(text);
         }
@@ -191,5 +212,5 @@ pub fn change(saved: &mut Merged<SavedLectures>, change: impl FnOnce(&mut SavedL
         change(saved);
         true
     });
-    keep::UNSTORED_LECTURES.set_value(&saved.unstored().cloned().collect::<Vec<_>>());
+    keep::UNSTORED_LECTURES.set_value(&saved.unstored_changes());
 }
