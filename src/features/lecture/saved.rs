@@ -1,6 +1,7 @@
 //! The user's own lectures, with everything that was removed from them. All tabs share them.
 
 use recraft_sim::{code, codec_of_record};
+use recraft_words::t;
 
 use crate::browser;
 use crate::keep::{self, Merge, Merged, MergedKey};
@@ -35,6 +36,22 @@ struct Collection {
     latest: LectureId,
 }
 
+impl Collection {
+    /// Makes one lecture from the text in a collection that cannot be decoded. Otherwise the next change would overwrite this text.
+    fn recovered(bytes: &[u8]) -> Self {
+        let is_binary =
+            |sign: char| (sign.is_control() && sign != '\t') || sign == char::REPLACEMENT_CHARACTER;
+        let readable = String::from_utf8_lossy(bytes).replace(is_binary, "\n");
+        let title = t!("Recovered text");
+        let advice = t!(
+            "Your saved lectures could not be read. Their text follows. Copy what you need into a new lecture."
+        );
+        let text = format!("# {title}\n\n{advice}\n\n{readable}");
+        let lecture = SavedLecture { title: title.into(), text, ..SavedLecture::default() };
+        Self { latest: lecture.id, lectures: vec![lecture] }
+    }
+}
+
 /// The changes that the person's storage has refused.
 #[derive(Default, PartialEq, Eq)]
 struct UnstoredChanges {
@@ -59,8 +76,8 @@ impl Merge for SavedLectures {
     const KEY: MergedKey = keep::LECTURES;
 
     fn read(text: &str) -> Self {
-        let current: Collection =
-            keep::bytes_of(text).and_then(|bytes| code::read_own(&bytes).ok()).unwrap_or_default();
+        let bytes = keep::bytes_of(text).unwrap_or_else(|| text.into());
+        let current = code::read_own(&bytes).unwrap_or_else(|_| Collection::recovered(&bytes));
         Self { stored: current.lectures.clone(), current }
     }
 
@@ -213,4 +230,26 @@ pub fn change(saved: &mut Merged<SavedLectures>, change: impl FnOnce(&mut SavedL
         true
     });
     keep::UNSTORED_LECTURES.set_value(&saved.unstored_changes());
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_texts_of_a_damaged_collection_survive_the_next_change() {
+        let texts = ["# Elección\n\n- 选举", "# Logs\n?lesson=05-repairing-logs"];
+        let mut saved = SavedLectures::default();
+        for text in texts {
+            saved.add(text);
+        }
+        let mut damaged = saved.write().unwrap();
+        damaged.pop();
+        let mut saved = SavedLectures::read(&damaged);
+        saved.add("# New");
+        let saved = SavedLectures::read(&saved.write().unwrap());
+        let recovered = &saved.all()[0];
+        assert_eq!(recovered.title, "Recovered text");
+        assert!(texts.iter().all(|text| recovered.text.contains(text)), "{}", recovered.text);
+    }
 }
