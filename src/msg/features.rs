@@ -80,6 +80,9 @@ pub enum LectureMsg {
     RestoreItem(usize),
     /// Put back the lecture with this id.
     RestoreLecture(u64),
+    /// Ask whether the removed slides and lectures should be deleted.
+    AskToDelete,
+    CancelDeletion,
     DeleteRemoved,
     /// Show the text in place of the list, or the list again.
     ShowText(bool),

@@ -90,8 +90,25 @@ fn each_removal_can_be_undone_also_in_a_later_visit() {
     open_dialog(&mut lab);
     lab.run("#lecture-restore-0 #lecture-restore-0 #lecture-restore-0");
     assert_eq!(titles(&lab), "A, B, C");
-    lab.run("#moment-remove-0 #lecture-delete Undo");
-    assert_eq!(stored_lectures(), ["B, C"]);
+}
+
+#[test]
+fn removed_slides_are_deleted_only_after_a_confirmation() {
+    let mut lab = writing("# A\n# B");
+    lab.run("#moment-remove-0 #lecture-delete #lecture-keep #lecture-delete Undo");
+    assert_eq!(titles(&lab), "A, B");
+    lab.run("#moment-remove-0 #lecture-delete #lecture-confirm-deletion Undo");
+    assert_eq!(lab.text("lecture-removed"), "");
+    assert_eq!(stored_lectures(), ["B"]);
+}
+
+#[test]
+fn the_undo_key_ignores_the_removals_of_an_earlier_visit() {
+    let mut lab = writing("# A\n# B");
+    lab.run("#moment-remove-0 reload");
+    open_dialog(&mut lab);
+    lab.run("Undo");
+    assert_eq!(titles(&lab), "B");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::browser::take_files;
 use crate::msg::{LectureMsg, Msg};
 use crate::page::Page;
-use crate::ui::element::{Element, button, div, el, span};
+use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::press::press;
 
 use super::editing::Removal;
@@ -20,6 +20,9 @@ use super::{Lectures, message};
 
 /// The id of the button of the user's own lecture that is open.
 pub(super) const OPEN: &str = "lecture-open";
+pub(super) const DELETE: &str = "lecture-delete";
+pub(super) const CANCEL_DELETION: &str = "lecture-keep";
+const DELETION_QUESTION: &str = "lecture-deletion-question";
 
 fn title_of(lecture: &SavedLecture) -> String {
     if lecture.title.is_empty() { t!("Your lecture").into() } else { shortened(&lecture.title) }
@@ -157,9 +160,22 @@ pub fn removed(lectures: &Lectures, on: &Callback<Msg>) -> Option<Element> {
                     .child(t!("Removed slides and lectures ({count})", count = rows.len())),
             )
             .child(el("ul").class("moment-list").children(rows))
-            .child(
-                action("lecture-delete", t!("Delete these permanently"), LectureMsg::DeleteRemoved, on)
-                    .once(),
-            ),
+            .child(deletion(lectures, on)),
     )
+}
+
+/// The button that deletes everything in the list of removals. It asks first, because this cannot be undone.
+fn deletion(lectures: &Lectures, on: &Callback<Msg>) -> Element {
+    if !lectures.asks_to_delete {
+        return action(DELETE, t!("Delete these permanently"), LectureMsg::AskToDelete, on).once();
+    }
+    let answer =
+        |id, words, msg| action(id, words, msg, on).attr("aria-describedby", DELETION_QUESTION).once();
+    div("note warn")
+        .child(p("").id(DELETION_QUESTION).child(t!("Delete everything in this list? You cannot undo this.")))
+        .child(
+            div("row")
+                .child(answer("lecture-confirm-deletion", t!("Delete"), LectureMsg::DeleteRemoved))
+                .child(answer(CANCEL_DELETION, t!("Cancel"), LectureMsg::CancelDeletion)),
+        )
 }

@@ -257,12 +257,12 @@ impl Lectures {
         self.own_id().and_then(|id| self.saved.get(id)).map_or(&[], |lecture| &lecture.removed_items)
     }
 
-    /// Takes back the last removal since the dialog opened, or else the last one from the open lecture.
+    /// Takes back the last removal since the dialog opened.
     pub fn undo(&mut self, page: &mut Page) {
         match self.removals.pop() {
             Some(Removal::Lecture(id)) => return self.restore_lecture(id, page),
             Some(Removal::Item(id)) => self.open_own(id, page),
-            None => {}
+            None => return,
         }
         if let Some(last) = self.removed_items().len().checked_sub(1) {
             self.restore_item(last, page);
@@ -294,6 +294,7 @@ impl Lectures {
     pub(super) fn delete_removed(&mut self, page: &mut Page) {
         let id = self.own_id();
         saved::change(&mut self.saved, |saved| saved.delete_removed(id));
+        self.asks_to_delete = false;
         self.removals.clear();
         page.places.focus(view::PRESENT);
     }

@@ -85,6 +85,8 @@ pub struct Lectures {
     overflowing: Vec<usize>,
     /// The removals since the dialog opened.
     removals: Vec<Removal>,
+    /// Whether the dialog asks the user to confirm that the removed slides and lectures are deleted.
+    asks_to_delete: bool,
     /// The lectures whose text the user has replaced on the way to the open one. Undo in the field can return to each.
     typed_over: Vec<LectureId>,
     /// The last item, if this page has added it from the stage.
@@ -142,6 +144,7 @@ impl Lectures {
         }
         self.refresh(page);
         self.removals.clear();
+        self.asks_to_delete = false;
         self.shows_text = self.problem.is_some();
     }
 
@@ -169,6 +172,14 @@ impl Lectures {
             LectureMsg::RestoreLecture(id) => {
                 self.removals.clear();
                 self.restore_lecture(id, page);
+            }
+            LectureMsg::AskToDelete => {
+                self.asks_to_delete = true;
+                page.places.focus(chooser::CANCEL_DELETION);
+            }
+            LectureMsg::CancelDeletion => {
+                self.asks_to_delete = false;
+                page.places.focus(chooser::DELETE);
             }
             LectureMsg::DeleteRemoved => self.delete_removed(page),
             LectureMsg::ShowText(shows) => self.shows_text = shows || self.problem.is_some(),
@@ -217,6 +228,7 @@ impl Lectures {
     fn show_text(&mut self, text: String, page: &mut Page) {
         let read = Lecture::read(&text);
         self.text = text;
+        self.asks_to_delete = false;
         self.problem = read.as_ref().err().cloned();
         self.shows_text |= self.problem.is_some();
         let before = std::mem::replace(&mut self.lecture, read.unwrap_or_default());
