@@ -323,3 +323,22 @@ fn the_language_stays_if_the_reload_would_lose_a_lecture() {
     assert!(lab.text("notice").contains("would lose your lecture"));
     assert_eq!(titles(&lab), "AB");
 }
+
+#[test]
+fn the_title_of_a_lecture_appears_without_its_markdown() {
+    let mut lab = writing("# *Week* [3](https://course.example)");
+    assert_eq!([lab.text("lecture-open"), lab.text("lecture-title")], ["Week 3"; 2]);
+    lab.run("#lecture-copy");
+    assert!(lab.text("lecture-note").contains("“Week 3” has not changed"));
+}
+
+#[test]
+fn a_change_of_a_lecture_that_another_tab_has_removed_makes_a_new_one() {
+    let mut first = writing("# A");
+    let mut second = Lab::in_tab(1, SANDBOX);
+    open_dialog(&mut second);
+    second.run("#lecture-remove");
+    type_text(&mut first, "# AB");
+    assert!(first.text("lecture-note").contains("“A” was removed in another tab"));
+    assert_eq!(stored_lectures(), ["AB"]);
+}

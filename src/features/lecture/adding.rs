@@ -88,7 +88,7 @@ impl Lectures {
             return;
         };
         let number = changed.items.len();
-        let lecture = changed.title();
+        let lecture = self.formatting.plain(changed.title());
         let said = if let Some(added) = &mut self.added {
             added.address = address;
             t!(

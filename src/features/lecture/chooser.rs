@@ -12,6 +12,7 @@ use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::press::press;
 
 use super::editing::Removal;
+use super::formatting::Formatting;
 use super::list::{Lecture, TEXT_MAX};
 use super::origin::Origin;
 use super::saved::{RemovedItem, SavedLecture};
@@ -24,8 +25,12 @@ pub(super) const DELETE: &str = "lecture-delete";
 pub(super) const CANCEL_DELETION: &str = "lecture-keep";
 const DELETION_QUESTION: &str = "lecture-deletion-question";
 
-fn title_of(lecture: &SavedLecture) -> String {
-    if lecture.title.is_empty() { t!("Your lecture").into() } else { shortened(&lecture.title) }
+fn title_of(lecture: &SavedLecture, formatting: &Formatting) -> String {
+    if lecture.title.is_empty() {
+        t!("Your lecture").into()
+    } else {
+        shortened(&formatting.plain(&lecture.title))
+    }
 }
 
 /// The title of a removed slide, or else the beginning of its text.
@@ -70,7 +75,7 @@ fn own_choices(lectures: &Lectures, on: &Callback<Msg>) -> Vec<Element> {
     let mut counts = BTreeMap::<String, usize>::new();
     let mut choices = Vec::new();
     for (index, lecture) in lectures.saved.listed().enumerate() {
-        let mut title = title_of(lecture);
+        let mut title = title_of(lecture, &lectures.formatting);
         let count = counts.entry(title.clone()).or_default();
         *count += 1;
         if *count > 1 {
@@ -106,7 +111,7 @@ fn file_button(on: &Callback<Msg>) -> Element {
 fn removed_lecture(lectures: &Lectures, on: &Callback<Msg>) -> Option<Element> {
     let Removal::Lecture(id) = *lectures.removals.last()? else { return None };
     let lecture = lectures.saved.all().iter().find(|lecture| lecture.id == id)?;
-    Some(just_removed(div("row"), &title_of(lecture), on))
+    Some(just_removed(div("row"), &title_of(lecture, &lectures.formatting), on))
 }
 
 /// The title of the open lecture, and what the user can do with all of it.
@@ -124,7 +129,7 @@ pub fn heading(lectures: &Lectures, on: &Callback<Msg>) -> Element {
         );
     }
     div("row lecture-title")
-        .child(el("h3").id("lecture-title").child(shortened(lectures.lecture.title())))
+        .child(el("h3").id("lecture-title").child(shortened(&lectures.title())))
         .child(copy)
         .child(remove)
 }
@@ -147,7 +152,10 @@ pub fn removed(lectures: &Lectures, on: &Callback<Msg>) -> Option<Element> {
         add_row(t!("Slide {number}: {text}", number = item.index + 1, text), LectureMsg::RestoreItem(nth));
     }
     for lecture in lectures.saved.all().iter().filter(|lecture| lecture.is_removed) {
-        add_row(t!("Lecture: {title}", title = title_of(lecture)), LectureMsg::RestoreLecture(lecture.id));
+        add_row(
+            t!("Lecture: {title}", title = title_of(lecture, &lectures.formatting)),
+            LectureMsg::RestoreLecture(lecture.id),
+        );
     }
     if rows.is_empty() {
         return None;

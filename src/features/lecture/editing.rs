@@ -122,10 +122,13 @@ impl Lectures {
     }
 
     pub(super) fn save_copy(&mut self, text: String, page: &mut Page) -> LectureId {
-        self.say(
-            t!("You are now editing a new lecture. “{title}” has not changed.", title = self.lecture.title()),
-            page,
-        );
+        let title = self.title();
+        let note = if self.own_id().is_some_and(|id| self.saved.get(id).is_none()) {
+            t!("You are now editing a new lecture, because “{title}” was removed in another tab.", title)
+        } else {
+            t!("You are now editing a new lecture. “{title}” has not changed.", title)
+        };
+        self.say(note, page);
         self.save_as(self.saved.unused_id(), text, page)
     }
 

@@ -48,12 +48,23 @@ impl Formatting {
 
     /// The title of the item at this index, without the Markdown of its heading.
     pub fn title(&self, index: usize, item: &LectureItem) -> String {
-        let first = self.document(index).and_then(|document| document.nodes.first());
-        let Some(Node::Element { kind: Kind::Heading, children }) = first else { return item.title.clone() };
-        let mut title = String::new();
-        add_words(children, &mut title);
-        title
+        self.document(index).and_then(words_of_heading).unwrap_or_else(|| item.title.clone())
     }
+
+    /// The title of any lecture without its Markdown. Until the parser has loaded, it stays as it was typed.
+    pub fn plain(&self, title: &str) -> String {
+        let Some(parser) = &self.parser else { return title.into() };
+        let documents = parser.parse(std::iter::once(format!("# {title}"))).unwrap_or_default();
+        documents.first().and_then(words_of_heading).unwrap_or_else(|| title.into())
+    }
+}
+
+/// `None` if the document does not begin with a heading.
+fn words_of_heading(document: &Document) -> Option<String> {
+    let Node::Element { kind: Kind::Heading, children } = document.nodes.first()? else { return None };
+    let mut words = String::new();
+    add_words(children, &mut words);
+    Some(words)
 }
 
 pub fn draw(nodes: &[Node]) -> Element {

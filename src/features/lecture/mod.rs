@@ -118,6 +118,11 @@ impl Lectures {
         &self.lecture.items
     }
 
+    /// The title of the open lecture, without Markdown.
+    fn title(&self) -> String {
+        self.formatting.plain(self.lecture.title())
+    }
+
     /// Whether the user has worked on a lecture on this page.
     pub const fn is_in_use(&self) -> bool {
         self.own_id().is_some() && !self.lecture.items.is_empty()
@@ -202,7 +207,13 @@ impl Lectures {
                     self.link = Some(link.map_or(Link::TooLong, |link| Link::Made(link.into())));
                 }
             }
-            LectureMsg::ParserLoaded(parser) => self.formatting.receive(parser, &self.lecture.items),
+            LectureMsg::ParserLoaded(parser) => {
+                self.formatting.receive(parser, &self.lecture.items);
+                if page.is_at_slide() {
+                    // This also renews the title of the browser's tab, which can still contain Markdown.
+                    self.store_position(page);
+                }
+            }
             LectureMsg::Overflowing(indexes) => self.overflowing = indexes,
             LectureMsg::End => self.end(page),
             LectureMsg::EndNote => self.note = None,
@@ -239,7 +250,7 @@ impl Lectures {
     }
 
     fn save(&mut self, page: &Page) {
-        let title: String = self.lecture.title().chars().take(60).collect();
+        let title: String = self.title().chars().take(60).collect();
         let said = if browser::save(&format!("{}.md", file_part(&title)), "text/markdown", &self.text) {
             t!("Saved to your downloads.")
         } else {

@@ -160,7 +160,7 @@ impl Lectures {
     pub fn slide_entry(&self, index: usize, shows: &Shows) -> Option<SlideEntry> {
         Some(SlideEntry {
             url: SlideUrl { origin: self.origin.clone()?, index }.write(),
-            title: t!("{lecture}, slide {number}", lecture = self.lecture.title(), number = index + 1),
+            title: t!("{lecture}, slide {number}", lecture = self.title(), number = index + 1),
             awaits_visit: matches!(shows, Shows::Opening(Entrance::Beginning | Entrance::End)),
         })
     }

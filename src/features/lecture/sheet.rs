@@ -33,7 +33,7 @@ pub fn text(item: &LectureItem, lectures: &Lectures) -> Element {
     if let Some(presentation) = &lectures.presentation
         && let Some(document) = formatting.document(presentation.index)
     {
-        return empty_sheet(item).child(draw(&document.nodes));
+        return empty_sheet(&formatting.title(presentation.index, item)).child(draw(&document.nodes));
     }
     let Content::Text(markdown) = &item.content else { return sheet(item) };
     sheet(item)
@@ -54,16 +54,16 @@ pub fn refused(item: &LectureItem, why: &str) -> Element {
     )
 }
 
-fn empty_sheet(item: &LectureItem) -> Element {
-    let label = if item.title.is_empty() { t!("Text") } else { &item.title };
+fn empty_sheet(title: &str) -> Element {
+    let label = if title.is_empty() { t!("Text") } else { title };
     section("lecture-sheet").id(SHEET).attr("tabindex", "0").label(label.to_owned())
 }
 
 fn sheet(item: &LectureItem) -> Element {
     if item.title.is_empty() {
-        return empty_sheet(item);
+        return empty_sheet(&item.title);
     }
-    empty_sheet(item).child(el("h2").child(styled(&item.title, NUMBERS)))
+    empty_sheet(&item.title).child(el("h2").child(styled(&item.title, NUMBERS)))
 }
 
 /// The title of an item above its logs. It is the lecturer's question.

@@ -254,7 +254,7 @@ fn a_student_opens_the_link_and_a_reload_keeps_the_place() {
         page.open_as_is("preset=three&seed=1&panels=0")?;
         write(
             page,
-            "# Week <b>3</b>\n- **One** key\n?lesson=05-repairing-logs&last=2\n?scenario=figure-7\n#logs=1+2/2+2/1",
+            "# *Week* <b>3</b>\n- **One** key\n?lesson=05-repairing-logs&last=2\n?scenario=figure-7\n#logs=1+2/2+2/1",
         )?;
         let link = page.find("#lecture-link")?.value()?;
         page.go_to("about:blank")?;
@@ -263,6 +263,8 @@ fn a_student_opens_the_link_and_a_reload_keeps_the_place() {
         page.expect_accessible("a slide with text")?;
         reload(page)?;
         assert_eq!(text_at(page, 0)?.lines().next(), Some("Week <b>3</b>"));
+        assert_eq!(page.find("#lecture-sheet")?.label()?, "Week <b>3</b>");
+        assert!(page.title()?.starts_with("Week <b>3</b>, slide 1"));
         press(page, key::RIGHT)?;
         at_beat(page, 0)?;
         press(page, key::PAGE_DOWN)?;
