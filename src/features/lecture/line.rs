@@ -27,6 +27,19 @@ pub fn bullet_of(line: &str) -> Option<&str> {
     if words.starts_with(char::is_whitespace) { Some(words.trim_start()) } else { None }
 }
 
+/// What follows the label in the definition of a link: `[label]: target`.
+pub fn defined_target(line: &str) -> Option<&str> {
+    let (_label, rest) = line.strip_prefix('[')?.split_once(']')?;
+    rest.strip_prefix(':').map(str::trim_start)
+}
+
+/// Whether the line defines a link to nowhere, which is a common way to write a comment: `[//]: # (n3 wins)`.
+pub fn is_comment(line: &str) -> bool {
+    let Some(target) = defined_target(line) else { return false };
+    let Some(text) = target.strip_prefix('#').or_else(|| target.strip_prefix("<>")) else { return false };
+    text.is_empty() || text.trim_start().starts_with(['(', '"', '\''])
+}
+
 /// The addresses of the lab in a line: in links, and as words. Each has the words before it as its title, and the last one
 /// also has those after it.
 pub fn links_in(line: &str) -> Vec<Linked> {

@@ -55,6 +55,8 @@ pub enum FlawKind {
     /// A comment contains a heading or a URL. Its end may be a stray `-->`.
     HiddenSlide,
     UnclosedCode,
+    /// The URL is in a line such as `[1]: URL`. The author probably expects the slide where the text refers to `[1]`.
+    LinkDefinition,
 }
 
 impl LectureItem {
@@ -264,6 +266,20 @@ mod tests {
             }
         }
         assert_eq!(slides("Type `<!--` or `a`<!-- note -->"), ["Type `<!--` or `a`"]);
+    }
+
+    #[test]
+    fn a_link_definition_is_a_comment_a_marked_slide_or_text() {
+        for note in
+            ["[//]: # (n3 wins)", "[comment]: <> (n3 (a) wins)", "[//]: # \"n3 wins\"", "[n3 wins]: #"]
+        {
+            let text = format!("# One\na\n{note}\n?lesson=a\n{note}");
+            assert_eq!(slides(&text), ["# One\n\na", "?lesson=a"]);
+            assert_eq!(Lecture::read(&text).unwrap().text().matches(note).count(), 2);
+        }
+        let lecture = Lecture::read("[Votes][1]\n\n[1]: ?lesson=a\n[Logs](?lesson=b)").unwrap();
+        assert_eq!(lecture.flaws, [Flaw { index: 1, kind: FlawKind::LinkDefinition }]);
+        assert_eq!(slides("[1 1 2]: # of entries"), ["[1 1 2]: # of entries"]);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Divides the text of a lecture into its items, line by line. The Markdown inside an item is left to `recraft_markdown`.
 
 use super::comments::{CommentState, Parts};
-use super::line::{Linked, bullet_of, heading_of, links_in};
+use super::line::{Linked, bullet_of, defined_target, heading_of, is_comment, links_in};
 use super::list::{Content, Flaw, FlawKind, Lecture, LectureItem};
 
 const FENCE: &str = "```";
@@ -101,6 +101,11 @@ impl Reader<'_> {
         let links = links_in(bullet.unwrap_or(line));
         if !links.is_empty() {
             self.add_links(&links, parts, source);
+            if defined_target(line).is_some() {
+                self.report(FlawKind::LinkDefinition);
+            }
+        } else if is_comment(line) {
+            self.keep(source);
         } else if bullet.is_some() && line.starts_with('•') {
             self.add_text(&parts.visible.replacen('•', "-", 1), source);
         } else if bullet.is_none()
