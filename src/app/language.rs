@@ -16,7 +16,7 @@ const LINK_MAX: usize = 30_000;
 impl App {
     /// Loads the page again in this language, with everything that was on the stage.
     pub fn speak(&mut self, name: &str) {
-        if !self.lectures.survive_reload() {
+        if !self.lectures.prepare_reload() {
             self.page.places.open(None);
             return self.page.complain(t!(
                 "Changing the language would lose your lecture, because your browser cannot store it. Save it as a file, reload the page, and try again."
@@ -34,10 +34,7 @@ impl App {
         self.page.enter_address(true);
         if (self.page.knows_address() && self.page.store()) || self.lectures.presentation.is_some() {
             let place = without(&browser::place(), "lang=");
-            return browser::reload_with(
-                &options(&place).collect::<Vec<_>>().join("&"),
-                &browser::fragment(),
-            );
+            return reload_in(name, options(&place).map(str::to_owned).collect(), &browser::fragment());
         }
         // Without the tab's storage, only the address can carry the lesson or the present branch.
         let query = browser::query();
@@ -52,6 +49,14 @@ impl App {
             _ => NewLink::of(&self.page.session, false, self.page.places.open_view()).ok(),
         };
         let link = link.map(|link| link.text(None)).filter(|link| link.len() <= LINK_MAX).unwrap_or_default();
-        browser::reload_with(&kept.join("&"), &link);
+        reload_in(name, kept, &link);
     }
+}
+
+/// Reloads the page with these options. If the browser has not stored the language, the URL carries it.
+fn reload_in(language: &str, mut options: Vec<String>, fragment: &str) {
+    if keep::LANGUAGE.get().as_deref() != Some(language) {
+        options.push(format!("lang={language}"));
+    }
+    browser::reload_with(&options.join("&"), fragment);
 }

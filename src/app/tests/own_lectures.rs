@@ -310,7 +310,7 @@ fn with_a_full_storage_a_reload_presents_the_latest_text() {
     type_text(&mut lab, "# A\n# B\n# C");
     lab.run("#moment-2 reload reload");
     assert_eq!(lab.text("lecture-sheet"), "C");
-    assert!(lab.app.lectures.survive_reload());
+    assert!(lab.app.lectures.prepare_reload());
     assert_eq!(lectures_of(&mut lab), ["A, B, C"]);
 }
 

@@ -128,9 +128,12 @@ impl Lectures {
         self.own_id().is_some() && !self.lecture.items.is_empty()
     }
 
-    /// Whether the browser has stored all changes of the user's lectures.
-    pub fn survive_reload(&self) -> bool {
-        self.saved.survive_reload()
+    /// Stores the changes to the user's lectures. Returns whether they will all survive a reload.
+    pub fn prepare_reload(&self) -> bool {
+        if !self.is_loaded {
+            return true;
+        }
+        self.saved.store_in_tab()
     }
 
     /// Whether the lecture has the keys and the screen.

@@ -53,7 +53,7 @@ impl Collection {
 }
 
 /// The changes that the person's storage has refused.
-#[derive(Default, PartialEq, Eq)]
+#[derive(Default)]
 struct UnstoredChanges {
     changed: Vec<SavedLecture>,
     /// The stored versions of these lectures. They show whether another tab has changed them, too.
@@ -162,10 +162,11 @@ impl SavedLectures {
         }
     }
 
-    /// Whether each change is in the person's storage or in that of the tab.
-    pub fn survive_reload(&self) -> bool {
+    /// Puts the changes that the person's storage has refused into that of the tab. Returns whether all changes will survive a reload.
+    pub fn store_in_tab(&self) -> bool {
         let changes = self.unstored_changes();
-        changes.changed.is_empty() || keep::UNSTORED_LECTURES.value() == Some(changes)
+        keep::UNSTORED_LECTURES.set_value(&changes);
+        changes.changed.is_empty() || keep::UNSTORED_LECTURES.text().is_some()
     }
 
     /// Adds a lecture, unless one has the same text.
@@ -229,7 +230,7 @@ pub fn change(saved: &mut Merged<SavedLectures>, change: impl FnOnce(&mut SavedL
         change(saved);
         true
     });
-    keep::UNSTORED_LECTURES.set_value(&saved.unstored_changes());
+    saved.store_in_tab();
 }
 
 #[cfg(test)]
