@@ -10,7 +10,7 @@ pub struct MergedKey(pub(super) &'static str);
 pub trait Merge: Default {
     const KEY: MergedKey;
 
-    /// Reads what [`write`](Self::write) has stored, also in an earlier version. Anything else is ignored.
+    /// Reads what [`write`](Self::write) has stored, also in an earlier version. Anything else is recovered or ignored.
     fn read(text: &str) -> Self;
 
     /// `None` if it is too long to be stored.

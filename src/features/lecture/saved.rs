@@ -38,10 +38,15 @@ struct Collection {
 
 impl Collection {
     /// Makes one lecture from the text in a collection that cannot be decoded. Otherwise the next change would overwrite this text.
-    fn recovered(bytes: &[u8]) -> Self {
+    fn recovered(stored: &str) -> Self {
+        // Each character stands for one byte, unless it is damaged.
+        let bytes: Vec<u8> = stored.chars().map(|sign| u8::try_from(sign).unwrap_or(b'?')).collect();
         let is_binary =
             |sign: char| (sign.is_control() && sign != '\t') || sign == char::REPLACEMENT_CHARACTER;
-        let readable = String::from_utf8_lossy(bytes).replace(is_binary, "\n");
+        let readable = String::from_utf8_lossy(&bytes).replace(is_binary, "\n");
+        if readable.trim().is_empty() {
+            return Self::default();
+        }
         let title = t!("Recovered text");
         let advice = t!(
             "Your saved lectures could not be read. Their text follows. Copy what you need into a new lecture."
@@ -76,8 +81,8 @@ impl Merge for SavedLectures {
     const KEY: MergedKey = keep::LECTURES;
 
     fn read(text: &str) -> Self {
-        let bytes = keep::bytes_of(text).unwrap_or_else(|| text.into());
-        let current = code::read_own(&bytes).unwrap_or_else(|_| Collection::recovered(&bytes));
+        let decoded = keep::bytes_of(text).and_then(|bytes| code::read_own(&bytes).ok());
+        let current = decoded.unwrap_or_else(|| Collection::recovered(text));
         Self { stored: current.lectures.clone(), current }
     }
 
@@ -246,11 +251,13 @@ mod tests {
         }
         let mut damaged = saved.write().unwrap();
         damaged.pop();
+        damaged.insert(0, '€');
         let mut saved = SavedLectures::read(&damaged);
         saved.add("# New");
         let saved = SavedLectures::read(&saved.write().unwrap());
         let recovered = &saved.all()[0];
         assert_eq!(recovered.title, "Recovered text");
         assert!(texts.iter().all(|text| recovered.text.contains(text)), "{}", recovered.text);
+        assert_eq!(SavedLectures::read("").all(), []);
     }
 }
