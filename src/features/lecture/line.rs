@@ -37,7 +37,9 @@ pub fn defined_target(line: &str) -> Option<&str> {
 pub fn is_comment(line: &str) -> bool {
     let Some(target) = defined_target(line) else { return false };
     let Some(text) = target.strip_prefix('#').or_else(|| target.strip_prefix("<>")) else { return false };
-    text.is_empty() || text.trim_start().starts_with(['(', '"', '\''])
+    let text = text.trim();
+    let is_between = |opening, closing| text.starts_with(opening) && text.ends_with(closing);
+    text.is_empty() || is_between('(', ')') || is_between('"', '"') || is_between('\'', '\'')
 }
 
 /// The addresses of the lab in a line: in links, and as words. Each has the words before it as its title, and the last one

@@ -54,6 +54,8 @@ pub enum FlawKind {
     UnclosedComment,
     /// A comment contains a heading or a URL. Its end may be a stray `-->`.
     HiddenSlide,
+    /// A line looks like a comment, but the room sees it.
+    VisibleComment,
     UnclosedCode,
     /// The URL is in a line such as `[1]: URL`. The author probably expects the slide where the text refers to `[1]`.
     LinkDefinition,
@@ -279,7 +281,15 @@ mod tests {
         }
         let lecture = Lecture::read("[Votes][1]\n\n[1]: ?lesson=a\n[Logs](?lesson=b)").unwrap();
         assert_eq!(lecture.flaws, [Flaw { index: 1, kind: FlawKind::LinkDefinition }]);
-        assert_eq!(slides("[1 1 2]: # of entries"), ["[1 1 2]: # of entries"]);
+        for line in ["[1 1 2]: # of entries", "[Quorum]: #(votes) > n/2"] {
+            assert_eq!(slides(line), [line]);
+        }
+        for note in ["[//]: # (n3\nwins)", "- [//]: # (n3)", "[//]: # n3", "[//]: # (see ?lesson=a)"] {
+            assert_eq!(
+                Lecture::read(note).unwrap().flaws,
+                [Flaw { index: 0, kind: FlawKind::VisibleComment }]
+            );
+        }
     }
 
     #[test]

@@ -5,6 +5,8 @@ use super::line::{Linked, bullet_of, defined_target, heading_of, is_comment, lin
 use super::list::{Content, Flaw, FlawKind, Lecture, LectureItem};
 
 const FENCE: &str = "```";
+/// The usual beginnings of a comment that is written as a link definition.
+const COMMENT_LABELS: [&str; 2] = ["[//]:", "[comment]:"];
 /// Over how many more lines the words of a link can wrap.
 const WRAPS_MAX: usize = 4;
 
@@ -101,11 +103,8 @@ impl Reader<'_> {
         let links = links_in(bullet.unwrap_or(line));
         if !links.is_empty() {
             self.add_links(&links, parts, source);
-            if defined_target(line).is_some() {
-                self.report(FlawKind::LinkDefinition);
-            }
         } else if is_comment(line) {
-            self.keep(source);
+            return self.keep(source);
         } else if bullet.is_some() && line.starts_with('•') {
             self.add_text(&parts.visible.replacen('•', "-", 1), source);
         } else if bullet.is_none()
@@ -114,6 +113,11 @@ impl Reader<'_> {
             self.add_heading(line, format!("{source}\n{underline}"));
         } else {
             self.add_text(&parts.visible, source);
+        }
+        if COMMENT_LABELS.iter().any(|label| line.contains(label)) {
+            self.report(FlawKind::VisibleComment);
+        } else if !links.is_empty() && defined_target(line).is_some() {
+            self.report(FlawKind::LinkDefinition);
         }
     }
 

@@ -55,6 +55,9 @@ fn of_flaw(kind: FlawKind) -> &'static str {
     match kind {
         FlawKind::UnclosedComment => t!("A comment is not closed. End it with two hyphens and “>”."),
         FlawKind::HiddenSlide => t!("A comment hides a heading or a URL, which is therefore not a slide."),
+        FlawKind::VisibleComment => t!(
+            "The room sees this comment. To hide it, write “[//]: # (note)” on a line of its own, without a URL of the lab."
+        ),
         FlawKind::UnclosedCode => t!("A code block is not closed. End it with a line of three backticks."),
         FlawKind::LinkDefinition => t!(
             "A URL of the lab becomes a slide even in a link definition. Write “[title](URL)” where you want the slide."
