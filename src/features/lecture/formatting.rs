@@ -59,12 +59,12 @@ impl Formatting {
     }
 }
 
-/// `None` if the document does not begin with a heading.
+/// `None` if the document does not begin with a heading that has words.
 fn words_of_heading(document: &Document) -> Option<String> {
     let Node::Element { kind: Kind::Heading, children } = document.nodes.first()? else { return None };
     let mut words = String::new();
     add_words(children, &mut words);
-    Some(words)
+    if words.is_empty() { None } else { Some(words) }
 }
 
 pub fn draw(nodes: &[Node]) -> Element {

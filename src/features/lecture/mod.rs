@@ -85,7 +85,7 @@ pub struct Lectures {
     overflowing: Vec<usize>,
     /// The removals since the dialog opened.
     removals: Vec<Removal>,
-    /// Whether the dialog asks the user to confirm that the removed slides and lectures are deleted.
+    /// Whether the dialog asks the user to confirm that the removed slides and lectures should be deleted.
     asks_to_delete: bool,
     /// The lectures whose text the user has replaced on the way to the open one. Undo in the field can return to each.
     typed_over: Vec<LectureId>,
@@ -213,7 +213,7 @@ impl Lectures {
             LectureMsg::ParserLoaded(parser) => {
                 self.formatting.receive(parser, &self.lecture.items);
                 if page.is_at_slide() {
-                    // This also renews the title of the browser's tab, which can still contain Markdown.
+                    // This also updates the title of the browser's tab, which can still contain Markdown.
                     self.store_position(page);
                 }
             }
