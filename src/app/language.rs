@@ -6,7 +6,7 @@ use crate::activity::Activity;
 use crate::browser;
 use crate::features::sharing::model::NewLink;
 use crate::keep;
-use crate::page::browser_tab::{options, without};
+use crate::page::browser_tab::{fragment, options, without};
 
 use super::App;
 
@@ -23,6 +23,9 @@ impl App {
             ));
         }
         keep::LANGUAGE.set(Some(name));
+        // If the browser does not store the language, the URL carries it.
+        let is_stored = keep::LANGUAGE.get().as_deref() == Some(name);
+        let language = if is_stored { None } else { Some(format!("lang={name}")) };
         self.page.session.pause();
         // The language in an old address would override the chosen one.
         for address in self.page.activities.visits_mut().filter_map(|visit| visit.address.as_mut()) {
@@ -34,7 +37,12 @@ impl App {
         self.page.enter_address(true);
         if (self.page.knows_address() && self.page.store()) || self.lectures.presentation.is_some() {
             let place = without(&browser::place(), "lang=");
-            return reload_in(name, options(&place).map(str::to_owned).collect(), &browser::fragment());
+            let query = options(&place).chain(language.as_deref()).collect::<Vec<_>>().join("&");
+            if !is_stored {
+                // Going to another URL would leave the entry of the history that names the stored run.
+                browser::replace_entry(browser::entry().as_deref(), &format!("?{query}{}", fragment(&place)));
+            }
+            return browser::reload_with(&query, &browser::fragment());
         }
         // Without the tab's storage, only the address can carry the lesson or the present branch.
         let query = browser::query();
@@ -49,14 +57,7 @@ impl App {
             _ => NewLink::of(&self.page.session, false, self.page.places.open_view()).ok(),
         };
         let link = link.map(|link| link.text(None)).filter(|link| link.len() <= LINK_MAX).unwrap_or_default();
-        reload_in(name, kept, &link);
+        kept.extend(language);
+        browser::reload_with(&kept.join("&"), &link);
     }
-}
-
-/// Reloads the page with these options. If the browser has not stored the language, the URL carries it.
-fn reload_in(language: &str, mut options: Vec<String>, fragment: &str) {
-    if keep::LANGUAGE.get().as_deref() != Some(language) {
-        options.push(format!("lang={language}"));
-    }
-    browser::reload_with(&options.join("&"), fragment);
 }

@@ -291,7 +291,7 @@ pub fn without(place: &str, beginning: &str) -> String {
 }
 
 /// The part from `#` on.
-fn fragment(place: &str) -> &str {
+pub fn fragment(place: &str) -> &str {
     place.find('#').map_or("", |from| &place[from..])
 }
 

@@ -209,6 +209,31 @@ fn a_full_storage_gives_one_warning() {
 }
 
 #[test]
+fn the_language_changes_and_the_run_stays_if_the_storage_is_full() {
+    for is_full in ["this === localStorage", "true"] {
+        in_each_browser(|page| {
+            page.before_documents(&format!(
+                "() => {{
+                    const {{ setItem }} = Storage.prototype;
+                    Storage.prototype.setItem = function (key, value) {{
+                        if ({is_full}) throw new DOMException('', 'QuotaExceededError');
+                        setItem.call(this, key, value);
+                    }};
+                }}"
+            ))?;
+            page.open("preset=three&seed=1")?;
+            crash(page, 1)?;
+            for (language, down) in [("Español", "caído"), ("English", "down")] {
+                page.find("#help-button")?.click()?;
+                load_again(page, || page.find("#language")?.choose(language))?;
+                page.find(&format!("#outline-n1[data-role={down}]"))?;
+            }
+            Ok(())
+        });
+    }
+}
+
+#[test]
 fn an_embedded_figure_stores_nothing() {
     in_each_browser(|page| {
         page.open_as_is("embed=1&scenario=figure-8")?;
