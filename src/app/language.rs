@@ -6,7 +6,7 @@ use crate::activity::Activity;
 use crate::browser;
 use crate::features::sharing::model::NewLink;
 use crate::keep;
-use crate::page::browser_tab::{fragment, options, without};
+use crate::page::browser_tab::{fragment, options, query, without};
 
 use super::App;
 
@@ -29,18 +29,18 @@ impl App {
         self.page.session.pause();
         // The language in an old address would override the chosen one.
         for address in self.page.activities.visits_mut().filter_map(|visit| visit.address.as_mut()) {
-            *address = without(address, "lang=");
+            *address = with_language(address, language.as_deref());
         }
         if self.lectures.presentation.is_some() {
             browser::replace_entry(browser::entry().as_deref(), &without(&browser::place(), "lang="));
         }
         self.page.enter_address(true);
         if (self.page.knows_address() && self.page.store()) || self.lectures.presentation.is_some() {
-            let place = without(&browser::place(), "lang=");
-            let query = options(&place).chain(language.as_deref()).collect::<Vec<_>>().join("&");
+            let place = with_language(&browser::place(), language.as_deref());
+            let query = options(&place).collect::<Vec<_>>().join("&");
             if !is_stored {
-                // Going to another URL would leave the entry of the history that names the stored run.
-                browser::replace_entry(browser::entry().as_deref(), &format!("?{query}{}", fragment(&place)));
+                // Navigating would create a new history entry, which does not name the stored run.
+                browser::replace_entry(browser::entry().as_deref(), &place);
             }
             return browser::reload_with(&query, &browser::fragment());
         }
@@ -60,4 +60,10 @@ impl App {
         kept.extend(language);
         browser::reload_with(&kept.join("&"), &link);
     }
+}
+
+/// Replaces the `lang=` option in a URL from `?` or `#` on. `None` removes it.
+fn with_language(url: &str, option: Option<&str>) -> String {
+    let url = without(url, "lang=");
+    query(options(&url).chain(option)) + fragment(&url)
 }

@@ -304,7 +304,8 @@ fn names_lecture(place: &str) -> bool {
     place.split(['?', '&', '#']).any(|option| option.starts_with("lecture="))
 }
 
-fn query<'a>(options: impl Iterator<Item = &'a str>) -> String {
+/// Joins options into the query of a URL, with its `?`.
+pub fn query<'a>(options: impl Iterator<Item = &'a str>) -> String {
     options.zip(0..).map(|(option, nth)| format!("{}{option}", if nth == 0 { '?' } else { '&' })).collect()
 }
 

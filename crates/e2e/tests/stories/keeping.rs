@@ -226,7 +226,10 @@ fn the_language_changes_and_the_run_stays_if_the_storage_is_full() {
             for (language, down) in [("Español", "caído"), ("English", "down")] {
                 page.find("#help-button")?.click()?;
                 load_again(page, || page.find("#language")?.choose(language))?;
-                page.find(&format!("#outline-n1[data-role={down}]"))?;
+                let crashed = format!("#outline-n1[data-role={down}]");
+                page.find(&crashed)?;
+                reload(page)?;
+                page.find(&crashed)?;
             }
             Ok(())
         });
