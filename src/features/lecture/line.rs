@@ -42,6 +42,13 @@ pub fn is_comment(line: &str) -> bool {
     text.is_empty() || is_between('(', ')') || is_between('"', '"') || is_between('\'', '\'')
 }
 
+/// Whether the author probably meant a part of this line as such a comment. Code between backticks does not count.
+pub fn resembles_comment(line: &str) -> bool {
+    const MARKERS: [&str; 6] = ["[//]:", "[comment]:", "]: # (", "]: # \"", "]: # '", "]: <>"];
+    let mut outside_code = line.split('`').step_by(2);
+    outside_code.any(|text| MARKERS.iter().any(|marker| text.contains(marker)))
+}
+
 /// The addresses of the lab in a line: in links, and as words. Each has the words before it as its title, and the last one
 /// also has those after it.
 pub fn links_in(line: &str) -> Vec<Linked> {

@@ -281,10 +281,17 @@ mod tests {
         }
         let lecture = Lecture::read("[Votes][1]\n\n[1]: ?lesson=a\n[Logs](?lesson=b)").unwrap();
         assert_eq!(lecture.flaws, [Flaw { index: 1, kind: FlawKind::LinkDefinition }]);
-        for line in ["[1 1 2]: # of entries", "[Quorum]: #(votes) > n/2"] {
+        for line in ["[1 1 2]: # of entries", "[Quorum]: #(votes) > n/2", "Write `[//]: # (x)`"] {
+            assert_eq!(Lecture::read(line).unwrap().flaws, []);
             assert_eq!(slides(line), [line]);
         }
-        for note in ["[//]: # (n3\nwins)", "- [//]: # (n3)", "[//]: # n3", "[//]: # (see ?lesson=a)"] {
+        for note in [
+            "[//]: # (n3\nwins)",
+            "- [//]: # (n3)",
+            "[//]: # n3",
+            "[note]: # (n3).",
+            "[//]: # (see ?lesson=a)",
+        ] {
             assert_eq!(
                 Lecture::read(note).unwrap().flaws,
                 [Flaw { index: 0, kind: FlawKind::VisibleComment }]

@@ -1,12 +1,10 @@
 //! Divides the text of a lecture into its items, line by line. The Markdown inside an item is left to `recraft_markdown`.
 
 use super::comments::{CommentState, Parts};
-use super::line::{Linked, bullet_of, defined_target, heading_of, is_comment, links_in};
+use super::line::{Linked, bullet_of, defined_target, heading_of, is_comment, links_in, resembles_comment};
 use super::list::{Content, Flaw, FlawKind, Lecture, LectureItem};
 
 const FENCE: &str = "```";
-/// The usual beginnings of a comment that is written as a link definition.
-const COMMENT_LABELS: [&str; 2] = ["[//]:", "[comment]:"];
 /// Over how many more lines the words of a link can wrap.
 const WRAPS_MAX: usize = 4;
 
@@ -114,7 +112,7 @@ impl Reader<'_> {
         } else {
             self.add_text(&parts.visible, source);
         }
-        if COMMENT_LABELS.iter().any(|label| line.contains(label)) {
+        if resembles_comment(line) {
             self.report(FlawKind::VisibleComment);
         } else if !links.is_empty() && defined_target(line).is_some() {
             self.report(FlawKind::LinkDefinition);
