@@ -6,7 +6,7 @@ use crate::activity::Activity;
 use crate::browser;
 use crate::features::sharing::model::NewLink;
 use crate::keep;
-use crate::page::browser_tab::{fragment, options, query, without};
+use crate::page::browser_tab::{options, with_language, without};
 
 use super::App;
 
@@ -60,10 +60,4 @@ impl App {
         kept.extend(language);
         browser::reload_with(&kept.join("&"), &link);
     }
-}
-
-/// Replaces the `lang=` option in a URL from `?` or `#` on. `None` removes it.
-fn with_language(url: &str, option: Option<&str>) -> String {
-    let url = without(url, "lang=");
-    query(options(&url).chain(option)) + fragment(&url)
 }

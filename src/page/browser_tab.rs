@@ -290,8 +290,14 @@ pub fn without(place: &str, beginning: &str) -> String {
     query(options(place).filter(|option| !option.starts_with(beginning))) + fragment(place)
 }
 
+/// Replaces the `lang=` option in a URL from `?` or `#` on. `None` removes it.
+pub fn with_language(url: &str, option: Option<&str>) -> String {
+    let url = without(url, "lang=");
+    query(options(&url).chain(option)) + fragment(&url)
+}
+
 /// The part from `#` on.
-pub fn fragment(place: &str) -> &str {
+fn fragment(place: &str) -> &str {
     place.find('#').map_or("", |from| &place[from..])
 }
 
@@ -305,7 +311,7 @@ fn names_lecture(place: &str) -> bool {
 }
 
 /// Joins options into the query of a URL, with its `?`.
-pub fn query<'a>(options: impl Iterator<Item = &'a str>) -> String {
+fn query<'a>(options: impl Iterator<Item = &'a str>) -> String {
     options.zip(0..).map(|(option, nth)| format!("{}{option}", if nth == 0 { '?' } else { '&' })).collect()
 }
 

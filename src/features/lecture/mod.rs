@@ -131,6 +131,7 @@ impl Lectures {
     /// Stores the changes to the user's lectures. Returns whether they will all survive a reload.
     pub fn prepare_reload(&self) -> bool {
         if !self.is_loaded {
+            // The tab can still have changes from before the last reload, which must not be overwritten.
             return true;
         }
         self.saved.store_in_tab()

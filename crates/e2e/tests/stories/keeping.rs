@@ -183,6 +183,17 @@ fn storage_that_is_damaged_full_or_forbidden_costs_only_the_reload() {
     }
 }
 
+/// A script that makes a storage refuse all writes. `is_full` is a JavaScript condition in which `this` is the storage.
+fn full_storage_script(is_full: &str) -> String {
+    format!(
+        "const {{ setItem }} = Storage.prototype;
+         Storage.prototype.setItem = function (key, value) {{
+             if ({is_full}) throw new DOMException('', 'QuotaExceededError');
+             setItem.call(this, key, value);
+         }};"
+    )
+}
+
 #[test]
 fn a_full_storage_gives_one_warning() {
     const WARNING: &str = "The storage of your browser is full";
@@ -192,13 +203,7 @@ fn a_full_storage_gives_one_warning() {
             page.find("#task")?;
             crash(page, 1)?;
             assert!(page.all("#notice")?.is_empty());
-            page.script::<()>(&format!(
-                "const {{ setItem }} = Storage.prototype;
-                 Storage.prototype.setItem = function (key, value) {{
-                     if (this === {storage}) throw new DOMException('', 'QuotaExceededError');
-                     setItem.call(this, key, value);
-                 }};"
-            ))?;
+            page.script::<()>(&full_storage_script(&format!("this === {storage}")))?;
             crash(page, 2)?;
             page.wait_for_text(WARNING)?;
             crash(page, 3)?;
@@ -212,15 +217,7 @@ fn a_full_storage_gives_one_warning() {
 fn the_language_changes_and_the_run_stays_if_the_storage_is_full() {
     for is_full in ["this === localStorage", "true"] {
         in_each_browser(|page| {
-            page.before_documents(&format!(
-                "() => {{
-                    const {{ setItem }} = Storage.prototype;
-                    Storage.prototype.setItem = function (key, value) {{
-                        if ({is_full}) throw new DOMException('', 'QuotaExceededError');
-                        setItem.call(this, key, value);
-                    }};
-                }}"
-            ))?;
+            page.before_documents(&format!("() => {{ {} }}", full_storage_script(is_full)))?;
             page.open("preset=three&seed=1")?;
             crash(page, 1)?;
             for (language, down) in [("Español", "caído"), ("English", "down")] {

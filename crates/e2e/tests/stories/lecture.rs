@@ -262,7 +262,8 @@ fn a_student_opens_the_link_and_a_reload_keeps_the_place() {
         at(page, 0, "text")?;
         page.expect_accessible("a slide with text")?;
         reload(page)?;
-        assert_eq!(text_at(page, 0)?.lines().next(), Some("Week <b>3</b>"));
+        at(page, 0, "text")?;
+        assert_eq!(page.find("#lecture-sheet h2")?.text()?, "Week <b>3</b>");
         assert_eq!(page.find("#lecture-sheet")?.label()?, "Week <b>3</b>");
         assert!(page.title()?.starts_with("Week <b>3</b>, slide 1"));
         press(page, key::RIGHT)?;
