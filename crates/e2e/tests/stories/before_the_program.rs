@@ -47,7 +47,7 @@ fn on_first_screen(test: impl Fn(&Page) -> Outcome) {
 }
 
 fn wait_for_step(page: &Page, step: usize) -> Outcome {
-    page.find(&format!(".story-film[data-step='{step}'] .lesson:not(.between)")).map(drop)
+    page.find(&format!(".story-film[data-step='{step}'] .lesson")).map(drop)
 }
 
 /// Presses Start, and makes the moves up to this step.

@@ -41,8 +41,9 @@ const MAKE_FIRST_MOVE: &str = "async () => {
         return document.querySelector(css);
     };
     (await find('.first-button')).click();
-    (await find('.captioned .target')).click();
-    await find('.lesson.between');
+    const target = await find('.captioned .target');
+    target.click();
+    while (target.isConnected) await new Promise(requestAnimationFrame);
     requestAnimationFrame(() => performance.mark('moved'));
 }";
 
