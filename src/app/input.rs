@@ -175,10 +175,7 @@ impl App {
         match destination {
             Destination::Stop { name, .. } => self.update_lessons(LessonsMsg::Begin(name)),
             Destination::Path => self.update_lessons(LessonsMsg::Continue),
-            Destination::Epilogue => {
-                self.course.shows_epilogue = true;
-                self.page.places.focus(FORWARD);
-            }
+            Destination::Epilogue => self.course.show_epilogue(&mut self.page),
             Destination::Sandbox => self.enter_sandbox(),
             Destination::Pins => self.enter_sandbox_with_pins(),
             Destination::Question => self.update_lessons(LessonsMsg::Practise(None)),

@@ -77,6 +77,8 @@ pub fn visits(key: &str) -> OfTab {
 
 /// The lessons that the questions of practice are about.
 pub const PRACTISED_LESSONS: BesideVisits = BesideVisits("practised-lessons");
+/// The number of the visit that shows the epilogue of its chapter.
+pub const EPILOGUE_VISIT: BesideVisits = BesideVisits("epilogue-visit");
 /// Where the lecturer is. The number must go up with each change of its form.
 pub const LECTURE_POSITION: BesideVisits = BesideVisits("lecture-2");
 pub const LECTURE_POSITION_1: BesideVisits = BesideVisits("lecture-1");

@@ -164,3 +164,29 @@ fn the_page_offers_the_new_chapters_and_the_earlier_stories_still_open() {
         assert!(open(earlier, 2).text("lesson-says").contains(caption), "{earlier}");
     }
 }
+
+#[test]
+fn a_reload_stays_on_an_ending_or_its_epilogue() {
+    let mut lab = open("chapter-4", 19);
+    lab.run("#lesson-next #lesson-next #lesson-next reload");
+    assert_eq!(lab.text("lesson-next"), "Compare the methods");
+    lab.run("#lesson-next reload reload");
+    assert!(lab.text("methods").contains("3 to 5"));
+    lab.run("#lesson-next back");
+    assert_eq!(lab.text("lesson-next"), "Compare the methods");
+}
+
+#[test]
+fn the_url_of_a_chapter_keeps_the_stored_step_until_the_reader_moves() {
+    for (inputs, continues_at) in
+        [("", 7), ("reload", 7), ("#lesson-next", 2), ("#lesson-next #lesson-back", 1)]
+    {
+        open("chapter-1", 7);
+        let mut linked = Lab::in_tab(1, "?scenario=chapter-1");
+        assert_eq!(step(&linked), 1);
+        linked.run(inputs);
+        let mut later = Lab::in_tab(2, "?preset=three");
+        later.run("#lessons-button #continue");
+        assert_eq!(step(&later), continues_at, "{inputs}");
+    }
+}

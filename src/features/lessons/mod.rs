@@ -44,6 +44,8 @@ pub struct Course {
     pub progress: Merged<Progress>,
     /// The stop that the reader has read last.
     latest: Option<&'static str>,
+    /// The number of the visit whose progress was noted last.
+    noted_visit: Option<u32>,
     games: Merged<Games>,
     wins: Merged<Wins>,
     /// It takes the place of the stage when the reader has come to the end of a chapter.
@@ -125,6 +127,15 @@ impl Course {
     pub fn epilogue(&self) -> Option<Epilogue> {
         let chapter = self.ending.as_ref()?.chapter;
         if self.progress.is_done(course::story(chapter)) { Epilogue::of(chapter) } else { None }
+    }
+
+    /// Turns from the ending to its epilogue, which then outlasts a reload.
+    pub fn show_epilogue(&mut self, page: &mut Page) {
+        self.shows_epilogue = true;
+        if let Some(stored) = page.beside_visits_mut(keep::EPILOGUE_VISIT) {
+            stored.set_value(&page.activities.now().number);
+        }
+        page.places.focus(FORWARD);
     }
 
     /// The ending that the reader sees: on the map, or else in the place of the stage.

@@ -81,6 +81,13 @@ impl Course {
         {
             return;
         }
+        // The URL of a story opens its first step. The stored step stays until the reader moves on from there.
+        let visit = page.activities.now().number;
+        let has_just_opened = place == 0 && self.noted_visit != Some(visit);
+        if has_just_opened && STORIES.contains(&name.as_str()) && self.progress.has_read(&name) {
+            return;
+        }
+        self.noted_visit = Some(visit);
         // A look at the first step does not change what comes next.
         let is_read = stop == Some(&name) && place > 0;
         if is_read && stop != self.latest && page.embedded.is_none() {
@@ -124,8 +131,16 @@ impl Course {
         if ended == self.ending.as_ref().map(|ending| ending.chapter) {
             return;
         }
-        self.ending = ended.and_then(|chapter| Ending::of(chapter, &self.wins));
         self.shows_epilogue = false;
+        if let Some(stored) = page.beside_visits(keep::EPILOGUE_VISIT) {
+            if self.ending.is_some() {
+                // The reader leaves an ending, so only a reload finds the stored visit.
+                stored.forget();
+            } else {
+                self.shows_epilogue = stored.value() == Some(page.activities.now().number);
+            }
+        }
+        self.ending = ended.and_then(|chapter| Ending::of(chapter, &self.wins));
         if card.is_some() {
             // The page is another one, but the main button keeps the focus.
             page.places.focus(FORWARD);
