@@ -49,6 +49,8 @@ const leaveEarlierBuild = async () => {
   const registration = await navigator.serviceWorker.getRegistration();
   if (await registration?.unregister()) location.reload();
 };
+// The name of the chosen language, if English has had to replace it.
+let missingLanguage;
 const text = async () => {
   const { file } = languages[language];
   const response = await fetch(new URL(file, document.baseURI)).catch(() => null);
@@ -58,6 +60,7 @@ const text = async () => {
   if (language === "en") throw new Error(`${file}: ${response?.status ?? "no network"}`);
   if (response && response.status < 500) await leaveEarlierBuild().catch(() => {});
   // Without a network, only English and the languages of earlier visits are there.
+  missingLanguage = languages[language].name;
   choose("en");
   return text();
 };
@@ -70,6 +73,7 @@ export const words = () => {
     globalThis.recraftWords = {
       table,
       scenarios,
+      missingLanguage,
       lessons: languages[language].lessons,
       englishFile: languages.en.file,
       englishLessons: languages.en.lessons,

@@ -44,7 +44,7 @@ pub struct Page {
     has_opened: bool,
     /// Whether the page waits for the run that its address asks for. Until then, it shows no other run.
     pub awaits_run: bool,
-    /// What is wrong in the address. Opening its run removes each notice, so the page says this again afterwards.
+    /// What is wrong with the URL or the language. Opening a run removes each notice, so the page says this again afterwards.
     pub address_problem: Option<String>,
     pub places: Places,
     pub device: Device,

@@ -14,6 +14,27 @@ use super::App;
 const LINK_MAX: usize = 30_000;
 
 impl App {
+    /// Says why the page is in English, if the reader has chosen another language.
+    pub fn report_missing_language(&mut self) {
+        let Some(language) = browser::missing_language() else { return };
+        if self.page.embedded.is_some() {
+            return;
+        }
+        let problem = t!(
+            "The translation ({language}) could not be loaded. Check your connection, then reload the page.",
+            language
+        );
+        let after = |other: Option<&str>| match other {
+            Some(other) => format!("{other} {problem}"),
+            None => problem.clone(),
+        };
+        if self.page.awaits_run {
+            // Opening the run clears the notice.
+            self.page.address_problem = Some(after(self.page.address_problem.as_deref()));
+        }
+        self.page.complain(after(self.page.notice.as_deref()));
+    }
+
     /// Loads the page again in this language, with everything that was on the stage.
     pub fn speak(&mut self, name: &str) {
         if !self.lectures.prepare_reload() {

@@ -136,6 +136,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     if stored.is_none() {
         app.what_if.restore_without_run(&app.page);
     }
+    app.report_missing_language();
     app
 }
 

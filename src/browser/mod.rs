@@ -72,7 +72,9 @@ pub use serve::serve_page;
 pub use stage::Stage;
 pub use stopwatch::{Stopwatch, timed};
 pub use text_area::{put_before_caret, replace_text, select_in, text_and_caret};
-pub use words::{english_files, languages, lessons, load_words, reload, reload_with, scenarios};
+pub use words::{
+    english_files, languages, lessons, load_words, missing_language, reload, reload_with, scenarios,
+};
 pub use worker::{WorkFailure, cores, opened_at_us, read_log_here, today};
 
 #[cfg(not(test))]

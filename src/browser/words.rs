@@ -20,6 +20,11 @@ pub fn load_words() {
     }
 }
 
+/// The name of the chosen language, if its texts could not be loaded. The page is then in English.
+pub fn missing_language() -> Option<String> {
+    left("missingLanguage")?.as_string()
+}
+
 /// The scenarios of the library in this language.
 pub fn scenarios() -> String {
     left("scenarios").and_then(|file| file.as_string()).unwrap_or_default()

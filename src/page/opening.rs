@@ -174,6 +174,9 @@ impl Page {
                 self.complain(text);
             }
         }
+        if let Some(problem) = self.address_problem.take() {
+            self.complain(problem);
+        }
         self.places.open(None);
         if !starts || self.session.has_lesson() {
             self.focus_forward();

@@ -69,9 +69,16 @@ fn the_lab_works_offline_after_one_visit() {
         down.store(true, Ordering::Relaxed);
         // Chinese is not stored, so the page is in English.
         go(page, &format!("{}?preset=three&seed=3&lang=zh", lab.url()))?;
+        page.wait_for_text("中文) could not be loaded. Check your connection")?;
         start_playing(page)?;
         // This is the first worker that the page starts.
         run_a_search(page)?;
+        // Choosing a language reloads the page, and a lesson then comes back only after the start.
+        go(page, &format!("{}?lesson=02-leader-election&lang=zh", lab.url()))?;
+        page.find("#lesson")?;
+        crate::keeping::reload(page)?;
+        page.find("#lesson")?;
+        page.wait_for_text("中文) could not be loaded")?;
         go(page, &format!("{}?lecture=raft&lang=es", lab.url()))?;
         page.wait_for_text("Raft en 45 minutos")?;
         page.find("#lecture-sheet:has(strong):not(:has(.as-typed))")?;
