@@ -22,8 +22,8 @@ impl App {
         let content = match self.lectures.shows(&self.page)? {
             Shows::Stage | Shows::ImpossibleLogs => return None,
             Shows::Text => sheet::text(item, &self.lectures),
-            Shows::Opening(_) | Shows::Interrupted => sheet::opening(item),
-            Shows::Refused(why) => sheet::refused(item, why),
+            Shows::Opening(_) | Shows::Interrupted => sheet::opening(&self.lectures),
+            Shows::Refused(why) => sheet::refused(&self.lectures, why),
             Shows::Chart => for_the_room(&self.what_if, &self.page.on),
         };
         let notice = self.page.notice.as_ref().map(|text| notice(text, None, &self.page.on));
@@ -33,7 +33,7 @@ impl App {
     pub(super) fn impossible_logs(&self, draft: &Draft, is_answered: bool) -> Html {
         let mut work = div("work");
         if self.lectures.shows(&self.page) == Some(&Shows::ImpossibleLogs) {
-            work = work.child(self.lectures.item().and_then(sheet::question));
+            work = work.child(sheet::question(&self.lectures));
         }
         let work = work
             .child(div("stage-area").child(stage(&self.stage, &self.page, Html::default())))
@@ -49,7 +49,7 @@ impl App {
         {
             return None;
         }
-        sheet::question(self.lectures.item()?)
+        sheet::question(&self.lectures)
     }
 
     fn page_of(&self, work: Element) -> Html {

@@ -342,3 +342,13 @@ fn a_change_of_a_lecture_that_another_tab_has_removed_makes_a_new_one() {
     assert!(first.text("lecture-note").contains("“A” was removed in another tab"));
     assert_eq!(stored_lectures(), ["AB"]);
 }
+
+#[test]
+fn the_title_of_a_slide_with_a_url_appears_without_its_markdown() {
+    for (url, id) in [("#logs=1+2/1/1", "lecture-question"), ("?lesson=none", "lecture-sheet")] {
+        let lab = Lab::with_lecture(&format!("[Is *x* in C_joint, C_new or <b>?]({url})"));
+        for id in [id, "lecture-list"] {
+            assert!(lab.text(id).contains("Is x in C_joint, C_new or <b>?"), "{id}: {}", lab.text(id));
+        }
+    }
+}

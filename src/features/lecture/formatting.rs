@@ -51,6 +51,11 @@ impl Formatting {
         self.document(index).and_then(words_of_heading).unwrap_or_else(|| item.title.clone())
     }
 
+    /// The title of the item at this index, with its emphasis. `None` without the parser.
+    pub fn formatted_title(&self, index: usize) -> Option<Element> {
+        heading(self.document(index)?).map(draw)
+    }
+
     /// The title of any lecture without its Markdown. Until the parser has loaded, it stays as it was typed.
     pub fn plain(&self, title: &str) -> String {
         let Some(parser) = &self.parser else { return title.into() };
@@ -59,11 +64,16 @@ impl Formatting {
     }
 }
 
+/// The content of the heading with which a document begins.
+fn heading(document: &Document) -> Option<&[Node]> {
+    let Node::Element { kind: Kind::Heading, children } = document.nodes.first()? else { return None };
+    Some(children)
+}
+
 /// `None` if the document does not begin with a heading that has words.
 fn words_of_heading(document: &Document) -> Option<String> {
-    let Node::Element { kind: Kind::Heading, children } = document.nodes.first()? else { return None };
     let mut words = String::new();
-    add_words(children, &mut words);
+    add_words(heading(document)?, &mut words);
     if words.is_empty() { None } else { Some(words) }
 }
 

@@ -72,10 +72,11 @@ impl LectureItem {
         Self { title: title.into(), content: Content::Text(String::new()), source: format!("## {title}") }
     }
 
-    /// What the room sees of an item with text. It is empty for other items.
+    /// What the room sees of an item: its title as a heading, and its text.
     pub fn markdown(&self) -> String {
         match &self.content {
-            Content::Address(_) => String::new(),
+            Content::Address(_) if self.title.is_empty() => String::new(),
+            Content::Address(_) => format!("# {}", self.title),
             Content::Text(text) if self.title.is_empty() => text.clone(),
             Content::Text(text) => format!("# {}\n\n{text}", self.title),
         }

@@ -35,18 +35,18 @@ pub fn text(item: &LectureItem, lectures: &Lectures) -> Element {
     {
         return empty_sheet(&formatting.title(presentation.index, item)).child(draw(&document.nodes));
     }
-    let Content::Text(markdown) = &item.content else { return sheet(item) };
-    sheet(item)
+    let Content::Text(markdown) = &item.content else { return sheet(lectures) };
+    sheet(lectures)
         .class_if("opening", formatting.is_loading)
         .child(p("as-typed").child(styled(markdown, NUMBERS)))
 }
 
-pub fn opening(item: &LectureItem) -> Element {
-    sheet(item).class("opening").child(p("dim").child(t!("Opening…")))
+pub fn opening(lectures: &Lectures) -> Element {
+    sheet(lectures).class("opening").child(p("dim").child(t!("Opening…")))
 }
 
-pub fn refused(item: &LectureItem, why: &str) -> Element {
-    sheet(item).child(
+pub fn refused(lectures: &Lectures, why: &str) -> Element {
+    sheet(lectures).child(
         div("refusal")
             .role("alert")
             .child(p("").child(el("strong").child(t!("This slide cannot open."))))
@@ -59,19 +59,24 @@ fn empty_sheet(title: &str) -> Element {
     section("lecture-sheet").id(SHEET).attr("tabindex", "0").label(label.to_owned())
 }
 
-fn sheet(item: &LectureItem) -> Element {
-    if item.title.is_empty() {
-        return empty_sheet(&item.title);
-    }
-    empty_sheet(&item.title).child(el("h2").child(styled(&item.title, NUMBERS)))
+fn sheet(lectures: &Lectures) -> Element {
+    let title = lectures.item().map(|item| lectures.formatting.plain(&item.title)).unwrap_or_default();
+    empty_sheet(&title).child(heading(lectures))
 }
 
-/// The title of an item above its logs. It is the lecturer's question.
-pub fn question(item: &LectureItem) -> Option<Element> {
+/// The title of the shown item, if it has one.
+fn heading(lectures: &Lectures) -> Option<Element> {
+    let item = lectures.item()?;
     if item.title.is_empty() {
         return None;
     }
-    Some(el("h2").class("lecture-question").child(styled(&item.title, NUMBERS)))
+    let formatted = lectures.formatting.formatted_title(lectures.presentation.as_ref()?.index);
+    Some(el("h2").child(formatted.unwrap_or_else(|| styled(&item.title, NUMBERS))))
+}
+
+/// The title of an item above its logs. It is the lecturer's question.
+pub fn question(lectures: &Lectures) -> Option<Element> {
+    Some(heading(lectures)?.class("lecture-question").id("lecture-question"))
 }
 
 pub fn bar(lectures: &Lectures, page: &Page) -> Option<Element> {

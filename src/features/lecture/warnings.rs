@@ -32,7 +32,10 @@ impl Lectures {
 
     /// Invisible copies of the slides, in the size of a projector. Only the browser knows how much room their text needs.
     pub(super) fn probes(&self) -> Element {
-        let probe = |index| {
+        let probe = |index: usize| {
+            if self.items()[index].address().is_some() {
+                return None;
+            }
             let Document { nodes, .. } = self.formatting.document(index)?;
             Some(div("lecture-sheet").id(probe_id(index)).child(draw(nodes)))
         };
