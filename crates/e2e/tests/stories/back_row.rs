@@ -2,6 +2,8 @@
 
 use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser_as, key};
 
+use crate::lecture::walk_and_check;
+
 const PROJECTOR: Size = Size { name: "projector", width: 1280, height: 720 };
 /// The same window at a zoom of 200 %.
 const ZOOMED: Size = Size { name: "zoomed", width: 640, height: 360 };
@@ -42,26 +44,40 @@ fn on_projector(story: impl Fn(&Page) -> Outcome) {
     in_each_browser_as(&Look { size: PROJECTOR, reduced_motion: true, ..Look::default() }, story);
 }
 
-fn check_each_screen(page: &Page, lecture: &str) -> Outcome {
-    page.open_as_is(&format!("lecture={lecture}"))?;
-    for screen in 1..SCREENS_MAX {
-        let faults: Vec<String> = page.wait_for("a screen at rest", || page.script(FAULTS))?;
-        assert_eq!(faults, [""; 0], "screen {screen} of {lecture}");
-        if !page.all("#lecture-note")?.is_empty() {
-            assert!(screen > 20, "{lecture} has ended at screen {screen}");
-            return Ok(());
-        }
-        page.press(key::PAGE_DOWN)?;
-    }
-    panic!("{lecture} does not end");
+/// A walk through a lecture is slow, so one walk checks its screens, its key and its points.
+fn runs_with_one_key(name: &str, kind: &str) {
+    on_projector(|page| {
+        page.open_as_is(&format!("lecture={name}"))?;
+        let slides = page.find("#lecture-bar")?.attribute("data-moments")?.unwrap_or_default();
+        let mut screen = 0;
+        let shown = walk_and_check(page, || {
+            screen += 1;
+            assert!(screen < SCREENS_MAX, "{name} does not end");
+            let faults: Vec<String> = page.wait_for("a screen at rest", || page.script(FAULTS))?;
+            assert_eq!(faults, [""; 0], "screen {screen} of {name}");
+            Ok(())
+        })?;
+        assert!(screen > 20, "{name} has ended at screen {screen}");
+        assert_eq!(shown.len().to_string(), slides);
+        assert!(
+            shown.iter().all(|shows| shows != "refused") && shown.iter().any(|shows| shows == kind),
+            "{shown:?}"
+        );
+        let counted: Vec<String> =
+            page.script("return ['recraft-work', 'recraft-lessons', 'recraft-practice'].filter((key) => localStorage.getItem(key));")?;
+        assert_eq!(counted, [""; 0]);
+        Ok(())
+    });
 }
 
 #[test]
-fn each_screen_of_the_ready_lectures_is_large_and_fits() {
-    on_projector(|page| {
-        check_each_screen(page, "raft")?;
-        check_each_screen(page, "recraft")
-    });
+fn the_lecture_on_raft_is_legible_and_runs_with_one_key_and_nothing_counts() {
+    runs_with_one_key("raft", "logs");
+}
+
+#[test]
+fn the_lecture_on_recraft_is_legible_and_runs_with_one_key_and_nothing_counts() {
+    runs_with_one_key("recraft", "chart");
 }
 
 fn has_opacity(page: &Page, id: &str, opacity: u8) -> Outcome<bool> {

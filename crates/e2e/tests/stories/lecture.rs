@@ -49,9 +49,15 @@ pub(crate) fn text_of_lecture(page: &Page) -> Outcome<String> {
 
 /// Presses Page Down until the lecture says that it has ended. Returns what each slide has shown.
 pub(crate) fn walk_to_the_end(page: &Page) -> Outcome<Vec<String>> {
+    walk_and_check(page, || Ok(()))
+}
+
+/// The same, with a check of each screen.
+pub(crate) fn walk_and_check(page: &Page, mut check: impl FnMut() -> Outcome) -> Outcome<Vec<String>> {
     const PRESSES_MAX: usize = 1_000;
     let mut shown: Vec<String> = Vec::new();
     for _ in 0..PRESSES_MAX {
+        check()?;
         let (place, shows, has_ended): (usize, String, bool) = page.wait_for("an open slide", || {
             page.script(
                 "const { place, shows } = document.getElementById('lecture-bar')?.dataset ?? { shows: 'opening' };
@@ -69,33 +75,6 @@ pub(crate) fn walk_to_the_end(page: &Page) -> Outcome<Vec<String>> {
         page.press(key::PAGE_DOWN)?;
     }
     panic!("the key is stuck at slide {}", shown.len());
-}
-
-fn runs_with_one_key(name: &str, kind: &str) {
-    in_each_browser(|page| {
-        page.open_as_is(&format!("lecture={name}"))?;
-        let slides = page.find("#lecture-bar")?.attribute("data-moments")?.unwrap_or_default();
-        let shown = walk_to_the_end(page)?;
-        assert_eq!(shown.len().to_string(), slides);
-        assert!(
-            shown.iter().all(|shows| shows != "refused") && shown.iter().any(|shows| shows == kind),
-            "{shown:?}"
-        );
-        let counted: Vec<String> =
-            page.script("return ['recraft-work', 'recraft-lessons', 'recraft-practice'].filter((key) => localStorage.getItem(key));")?;
-        assert_eq!(counted, [""; 0]);
-        Ok(())
-    });
-}
-
-#[test]
-fn the_lecture_on_raft_runs_with_one_key_and_nothing_counts() {
-    runs_with_one_key("raft", "logs");
-}
-
-#[test]
-fn the_lecture_on_recraft_runs_with_one_key_and_nothing_counts() {
-    runs_with_one_key("recraft", "chart");
 }
 
 #[test]
