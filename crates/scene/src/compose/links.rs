@@ -70,13 +70,15 @@ impl Links {
             let rows = [frame.bottom(), frame.bottom() - 0.6 * LEAST_LETTERS, frame.y];
             // An oval touches its box only in the middle.
             let middles = rows.into_iter().map(|y| pt(frame.centre().x, y));
-            let places = middles
-                .chain(rows.into_iter().flat_map(|y| from_the_middle(pt(frame.x, y), pt(frame.right(), y))));
-            let note = |at| Words {
-                ground: true,
-                ..Words::new(t!("All other links are cut"), at, LEAST_LETTERS, Ink::Text)
-            };
-            placer.offer(Rank::Title, places.map(note).map(Mark::Words));
+            let edges = rows.into_iter().flat_map(|y| from_the_middle(pt(frame.x, y), pt(frame.right(), y)));
+            let places: Vec<_> = middles.chain(edges).collect();
+            let texts = [t!("Other links in this cluster are cut"), t!("Other links here are cut")];
+            let notes = texts.into_iter().flat_map(|text| {
+                places
+                    .iter()
+                    .map(move |&at| Words { ground: true, ..Words::new(text, at, LEAST_LETTERS, Ink::Text) })
+            });
+            placer.offer(Rank::Title, notes.map(Mark::Words));
         }
     }
 }

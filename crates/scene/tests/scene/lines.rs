@@ -115,7 +115,7 @@ fn if_half_of_the_links_are_cut_the_picture_has_those_that_work() {
     let hub = cut(&[(2, 4), (4, 2)]);
     assert_eq!(ends(&hub, LinkKind::Working), [(1, 2), (1, 3), (1, 4)]);
     assert_eq!(hub.links().count(), 3);
-    assert!(hub.words().any(|words| words.text == "All other links are cut"));
+    assert!(hub.words().any(|words| words.text == "Other links in this cluster are cut"));
     let one_way = cut(&[(4, 1)]);
     assert_eq!(ends(&one_way, LinkKind::Working), [(1, 2), (1, 3)]);
     assert_eq!(ends(&one_way, LinkKind::Severed), [(4, 1)]);
