@@ -5,8 +5,9 @@ use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, r
 use recraft_script::{time_of, time_text};
 use recraft_trace::incident::{Incident, incidents, main_incident};
 use recraft_trace::rules::broken;
+use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::leaders::{Period, no_leader};
-use recraft_trace::words::timeline::earlier_beginning;
+use recraft_trace::words::timeline::{beginning_us, earlier_beginning};
 use recraft_trace::{System, Timers};
 
 use super::Analysis;
@@ -99,9 +100,12 @@ fn choose(analysis: &Analysis<'_>, all: &[Incident], which: Option<&str>) -> Res
         |place: &usize| analysis.clock(all[*place].gap.from).is_some_and(|time| time.starts_with(which));
     let mut meant: Vec<usize> = (0..all.len()).filter(is_meant).collect();
     if meant.is_empty() {
-        // The list of leaders can show an earlier time than the first line of an outage.
-        let begins =
-            |index: &usize| beginning(analysis, &all[*index]).is_some_and(|time| time.starts_with(which));
+        // The timeline and the list of leaders can show another time than the first line of an outage, and its date.
+        let clock = WallClock::of(analysis.trace);
+        let begins = |index: &usize| {
+            beginning_us(analysis.trace, &all[*index].gap)
+                .is_some_and(|us| clock.time(us).starts_with(which) || clock.moment(us).starts_with(which))
+        };
         meant.extend((0..all.len()).filter(begins));
     }
     match meant[..] {

@@ -230,3 +230,23 @@ fn a_leader_that_wins_again_is_not_played() {
     let log = with_restart("b").replace(r#""t":1200,"node":"a""#, r#""t":1200,"node":"b""#);
     assert!(refusal(&[file("same-leader", &log)], "--outage 1").contains("won again"));
 }
+
+#[test]
+fn an_outage_can_be_chosen_by_its_time_in_the_timeline() {
+    let log = file(
+        "time-in-timeline",
+        "\
+Jan 01 10:00:00 one etcd[12]: a1 became leader at term 2
+Jan 02 10:00:05 one etcd[12]: a1 stepped down to follower since quorum is not active
+Jan 02 10:00:05 one etcd[12]: a1 became follower at term 2
+Jan 02 10:00:15 one etcd[12]: a1 became candidate at term 3
+Jan 02 10:00:15 one etcd[12]: a1 became leader at term 3
+",
+    );
+    let timeline = out(&recraft(&["trace", "--timeline-text", &log]));
+    assert!(timeline.contains("- Jan 2 10:00:06 to"), "{timeline}");
+    for time in ["10:00:05", "10:00:06", "Jan 2 10:00:06"] {
+        let said = err(&recraft(&["trace", "--experiment", "--outage", time, &log]));
+        assert!(said.contains("outage 1 of 1"), "{time}: {said}");
+    }
+}

@@ -121,7 +121,7 @@ fn a_server_log_shows_its_leaders_first() {
             page.find("#trace-verdict")?.text()?,
             "The cluster had no leader for 10.0 s, until 10:00:15.000."
         );
-        page.wait_for_text("The leader is b2, since 10:00:15.0. The leader changed 1 time.")?;
+        page.wait_for_text("The leader is b2, since 10:00:15.0. The leader changed once.")?;
         page.wait_for_text("This result is less certain")?;
         let leaders = page.find(".trace-leaders")?.text()?;
         assert!(leaders.contains("10:00:05.0") && leaders.contains("no leader for 10.0 s"), "{leaders}");

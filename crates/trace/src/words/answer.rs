@@ -134,8 +134,7 @@ fn now(trace: &Trace, when: &dyn Fn(usize) -> String) -> String {
     match all.windows(2).filter(|pair| pair[0].1 != pair[1].1).count() {
         0 => now,
         changes => {
-            let changes =
-                tn!(changes, "The leader changed {count} time.", "The leader changed {count} times.");
+            let changes = tn!(changes, "The leader changed once.", "The leader changed {count} times.");
             two_sentences(now, changes)
         }
     }

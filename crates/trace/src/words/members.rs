@@ -265,6 +265,13 @@ impl Members {
             let node = trace.full_name(*witness);
             said.push(t!("{node} gets no response from {nodes}.", node, nodes = names(trace, peers)));
         }
+        if self.unanswered.len() > WITNESSES_MAX {
+            said.push(tn!(
+                self.unanswered.len() - WITNESSES_MAX,
+                "{count} more member gets no response from at least one other member.",
+                "{count} more members get no response from at least one other member."
+            ));
+        }
         if !self.lost_at_end.is_empty() {
             let nodes = names(trace, &self.lost_at_end);
             said.push(t!("In the last second of the log, the connection to {nodes} is lost.", nodes));

@@ -207,7 +207,7 @@ pub(super) fn cause(trace: &Trace, broken: &Broken) -> Option<&'static str> {
             )
         }
         Rule::ElectedByMajority | Rule::OneLeader if !is_late => t!(
-            "Usually votes are counted wrongly, or a former leader still sends heartbeats after its term has changed."
+            "Usually votes are counted incorrectly, or a former leader still sends heartbeats after its term has changed."
         ),
         Rule::OneVote
             if !has(&What::Restarted)

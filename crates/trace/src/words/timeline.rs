@@ -8,7 +8,7 @@ use recraft_words::punctuation::{signs, with_brackets, with_colon, with_full_sto
 use recraft_words::{t, tn};
 
 use crate::event::Node;
-use crate::leadership::{Election, Length};
+use crate::leadership::{Election, Gap, Length};
 use crate::rules::Broken;
 use crate::timeline::{Bar, Span, Status, Timeline, Unanswered, WithoutLeader, WithoutMajority};
 use crate::trace::Trace;
@@ -87,7 +87,7 @@ fn without_leader(trace: &Trace, time: &WithoutLeader, won_at: &BTreeMap<usize, 
     }
     if time.possible.from_us < time.shown(trace).from_us {
         let earliest = WallClock::of(trace).time(time.possible.from_us);
-        said = [said, t!("It can have begun as early as {earliest}.", earliest)].join(signs().space);
+        said = [said, t!("It may have begun as early as {earliest}.", earliest)].join(signs().space);
     }
     said
 }
@@ -157,13 +157,19 @@ pub fn heading(trace: &Trace) -> Option<String> {
     }
 }
 
+/// When a time without a leader begins on the timeline.
+#[must_use]
+pub fn beginning_us(trace: &Trace, gap: &Gap) -> Option<u64> {
+    let times = &timeline_of(trace, gap)?.without_leader;
+    let index = times.binary_search_by_key(&gap.from, |time| trace.gaps()[time.gap].from).ok()?;
+    Some(times[index].shown(trace).from_us)
+}
+
 /// When a period begins on the timeline, if this is before its first line. A timeout shows a failure only afterwards.
 #[must_use]
 pub fn earlier_beginning(trace: &Trace, period: Period<'_>) -> Option<String> {
     let Period::NoLeader(gap) = period else { return None };
-    let times = &timeline_of(trace, gap)?.without_leader;
-    let index = times.binary_search_by_key(&gap.from, |time| trace.gaps()[time.gap].from).ok()?;
-    let from_us = times[index].shown(trace).from_us;
+    let from_us = beginning_us(trace, gap)?;
     if from_us < trace.time_us(gap.from)? { Some(WallClock::of(trace).time(from_us)) } else { None }
 }
 

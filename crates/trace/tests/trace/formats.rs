@@ -79,6 +79,25 @@ fn production_logs_can_be_inside_json_or_csv() {
 }
 
 #[test]
+fn a_column_of_servers_or_containers_names_the_machines_if_it_tells_them_apart() {
+    let elections = |column: &str, first: &str, second: &str| {
+        election_texts(&trace_of(&format!(
+            "time,{column},message\n\
+             2026-01-01T10:00:00Z,{first},raft: election won: term=2 tally=2\n\
+             2026-01-01T10:00:09Z,{second},raft: election won: term=3 tally=2\n"
+        )))
+    };
+    let named = elections("host", "one", "two");
+    let unnamed = elections("colour", "one", "two");
+    assert_ne!(named, unnamed);
+    for column in ["Server", "container", "container_name"] {
+        assert_eq!(elections(column, "one", "two"), named, "{column}");
+        assert_eq!(elections(column, "etcd", "etcd"), unnamed, "{column}");
+        assert_eq!(elections(column, "", "peer"), unnamed, "{column}");
+    }
+}
+
+#[test]
 fn consul_can_write_its_log_as_json() {
     let line = |message, rest| format!(r#"{{"@message":"{message}","@module":"agent.server.raft"{rest}}}"#);
     let text = [

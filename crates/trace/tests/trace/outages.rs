@@ -61,7 +61,7 @@ fn a_node_that_wakes_up_says_nothing_about_the_present() {
         "raft.node: c3 elected leader d4 at term 1",
     ] {
         let said = said(&[&[A_LEADS], &B_WINS, &[&format!("90 {old_news}")]]);
-        assert_eq!(said, "The leader is b2, since 10:01:00.010. The leader changed 1 time.", "{old_news}");
+        assert_eq!(said, "The leader is b2, since 10:01:00.010. The leader changed once.", "{old_news}");
     }
     let new = "90 a1 [logterm: 3, index: 71, vote: 0] rejected MsgPreVote from b2 [logterm: 3, index: 70] at term 3";
     assert!(
@@ -113,7 +113,7 @@ fn a_follower_does_not_overrule_the_leader() {
         "60.008 raft.node: c3 elected leader b2 at term 3",
     ];
     let said = said(&[&[A_LEADS], &B_WINS, &follower]);
-    assert_eq!(said, "The leader is b2, since 10:01:00.010. The leader changed 1 time.");
+    assert_eq!(said, "The leader is b2, since 10:01:00.010. The leader changed once.");
 }
 
 #[test]
@@ -304,4 +304,24 @@ fn a_second_leader_of_a_term_is_not_shown_as_a_follower() {
     let (trace, _) = read(&[&[A_LEADS], &second]);
     let timeline = &trace.timelines[0];
     assert_eq!(timeline.bars[1].status_at(timeline.span.from_us + 10_000_000), Status::Unknown);
+}
+
+#[test]
+fn the_answer_counts_the_complaining_members_that_it_does_not_name() {
+    for (count, ending) in [
+        (5, "a5 gets no response from b5."),
+        (7, "2 more members get no response from at least one other member."),
+    ] {
+        let log = |number| {
+            [
+                format!("1 a{number} became candidate at term 3"),
+                format!("1 a{number} [logterm: 2, index: 9] sent MsgVote request to b{number} at term 3"),
+                format!("3 a{number} became candidate at term 4"),
+            ]
+        };
+        let logs: Vec<_> = (1..=count).map(log).collect();
+        let lines: Vec<_> = logs.iter().map(|log| log.each_ref().map(String::as_str)).collect();
+        let said = said(&lines.iter().map(|lines| &lines[..]).collect::<Vec<_>>());
+        assert!(said.ends_with(ending), "{said}");
+    }
 }

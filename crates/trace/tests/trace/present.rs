@@ -213,9 +213,9 @@ fn one_paste_can_continue_with_another_server() {
         "raft: election won: term=3 tally=2",
         "raft: entering leader state: leader=\"Node at 10.0.0.2:8300 [Leader]\"",
     ];
-    expect(&lines[..3], "The leader is another server, since line 3. The leader changed 1 time.");
+    expect(&lines[..3], "The leader is another server, since line 3. The leader changed once.");
     // With two names in the file, a line without a name can be from either server.
-    expect(&lines, "The leader is 10.0.0.2:8300, since line 4. The leader changed 1 time.");
+    expect(&lines, "The leader is 10.0.0.2:8300, since line 4. The leader changed once.");
 }
 
 #[test]
