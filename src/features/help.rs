@@ -51,7 +51,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 34] {
             t!("When the stage has the focus: zoom in, zoom out, fit to screen, move"),
         ),
         (&["W"], t!("Write a key")),
-        (&["O"], t!("Go to the outline: clusters, nodes and messages as a list")),
+        (&["O"], t!("Go to the text view: clusters, nodes and messages as a list")),
         (&["[", "]"], t!("Go to the previous or next event of the selected item")),
         (&["E"], t!("Show or hide all terms on the stage")),
         (&["L"], t!("Show the logs as rows, or the ring again")),
@@ -88,7 +88,7 @@ pub fn help(props: &Props) -> Html {
         checkbox("character-keys", Device::uses_characters(), Callback::from(|_: Event| {
             Device::use_characters(!Device::uses_characters());
         }))
-        .child(t!("Use keys of one character (switch this off for a screen reader or speech control)")),
+        .child(t!("Use single-key shortcuts (switch this off for a screen reader or speech control)")),
     )
     .child(el("dl")
         .class("keys")
@@ -153,7 +153,7 @@ mod tests {
             own.chain(acts::keys().map(|(key, _)| key.to_ascii_uppercase().into())).collect();
         let described: String = keys().map(|(_, does)| does).join(" ") + " ";
         let mut checked = 0;
-        for page in ["guide", "watching", "controlling", "breaking", "lessons", "sharing"] {
+        for page in ["guide", "failures", "lessons", "sharing"] {
             let text =
                 std::fs::read_to_string(format!("{}/docs/{page}.md", env!("CARGO_MANIFEST_DIR"))).unwrap();
             let prose = text.split("```").step_by(2).flat_map(|part| part.split('`').skip(1).step_by(2));

@@ -309,7 +309,7 @@ mod tests {
         };
         let entries = [
             entry("CheckQuorum", "A leader that does not hear from a quorum steps down."),
-            entry("End the timer of n1", "It asks for votes."),
+            entry("Force a timeout on n1", "It asks for votes."),
             entry("Change the members of c1…", "Add any number of nodes."),
             entry("Crash n1", ""),
         ];
@@ -317,7 +317,7 @@ mod tests {
         let first = |wanted: &str| found(&index, wanted).first().map(|it| it.title.clone());
         for (wanted, title) in [
             ("step down", "CheckQuorum"),
-            ("timeouts", "End the timer of n1"),
+            ("timeouts", "Force a timeout on n1"),
             ("add two servers", "Change the members of c1…"),
             ("kill n1", "Crash n1"),
         ] {

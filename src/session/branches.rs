@@ -55,7 +55,7 @@ fn name(history: &History, branch: &Branch) -> String {
     };
     match (&fork.with, &fork.without) {
         (Some(with), Some(without)) if with == without => {
-            t!("Moved: {command}", command = words(Some(branch), with))
+            t!("At another time: {command}", command = words(Some(branch), with))
         }
         (Some(with), _) => t!("With: {command}", command = words(Some(branch), with)),
         (None, Some(without)) => t!("Without: {command}", command = words(history.get(fork.parent), without)),

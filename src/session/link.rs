@@ -193,7 +193,12 @@ impl Start {
                 self.asks = Some(match value {
                     "number" => Asks::Number,
                     "mail" => Asks::Mail,
-                    _ => return Err(t!("a hand-in can ask for a number or a mail").to_owned()),
+                    _ => {
+                        return Err(t!(
+                            "a hand-in can ask for a number or an email address (ask=number or ask=mail)"
+                        )
+                        .to_owned());
+                    }
                 });
             }
             "present" => self.present = switch(value)?,

@@ -17,15 +17,14 @@ use crate::verdict::Verdict;
 /// Where the lab is.
 #[derive(Debug, Args)]
 pub(crate) struct Lab {
-    /// The address of your lab (default: the environment variable RECRAFT_LAB)
+    /// The URL of your lab (default: the environment variable RECRAFT_LAB)
     #[arg(long, value_name = "URL", env = "RECRAFT_LAB", hide_env = true, value_parser = address)]
     pub(crate) lab: Option<String>,
 }
 
 impl Lab {
     fn needed(&self) -> Result<&str, &'static str> {
-        let missing =
-            "the address of your lab is missing: write --lab https://lab.example/, or set RECRAFT_LAB";
+        let missing = "the URL of your lab is missing: write --lab https://lab.example/, or set RECRAFT_LAB";
         self.lab.as_deref().ok_or(missing)
     }
 }
@@ -33,9 +32,7 @@ impl Lab {
 fn address(text: &str) -> Result<String, String> {
     let is_web = ["https://", "http://"].iter().any(|scheme| text.starts_with(scheme));
     let is_plain = !text.contains(|c: char| c.is_whitespace() || c.is_control() || "\"<>()".contains(c));
-    (is_web && is_plain)
-        .then(|| text.to_owned())
-        .ok_or("write an address such as https://lab.example/".into())
+    (is_web && is_plain).then(|| text.to_owned()).ok_or("write a URL such as https://lab.example/".into())
 }
 
 #[derive(Debug, Args)]
@@ -58,7 +55,7 @@ pub(crate) struct LinkOptions {
 enum Ask {
     /// The student number
     Number,
-    /// The mail address
+    /// The email address
     Mail,
 }
 

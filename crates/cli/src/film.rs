@@ -33,7 +33,7 @@ pub(crate) struct Options {
     /// Write the two files of the film into this folder
     #[arg(long, value_name = "FOLDER", default_value = "films")]
     folder: PathBuf,
-    /// The address of that folder, as your page must write it (default: the same as the folder)
+    /// The URL of that folder, as your page refers to it (default: the same as the folder)
     #[arg(long, value_name = "URL")]
     address: Option<String>,
 }
@@ -59,7 +59,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     }
     if folder.is_absolute() && options.address.is_none() {
         return Err(format!(
-            "a page cannot know the path {}. Add its address, such as --address /films/",
+            "a page cannot know the path {}. Add its URL, such as --address /films/",
             folder.display()
         ));
     }

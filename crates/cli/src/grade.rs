@@ -23,7 +23,7 @@ const SUBMISSION: &str = "/autograder/submission";
 
 #[derive(Debug, Args)]
 #[command(after_help = "\
-A hand-in is a text with a code, in any file: text, mail, web page, table, Word document or zip. Each run is played again, so the marks do not depend on what the file says.
+A hand-in is a text with a code, in any file: text, email, web page, table, Word document or zip. Each run is played again, so the marks do not depend on what the file says.
 
 Examples:
   recraft grade stop-a-cluster handed-in/

@@ -138,7 +138,7 @@ impl Film {
                 failed: t!("The simulator did not load. Press “Change the run” to try again."),
                 ready: t!("Press a node to crash it or to cut it off."),
                 learned: t!("What you know now:"),
-                outline: t!("Outline of the stage"),
+                outline: t!("Text view of the stage"),
                 your_move: t!("Your move"),
             },
             first_step: story.step_at(0),

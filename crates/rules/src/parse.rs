@@ -197,7 +197,7 @@ impl Parser {
         }
         let is_arrow = declares_arrow(&self.tokens[self.next..]);
         if !is_arrow && self.token() != Token::Word("function") {
-            return self.fail(t!("Only functions can stand here. Begin with “function”."));
+            return self.fail(t!("Only functions are allowed here. Begin with “function”."));
         }
         self.skip();
         let name = self.name()?;
@@ -362,7 +362,7 @@ impl Parser {
             }
             "break" | "continue" => {
                 if self.loops == 0 {
-                    return self.fail(t!("“{word}” can only stand in a loop.", word));
+                    return self.fail(t!("“{word}” can only be used in a loop.", word));
                 }
                 self.skip();
                 self.end()?;

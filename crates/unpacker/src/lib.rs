@@ -117,10 +117,10 @@ impl<'a> Unpacker<'a> {
             let place = if mails.len() == 1 {
                 place.to_owned()
             } else {
-                t!("{place}, mail {number}", place, number = number + 1)
+                t!("{place}, email {number}", place, number = number + 1)
             };
             let Some(mail) = MessageParser::default().parse(mail) else {
-                self.fail(&place, t!("This mail cannot be read. Save the code as a text file."));
+                self.fail(&place, t!("This email cannot be read. Save the code as a text file."));
                 continue;
             };
             let from =

@@ -13,6 +13,7 @@ use recraft_sim::world::World;
 use super::lab::Lab;
 use crate::browser::now_ms;
 use crate::msg::{LanesMsg, Msg, Tab};
+use crate::session::branches::branches;
 use crate::session::{Action, Preset, Selection, Travel};
 
 pub const SLOW_WRITE: &str = include_str!("slow-write.scenario");
@@ -167,6 +168,8 @@ fn several_presses_of_later_are_one_edit() {
     assert!(has_end(&world) && !has_end(&lab.session().run().play(first_us - 1)), "n1 has just appended N");
     lab.run("#pin-later #pin-earlier");
     assert_eq!((lab.time_of(CRASH_OF_N1), lab.session().history().branches().count()), (first_us, 2));
+    let branch = branches(lab.session().history()).pop().unwrap();
+    assert_eq!(branch.name, "At another time: crash n1");
     lab.run("#lanes-undo");
     assert_eq!(lab.session().run(), original);
 }

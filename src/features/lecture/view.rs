@@ -86,7 +86,9 @@ fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
     let why_not = if lectures.items().is_empty() { Some(t!("Add a slide first.")) } else { None };
     let mut present = grey(button("button primary").id(PRESENT), why_not).child(Icon::Play.draw());
     present = match &lectures.presentation {
-        Some(_) => present.on_click(press(on, Msg::Choose(Box::new(Msg::Present(true))))).child(t!("Go on")),
+        Some(_) => {
+            present.on_click(press(on, Msg::Choose(Box::new(Msg::Present(true))))).child(t!("Continue"))
+        }
         None => present.on_click(press(on, Msg::Presentation(PresentationMsg::At(0)))).child(t!("Present")),
     };
     let shows_text = lectures.shows_text;

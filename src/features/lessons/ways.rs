@@ -78,7 +78,10 @@ fn forward(button: Element, card: &LessonCard, around: Around<'_>) -> Element {
 
 /// Names the button with which the reader goes on with the run, without captions.
 pub fn try_it(button: Element) -> Element {
-    button.id("try-it").title(t!("Close the captions, and go on with this run")).child(t!("Try it yourself"))
+    button
+        .id("try-it")
+        .title(t!("Close the captions, and continue with this run"))
+        .child(t!("Try it yourself"))
 }
 
 pub fn named_hand_in(button: Element) -> Element {

@@ -46,7 +46,7 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
     div("marks stack")
         .id("marks")
         .child(p("dim").child(t!(
-            "Drop a folder, a zip, mails or a table with the codes of your students here. Nothing leaves your browser."
+            "Drop a folder, a zip file, emails or a table with your students’ codes here. Nothing leaves your browser."
         )))
         .child(
             div("row")

@@ -74,7 +74,7 @@ pub fn outline(props: &Props) -> Html {
     div("outline")
         .id("outline")
         .role("region")
-        .label(t!("Outline of the stage"))
+        .label(t!("Text view of the stage"))
         .attr("data-flights", outline.flights.map(|count| count.to_string()))
         .attr("data-now-us", props.now_us.to_string())
         .attr("data-playing", props.playing.to_string())

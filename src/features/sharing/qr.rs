@@ -31,7 +31,7 @@ pub fn code(link: &Link) -> Result<Element, &'static str> {
             .map(|code| picture(&code))
             .map_err(|_| too_long),
         Link::Made(_) | Link::Nowhere => Err(t!(
-            "There is no QR code, because others cannot open the address of this lab. Put the lab on a web server."
+            "There is no QR code, because others cannot open the URL of this lab. Put the lab on a web server."
         )),
     }
 }

@@ -298,7 +298,7 @@ fn link(sharing: &Form) -> Html {
         Link::Made(address) => address,
         Link::Nowhere => {
             let why = t!(
-                "This lab is inside another page and has no address of its own. Copy the HTML, or save a file."
+                "This lab is inside another page and has no URL of its own. Copy the HTML, or save a file."
             );
             return fragment().child(p("note").child(why)).child(html()).into();
         }

@@ -67,7 +67,7 @@ fn has_pairs_of_brackets(text: &str) -> bool {
 
 pub fn refusal(unreadable: &Unreadable) -> String {
     t!(
-        "The logs in this address cannot be read. Line {line}: {what}",
+        "The logs in this URL cannot be read. Line {line}: {what}",
         line = unreadable.line,
         what = &unreadable.what
     )

@@ -340,7 +340,7 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
 fn id_field(state: &HandIn, asks: Asks, on: &Callback<Msg>) -> Element {
     let (name, kind) = match asks {
         Asks::Number => (t!("Your student number"), "text"),
-        Asks::Mail => (t!("Your mail address"), "email"),
+        Asks::Mail => (t!("Your email address"), "email"),
     };
     el("label").class("field").child(el("span").child(name)).child(
         el("input")

@@ -92,7 +92,7 @@ fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
     works.extend(library.lessons().iter().map(|entry| (entry.name(), entry.title())));
     let asks = [
         ("number", t!("Name and student number")),
-        ("mail", t!("Name and mail address")),
+        ("mail", t!("Name and email address")),
         ("", t!("Only the name")),
     ];
     let has_address = browser::home() != Home::Package;

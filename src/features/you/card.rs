@@ -158,7 +158,7 @@ fn main_word(card: &YouCard, forward: &Effect) -> Option<&'static str> {
             Some(t!("Try the other answer"))
         }
         (YouCard::Decided { .. }, Effect::Act(Action::You(YouStep::Again))) => Some(t!("Decide again")),
-        (YouCard::Decided { .. }, _) => Some(t!("Go on")),
+        (YouCard::Decided { .. }, _) => Some(t!("Continue")),
     }
 }
 
@@ -173,7 +173,7 @@ fn ways(card: &YouCard, level: Option<&LessonCard>, forward: &Effect, on: &Callb
                 ways.small.push(way("you-watch", t!("Watch again"), YouStep::Watch));
             }
             if level.is_none() {
-                ways.small.push(way("you-go-on", t!("Go on"), YouStep::GoOn));
+                ways.small.push(way("you-go-on", t!("Continue"), YouStep::GoOn));
             }
         }
         (YouCard::Turn(_), Some(level)) => {

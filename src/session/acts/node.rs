@@ -27,7 +27,7 @@ pub(super) const ACTS: [Entry<NodeId>; 14] = [
     entry("isolate", Some(('i', || t!("Cut off or reconnect the selected node"))), |session, node| {
         Some(cut_off(session, node))
     }),
-    entry("timeout", Some(('t', || t!("End the election timer of the selected node"))), |session, node| {
+    entry("timeout", Some(('t', || t!("Force a timeout on the selected node"))), |session, node| {
         Some(end_timer(session, node))
     }),
     entry("be", Some(('y', || t!("Be the selected node"))), |session, node| {
@@ -235,13 +235,13 @@ fn end_timer(session: &Session, node: NodeId) -> Act {
     }
     let about = t!("It starts an election in the next term. A leader of an earlier term then steps down.");
     let act = Act::new(
-        t!("End the timer of {node}", node = names.of(node)),
+        t!("Force a timeout on {node}", node = names.of(node)),
         about,
         Action::Do(Command::Timeout { node }),
     );
     let votes = matches!(role, None | Some(Role::Follower { .. } | Role::Candidate { .. }));
     let why_not = t!("{node} has no election timer at the moment.", node = names.of(node));
-    act.named(t!("End its timer")).unless((!votes).then_some(why_not))
+    act.named(t!("Force a timeout")).unless((!votes).then_some(why_not))
 }
 
 fn running(session: &Session, node: NodeId) -> Option<&Node> {

@@ -16,7 +16,8 @@ fn a_leader_that_is_cut_off_has_no_power() {
     let task = "leader-without-power";
     assert_eq!(complaint(task, "partition boss\nafter 2s"), "");
     assert!(
-        complaint(task, "partition boss\nafter 100ms").contains("must stay true for 1s. Let the run go on")
+        complaint(task, "partition boss\nafter 100ms")
+            .contains("must stay true for 1s. Let the run continue")
     );
     assert!(complaint(task, "crash a follower of c1\nafter 2s").contains("Instead: n4 can commit entries"));
 }

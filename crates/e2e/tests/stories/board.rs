@@ -64,7 +64,7 @@ fn the_keyboard_is_enough_to_start_from_logs_and_nothing_typed_is_lost() {
     });
 }
 
-fn paste_logs(page: &Page, text: &str) -> Outcome {
+pub(super) fn paste_logs(page: &Page, text: &str) -> Outcome {
     page.press("s")?;
     page.find("#logs-text:focus")?
         .script("document.execCommand('insertText', false, argument);", &text.into())
@@ -182,7 +182,7 @@ fn captions_choose_the_layout_until_the_reader_does() {
         has_ring(page)?;
         page.press("q")?;
         page.find("#moment-code[data-link$='?lesson=05-repairing-logs&step=2&layout=ring']")?;
-        page.wait_for_text("others cannot open the address of this lab")?;
+        page.wait_for_text("others cannot open the URL of this lab")?;
         page.find("#code-file")?;
         page.wait_for_text("The file has this run, but not the text beside it.")?;
         page.press("q")?;

@@ -243,7 +243,7 @@ impl Parser {
     /// The arrow of a function, and its body.
     pub(super) fn after_parameters(&mut self) -> Read<Statement> {
         if self.tokens[self.next].starts_line {
-            self.refuse(t!("In JavaScript, “=>” must stand in the same line as the names before it."));
+            self.refuse(t!("In JavaScript, “=>” must be on the same line as the names before it."));
         }
         self.expect("=>")?;
         Ok(if self.takes(Token::Sign("{")) {

@@ -25,7 +25,7 @@ pub fn label(press: &Press, world: &World) -> String {
     match (press.verb, press.spot, &press.command) {
         (Verb::Crash, Spot::Node(node), _) => t!("Crash {node}", node = names.of(node)),
         (Verb::Restart, Spot::Node(node), _) => t!("Restart {node}", node = names.of(node)),
-        (Verb::EndTimer, Spot::Node(node), _) => t!("End the timer of {node}", node = names.of(node)),
+        (Verb::EndTimer, Spot::Node(node), _) => t!("Force a timeout on {node}", node = names.of(node)),
         (Verb::CutOff, Spot::Node(node), _) => t!("Cut {node} off", node = names.of(node)),
         (Verb::Reconnect, Spot::Node(node), _) => t!("Connect {node} again", node = names.of(node)),
         (Verb::Add, Spot::Node(node), _) => t!("Add {node}", node = names.of(node)),
@@ -89,7 +89,7 @@ pub fn instruction(presses: &[Press], choice: Choice, names: &NodeNames) -> Opti
             tn!(count, "Press {what} to let it continue", "Press {what} to let them continue", what)
         }
         (Verb::EndTimer, _) => {
-            tn!(count, "Press {what} to end its timer", "Press {what} to end their timers", what)
+            tn!(count, "Press {what} to force a timeout", "Press {what} to force timeouts", what)
         }
         (Verb::CutOff, _) => tn!(count, "Press {what} to cut it off", "Press {what} to cut them off", what),
         (Verb::Reconnect, _) => {

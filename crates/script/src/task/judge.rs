@@ -125,7 +125,7 @@ impl Judge {
             why: match check_goal(history.world(), &self.rules.names, &goal.condition) {
                 Err(why) => goal.otherwise.as_deref().map_or(why, shown),
                 Ok(()) => t!(
-                    "this is true now, and must stay true for {time}. Let the run go on",
+                    "this is true now, and must stay true for {time}. Let the run continue",
                     time = write::time(goal.for_us)
                 ),
             },

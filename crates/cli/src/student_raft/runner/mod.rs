@@ -190,7 +190,7 @@ impl Runner<'_, '_> {
         let goes_on = cluster.has_served() && !self.has_had_trouble;
         self.has_had_trouble = true;
         Conclusion {
-            ending: Ending::NotTested(format!("{name} could not go on")),
+            ending: Ending::NotTested(format!("{name} could not continue")),
             complaint: Some(with_errors(cluster, node, &sentence)),
             goes_on,
         }
