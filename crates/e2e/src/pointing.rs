@@ -66,6 +66,20 @@ impl Page {
         self.drag_as("mouse", from, to)
     }
 
+    /// Starts a drag that a test can examine before it calls [`Self::mouse_up`].
+    pub fn mouse_down(&self, x: f64, y: f64) -> Outcome {
+        self.point("mouse", &[moved(x, y, 0), down()])
+    }
+
+    /// Moves the mouse without releasing its button.
+    pub fn mouse_move(&self, x: f64, y: f64) -> Outcome {
+        self.continue_pointing("mouse", &[moved(x, y, 0)])
+    }
+
+    pub fn mouse_up(&self) -> Outcome {
+        self.continue_pointing("mouse", &[up()])
+    }
+
     /// Drags with a finger.
     pub fn drag_by_touch(&self, from: (f64, f64), to: (f64, f64)) -> Outcome {
         self.drag_as("touch", from, to)
@@ -86,6 +100,10 @@ impl Page {
     fn point(&self, kind: &str, actions: &[Value]) -> Outcome {
         // A test is faster than a person. Without this, the driver would join two separate clicks to a double click.
         self.command_here("input.releaseActions", json!({}))?;
+        self.continue_pointing(kind, actions)
+    }
+
+    fn continue_pointing(&self, kind: &str, actions: &[Value]) -> Outcome {
         self.act(&json!({
             "type": "pointer", "id": kind, "parameters": { "pointerType": kind }, "actions": actions,
         }))

@@ -63,9 +63,12 @@ fn each_figure_has_an_expectation_at_the_moment_that_it_shows() {
 #[test]
 #[cfg(target_os = "linux")]
 fn the_pictures_in_the_repository_are_those_of_this_program() {
-    for (page, folder) in
-        [("README.md", "docs/pictures"), ("docs/how-a-cluster-splits.md", "how-a-cluster-splits")]
-    {
+    for (page, folder) in [
+        ("docs/guide.md", "pictures"),
+        ("docs/failures.md", "pictures"),
+        ("docs/gallery.md", "pictures"),
+        ("docs/how-a-cluster-splits.md", "how-a-cluster-splits"),
+    ] {
         let file = crate::root().join(page);
         let checked = crate::recraft(&["markdown", &file.to_string_lossy(), "--pictures", folder, "--check"]);
         assert!(

@@ -79,6 +79,14 @@ fn wait_for_caption(page: &Page, text: &str) -> Outcome {
     wait(page, &format!("part('.film:not(.moving) .says')?.textContent === '{text}'"))
 }
 
+/// Opens a page with the film that `film --step 1` draws.
+pub(super) fn open_at_first_caption(page: &Page, name: &'static str, code: &str) -> Outcome {
+    let attributes = [("step", "1"), ("code", code)].map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let figure = draw(&Request { attributes: attributes.into(), address: String::new() }, &[]);
+    Host { name, figure, script: "", lab: lab()? }.open(page)?;
+    wait(page, "part('.film:not(.moving) .says')")
+}
+
 fn wait_for_lab(page: &Page) -> Outcome {
     wait(page, "!part('.film') && lab.querySelector('iframe:not([inert])')")
 }

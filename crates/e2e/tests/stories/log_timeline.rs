@@ -9,10 +9,13 @@ fn open_etcd(page: &Page) -> Outcome {
     open_logs(page, "etcd-3", ["m1", "m2", "m3"])
 }
 
-fn paste(page: &Page, log: &str) -> Outcome {
+pub(super) fn paste(page: &Page, log: &str) -> Outcome {
     page.open_as_is("preset=three&panels=0")?;
     page.open_tool("#menu-trace")?;
-    page.find("#trace-text")?.fill(log)?;
+    page.find("#trace-text")?.script::<()>(
+        "element.focus(); element.select(); document.execCommand('insertText', false, argument);",
+        &log.into(),
+    )?;
     page.find("#trace-read")?.click()
 }
 

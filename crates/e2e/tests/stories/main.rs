@@ -45,6 +45,7 @@ mod node_names;
 mod offline;
 mod outage;
 mod paths;
+mod pictures;
 mod practice;
 mod presses;
 mod rules;
