@@ -19,9 +19,6 @@ const TIME_COLUMNS: [&str; 8] =
 /// These name the machine only in a table. In JSON, servers have such fields themselves.
 const MACHINE_COLUMNS: [&str; 2] = ["node", "@logstream"];
 
-/// These can also name a peer, or the program that runs on every machine. See [`Columns::tells_servers_apart`].
-const AMBIGUOUS_MACHINE_COLUMNS: [&str; 3] = ["server", "container", "container_name"];
-
 /// The longest name of a column or a machine, and the longest time.
 const NAME_MAX: usize = 255;
 
@@ -52,9 +49,7 @@ fn with_separator(text: &str, separator: u8) -> Option<Unpacked<'static>> {
     if damaged.len() > whole.len() {
         return None;
     }
-    let mut columns = whole.iter().find_map(|row| Columns::of(&names, &row.cells))?;
-    columns.fallback_machine =
-        AMBIGUOUS_MACHINE_COLUMNS.into_iter().find(|name| columns.tells_servers_apart(name, &whole));
+    let columns = whole.iter().find_map(|row| Columns::of(&names, &row.cells))?;
     let mut out = String::new();
     let mut number = 1;
     for row in &whole {
@@ -94,8 +89,6 @@ struct Columns<'a> {
     names: &'a [String],
     log: usize,
     time: Option<usize>,
-    /// The column that names the machine if no usual column or label does.
-    fallback_machine: Option<&'static str>,
 }
 
 impl<'a> Columns<'a> {
@@ -113,15 +106,7 @@ impl<'a> Columns<'a> {
         if time.is_none() && cells.iter().all(|cell| clock(cell).is_none()) {
             return None;
         }
-        Some(Self { names, log, time, fallback_machine: None })
-    }
-
-    /// Whether this column has a value in each row with a known sentence, and not always the same one.
-    fn tells_servers_apart(&self, name: &str, rows: &[Row]) -> bool {
-        let Some(index) = self.names.iter().position(|own| own == name) else { return false };
-        let known = rows.iter().filter(|row| sentence::read(&unwrap(&row.cells[self.log]).0).is_some());
-        let values: Vec<&str> = known.map(|row| row.cells[index].trim()).collect();
-        index != self.log && !values.contains(&"") && values.windows(2).any(|pair| pair[0] != pair[1])
+        Some(Self { names, log, time })
     }
 
     /// The time and the machine of a row, as an object. Both are short, because each line of the row repeats them.
@@ -133,12 +118,8 @@ impl<'a> Columns<'a> {
         };
         let in_labels = || json_field(column("labels")?, MACHINE_FIELDS);
         let mut envelope = json!({});
-        if let Some(machine) = MACHINE_FIELDS
-            .iter()
-            .chain(&MACHINE_COLUMNS)
-            .find_map(|name| column(name))
-            .or_else(in_labels)
-            .or_else(|| column(self.fallback_machine?))
+        if let Some(machine) =
+            MACHINE_FIELDS.iter().chain(&MACHINE_COLUMNS).find_map(|name| column(name)).or_else(in_labels)
             && machine.len() <= NAME_MAX
         {
             envelope["fields"] = json!({ "host": machine });

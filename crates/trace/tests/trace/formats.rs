@@ -78,23 +78,17 @@ fn production_logs_can_be_inside_json_or_csv() {
     }
 }
 
+/// A server's container gets a new ID when it is recreated, which is common during an outage.
 #[test]
-fn a_column_of_servers_or_containers_names_the_machines_if_it_tells_them_apart() {
-    let elections = |column: &str, first: &str, second: &str| {
+fn a_column_of_containers_does_not_name_the_servers() {
+    let elections = |second_container: &str| {
         election_texts(&trace_of(&format!(
-            "time,{column},message\n\
-             2026-01-01T10:00:00Z,{first},raft: election won: term=2 tally=2\n\
-             2026-01-01T10:00:09Z,{second},raft: election won: term=3 tally=2\n"
+            "time,container,message\n\
+             2026-01-01T10:00:00Z,aaa111,a1 became leader at term 2\n\
+             2026-01-01T10:00:10Z,{second_container},a1 became leader at term 3\n"
         )))
     };
-    let named = elections("host", "one", "two");
-    let unnamed = elections("colour", "one", "two");
-    assert_ne!(named, unnamed);
-    for column in ["Server", "container", "container_name"] {
-        assert_eq!(elections(column, "one", "two"), named, "{column}");
-        assert_eq!(elections(column, "etcd", "etcd"), unnamed, "{column}");
-        assert_eq!(elections(column, "", "peer"), unnamed, "{column}");
-    }
+    assert_eq!(elections("bbb222"), elections("aaa111"));
 }
 
 #[test]
