@@ -149,6 +149,19 @@ fn the_ballot_is_beside_the_reader_until_it_is_given_in_the_term_of_the_question
 }
 
 #[test]
+fn no_arrow_crosses_the_label_of_the_unused_ballot() {
+    let question = &game(VOTES, 3)[1];
+    for stage in [(960.0, 350.0), (1000.0, 400.0), (1280.0, 480.0)] {
+        let scene = question.picture(stage);
+        let label = scene.words().find(|words| words.text == "your vote").expect("the vote is unused");
+        for arrow in arrows(&scene) {
+            let mut points = (0..=100_u8).map(|percent| arrow.path.at(f32::from(percent) / 100.0));
+            assert!(!points.any(|point| label.bounds().holds(point)), "{stage:?}");
+        }
+    }
+}
+
+#[test]
 fn after_a_vote_the_count_agrees_with_the_candidate_and_with_the_arrows() {
     for step in steps(&[VOTES]).iter().filter(|step| step.sees == Sees::Answer) {
         let scene = step.picture(PHONE);

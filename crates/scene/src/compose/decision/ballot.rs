@@ -90,13 +90,15 @@ pub(super) fn ballot(
             for offset in
                 [pt(-0.45 * side * size, line), pt(0.75 * side * size, 0.0), pt(-0.45 * side * size, -line)]
             {
-                choices.push(vec![mark(at), Mark::Words(label(at.plus(offset), align))]);
+                choices.push((at, label(at.plus(offset), align)));
             }
         }
         for side in [-1.0, 1.0] {
             let at = node.at.plus(pt(0.0, side * (aside + 0.3 * size)));
-            choices.push(vec![mark(at), Mark::Words(label(at.plus(pt(0.0, side * line)), Align::Middle))]);
+            choices.push((at, label(at.plus(pt(0.0, side * line)), Align::Middle)));
         }
-        placer.offer_groups(Rank::Title, choices);
+        choices.order_by_key(|(_, words)| is_crossed(words, arrows));
+        let groups = choices.into_iter().map(|(at, words)| vec![mark(at), Mark::Words(words)]);
+        placer.offer_groups(Rank::Title, groups);
     }
 }
