@@ -346,13 +346,14 @@ import { partsOf } from "./element/link.js";
       player.element.addEventListener("click", ({ detail }) => {
         if (detail > 0 && this.getAttribute("keys") === "page") /** @type {HTMLElement} */ (this.shadowRoot.activeElement)?.blur();
       });
-      this.#player?.element.remove();
+      const previous = this.#player;
       this.#player = player;
       this.#fromStep = undefined;
       if (this.title) player.element.ariaLabel = this.title;
       this.#followTheme();
       this.shadowRoot.adoptedStyleSheets = [sheet, ...player.sheets];
       this.#before.after(player.element);
+      if (previous) player.replace(previous);
       this.#before.className = "before gone";
       const isNeeded = player.stop.needsProgram === "here" && this.getAttribute("start") !== "press";
       if (isNeeded) player.say("loading");

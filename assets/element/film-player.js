@@ -138,6 +138,18 @@ export class FilmPlayer {
     this.#goOn();
   }
 
+  /** Removes the player for the other width, and moves its focus to the same button here. @param {FilmPlayer} previous */
+  replace(previous) {
+    const { activeElement } = /** @type {ShadowRoot} */ (previous.element.getRootNode());
+    if (previous.element.contains(activeElement)) {
+      /** @param {Element} button */
+      const label = (button) => button.ariaLabel ?? button.textContent;
+      const same = [...this.element.querySelectorAll("button")].find((button) => label(button) === label(activeElement));
+      (same ?? this.#next).focus({ preventScroll: true });
+    }
+    previous.element.remove();
+  }
+
   /** Tells the reader how the program is doing. @param {"loading" | "failed"} what */
   say(what) {
     this.#status.textContent = this.film.words[what];

@@ -144,6 +144,25 @@ fn a_reader_goes_through_a_film_without_the_program() {
 }
 
 #[test]
+fn a_film_keeps_the_focus_when_its_width_changes() {
+    in_each_browser(|page| {
+        Host::of("focus", CRASH)?.open(page)?;
+        wait_for_caption(page, "db is the primary.")?;
+        press(page, ".next")?;
+        wait_for_caption(page, "Now stop db.")?;
+        for (button, width, picture) in [(".back", 390, 388), (".target", 690, 686), (".next", 390, 388)] {
+            page.script::<()>(&format!(
+                "document.querySelector('#a').shadowRoot.querySelector('{button}').focus();
+                 document.body.style.width = '{width}px';"
+            ))?;
+            wait(page, &format!("part('.film svg')?.getAttribute('width') === '{picture}'"))?;
+            wait(page, &format!("lab.shadowRoot.activeElement === part('{button}')"))?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
 fn a_film_of_de5d3cd2_plays_its_move_and_leaves_its_challenge_to_the_lab() {
     let files = [
         ("6814474b6c618f44.svg", include_str!("film-de5d3cd2/films/6814474b6c618f44.svg")),
