@@ -21,6 +21,7 @@ import { FilmPlayer } from "./element/film-player.js";
 import { allowsFilm, isFilmOf } from "./element/film-wish.js";
 import { isDark, settled } from "./element/host-page.js";
 import { partsOf } from "./element/link.js";
+import { hasSimulator, noSimulatorError, noSimulatorText, siteSimulator } from "./element/simulator.js";
 
 (() => {
   // Site generators also load this script on a server, where there is no page.
@@ -250,7 +251,7 @@ import { partsOf } from "./element/link.js";
 
     /** The frame's address. */
     #address() {
-      const address = new URL("embed.html", new URL(this.getAttribute("src") || own || ".", document.baseURI));
+      const address = new URL("embed.html", new URL(this.getAttribute("src") || siteSimulator() || own || ".", document.baseURI));
       const query = address.searchParams;
       const link = partsOf(this.getAttribute("link"));
       for (const [name, value] of link.options) query.set(name, value);
@@ -328,7 +329,8 @@ import { partsOf } from "./element/link.js";
     #doWithoutFilm(why) {
       // The film of the other width still works.
       if (this.#player) return;
-      console.warn(`recraft-lab: The film ${this.getAttribute("film")} is not shown, because ${why}. The simulator loads instead.`, this);
+      const instead = hasSimulator(this) ? "The simulator loads instead." : "Draw it again.";
+      console.warn(`recraft-lab: The film ${this.getAttribute("film")} is not shown, because ${why}. ${instead}`, this);
       this.#endFilm();
       this.#open();
       this.#deck.update();
@@ -340,7 +342,8 @@ import { partsOf } from "./element/link.js";
       if (!isFilmOf(film, this, code)) throw new Error("it was drawn of another scenario, or with other options");
       const step = this.#player?.stop.step ?? this.#fromStep ?? Number(this.getAttribute("step") ?? film.firstStep);
       if (!film.stops.some((stop) => stop.step === step)) throw new Error(`it has no step ${step}`);
-      const player = new FilmPlayer(film, { step, onNeed: () => this.#loadProgram(), onChange: () => this.#deck.update() });
+      const onNeed = hasSimulator(this) ? () => this.#loadProgram() : null;
+      const player = new FilmPlayer(film, { step, onNeed, onChange: () => this.#deck.update() });
       player.element.style.height = `${this.#height()}px`;
       // With the focus, a button would take the keys of the page. A click that a key has made has no `detail`.
       player.element.addEventListener("click", ({ detail }) => {
@@ -356,8 +359,8 @@ import { partsOf } from "./element/link.js";
       if (previous) player.replace(previous);
       this.#before.className = "before gone";
       const isNeeded = player.stop.needsProgram === "here" && this.getAttribute("start") !== "press";
-      if (isNeeded) player.say("loading");
-      if (this.#isWaitedFor || isNeeded) {
+      if (hasSimulator(this) && (this.#isWaitedFor || isNeeded)) {
+        if (isNeeded) player.say("loading");
         this.#open();
       } else if (!this.#hasSaidReady) {
         // The element cannot know of listeners that were added before its script ran. They can call its methods now.
@@ -369,7 +372,7 @@ import { partsOf } from "./element/link.js";
     /** Loads the program behind the film at once. */
     async #loadProgram() {
       // The film can still be fading after the lab has taken over.
-      if (!this.#player) return;
+      if (!this.#player || !hasSimulator(this)) return;
       if (this.#isStalled) this.#closeFrame(new Error("The lab does not respond."));
       this.#player.say("loading");
       if (!this.#frame) this.#open();
@@ -460,7 +463,7 @@ import { partsOf } from "./element/link.js";
     /** A script of the page needs the program. It loads as in a figure without a film. */
     #awaitProgram() {
       this.#isWaitedFor = true;
-      if (this.#player && !this.#frame) this.#open();
+      if (this.#player && !this.#frame && hasSimulator(this)) this.#open();
     }
 
     /** What only the frame needs of its address. @param {URLSearchParams} query */
@@ -476,8 +479,17 @@ import { partsOf } from "./element/link.js";
       }
     }
 
+    /** The page inside the npm package, if this figure uses it. */
+    #packedPage() {
+      if (this.hasAttribute("src")) return undefined;
+      // A sandboxed frame can load separate files only from a host that sends CORS headers.
+      if (siteSimulator() && !this.#isSandboxed()) return undefined;
+      return globalThis[PACKED];
+    }
+
     /** Adds the frame. */
     #open() {
+      if (!hasSimulator(this)) return this.#fail(noSimulatorError(), noSimulatorText(this.closest("[lang]")?.getAttribute("lang") ?? "en"));
       const address = this.#address();
       this.#addLooks(address.searchParams);
       // A lab that was moved goes on at its moment.
@@ -515,7 +527,7 @@ import { partsOf } from "./element/link.js";
       }
       // Some hosts answer with another address, and drop the options. The name of a frame stays.
       frame.name = `${address.search}&embed=1`;
-      const packed = this.hasAttribute("src") ? undefined : globalThis[PACKED];
+      const packed = this.#packedPage();
       this.#frame = frame;
       this.#listen();
       // A copy of the page can contain the frame of the element that was copied.
@@ -669,7 +681,7 @@ import { partsOf } from "./element/link.js";
     }
 
     /** Shows what is wrong instead of another run. What the author has put inside stays. */
-    #fail(error) {
+    #fail(error, said = `${this.#words.problem}\n${error.message}`) {
       if (this.#asked === null) return;
       this.#deck.update();
       if (this.#player) {
@@ -682,7 +694,6 @@ import { partsOf } from "./element/link.js";
       this.#slot.hidden = true;
       this.#start.hidden = true;
       this.#before.className = "before alone";
-      const said = `${this.#words.problem}\n${error.message}`;
       // The frame reports an error twice: as an event, and in its answer.
       if (this.#problem.textContent === said) return;
       this.#problem.textContent = said;
@@ -897,6 +908,7 @@ import { partsOf } from "./element/link.js";
 
     /** Resolves when the lab has started: the reader has looked at it or pressed it, or the page has sent a request. */
     get ready() {
+      if (!hasSimulator(this)) return Promise.reject(noSimulatorError());
       this.#awaitProgram();
       return this.#ready;
     }
@@ -913,6 +925,7 @@ import { partsOf } from "./element/link.js";
      * shown, the page can only load another one.
      */
     async ask(message) {
+      if (!hasSimulator(this)) throw noSimulatorError();
       if (message.type !== "state") this.#deck.leaveToScript();
       return this.#request(message);
     }

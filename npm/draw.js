@@ -5,12 +5,14 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { blocksIn } from "./blocks.js";
 import { Drawer } from "./drawing/drawer.mjs";
-import { figure, figureKey } from "./fence.js";
+import { figure, figureKey, withoutTabTitle } from "./fence.js";
 
 /** @import { Attributes, Figure, Warning } from "./drawing/drawer.mjs" */
 
 /** The folder of the built page. */
 export const PAGE = join(dirname(fileURLToPath(import.meta.url)), "page");
+/** The element without the simulator, as a bundler imports it. */
+export const ELEMENT = join(PAGE, "../recraft-lab.js").replaceAll("\\", "/");
 /** The folder of the films in a built site. */
 export const FILMS = "recraft-films";
 
@@ -37,7 +39,7 @@ export const placed = ({ line, column, text }, file, fence) => {
 const placedInMarkdown = (warnings, attributes, file) => {
   const name = file ? relative(".", file) : "Markdown";
   const blocks = file && existsSync(file) ? blocksIn(readFileSync(file, "utf8")) : [];
-  const block = blocks.find(({ info, code }) => figureKey(figure(info, code) ?? {}) === figureKey(attributes));
+  const block = blocks.find(({ info, code }) => figureKey(figure(withoutTabTitle(info), code) ?? {}) === figureKey(attributes));
   if (block) return warnings.map((warning) => placed(warning, name, block.line));
   // The page includes the block from another file.
   return warnings.map(({ line, text }) => `${name}, ${line > 0 ? `line ${line}` : "options"} of a recraft block: ${text}`);
@@ -46,11 +48,11 @@ const placedInMarkdown = (warnings, attributes, file) => {
 /**
  * Draws a block of a page, and reports what is wrong in it.
  * @param {Attributes} attributes
- * @param {{ address: string, lang?: string, file?: string, warn: (message: string) => void }} page
+ * @param {{ address: string, lang?: string, hasSimulator?: boolean, file?: string, warn: (message: string) => void }} page
  * @returns {Figure}
  */
-export const drawBlock = (attributes, { address, lang, file, warn }) => {
-  const drawn = drawer().draw(attributes, { address, lang });
+export const drawBlock = (attributes, { file, warn, ...site }) => {
+  const drawn = drawer().draw(attributes, site);
   if (drawn.warnings.length > 0) {
     for (const message of placedInMarkdown(drawn.warnings, attributes, file)) warn(message);
   }

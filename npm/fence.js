@@ -73,6 +73,9 @@ export const figure = (info, code) => {
   return attributesOf(options, code);
 };
 
+/** The text after a fence without `[Title]`, which names a tab in VitePress. Brackets in a value stay. @param {string} info */
+export const withoutTabTitle = (info) => info.replace(/(=(?:"[^"]*"|'[^']*'|\S*))|\[.*\]/g, (_, value) => value ?? " ");
+
 /** A scenario without the spaces around its lines. Markdown tools differ in how many of them they keep. @param {string} code */
 export const trimmedLines = (code) => code.replace(/[ \t\r]*\n[ \t\r]*/g, "\n").replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, "");
 

@@ -3,6 +3,7 @@
 import { make, pointOutSigns, signOf, targetButton, wantsNoMotion, wordsOf } from "./film-parts.js";
 import { colourRules, fittingTransform, movingPicture, restingPicture } from "./film-picture.js";
 import { FILM_STYLES } from "./film-styles.js";
+import { noSimulatorText } from "./simulator.js";
 
 /** @import { Film, Stop, Target } from "./film-file.js" */
 
@@ -79,7 +80,8 @@ export class FilmPlayer {
    * @param {Film} film
    * @param {object} settings
    * @param {number} settings.step The caption to begin with. The film must have it.
-   * @param {() => void} settings.onNeed The reader wants to change the run, or has come to a stop that needs the program.
+   * @param {(() => void) | null} settings.onNeed The reader wants to change the run, or has come to a stop that needs the program. It is `null`
+   *   if the site has no simulator.
    * @param {() => void} [settings.onChange] The progress may have changed.
    */
   constructor(film, { step, onNeed, onChange }) {
@@ -94,6 +96,7 @@ export class FilmPlayer {
     this.#outline.ariaLabel = film.words.outline;
     this.#status.role = "status";
     this.element = make("div", "film", this.#stage, this.#status, this.#card());
+    this.element.classList.toggle("no-simulator", !onNeed);
     Object.assign(this.element, { role: "group", ariaLabel: film.title, dir: film.direction });
     this.element.addEventListener("keydown", (event) => this.#pressKey(event));
     // The author's captions have the language of the page, which the lab may lack.
@@ -128,7 +131,8 @@ export class FilmPlayer {
     const { stops } = this.film;
     const position = this.#place + Number(this.isMoving);
     const needing = stops.findIndex((stop, place) => place >= position && stop.needsProgram);
-    return { source: this, position, lastPosition: needing < 0 ? stops.length - 1 : needing, needsMore: needing >= 0 && !this.#hasFailed };
+    const needsMore = needing >= 0 && this.#onNeed !== null && !this.#hasFailed;
+    return { source: this, position, lastPosition: needing < 0 ? stops.length - 1 : needing, needsMore };
   }
 
   /** Goes to a stop. The last step forward plays. @param {number} place */
@@ -206,7 +210,9 @@ export class FilmPlayer {
     onSingleClick(this.#back, () => this.#goBack());
     onSingleClick(this.#next, () => this.#goOn());
     change.addEventListener("click", () => this.#askForChange());
-    const card = make("div", "card", rows, make("div", "ways", this.#back, this.#next, change));
+    const ways = make("div", "ways", this.#back, this.#next);
+    if (this.#onNeed) ways.append(change);
+    const card = make("div", "card", rows, ways);
     card.style.minHeight = `min(100% - ${this.film.height}px, 100% - 160px)`;
     return card;
   }
@@ -237,6 +243,7 @@ export class FilmPlayer {
     this.#how.replaceChildren(...howOf(stop, inCard));
     this.#back.ariaDisabled = String(place === 0);
     this.#next.textContent = stop.next;
+    if (!this.#onNeed) this.#status.textContent = this.#isDeadEnd() ? noSimulatorText(this.film.language) : "";
     this.#markNext();
     // Until the reader has made their move, this is not the best thing to press.
     this.#next.classList.toggle("second", Boolean(stop.yourMove));
@@ -244,17 +251,22 @@ export class FilmPlayer {
     this.#onChange?.();
   }
 
-  /** The main button is grey while all that it could do is under way. */
+  /** Whether only the simulator could continue from this stop, and the site has none. */
+  #isDeadEnd() {
+    return !this.#onNeed && Boolean(this.stop.needsProgram);
+  }
+
+  /** The main button is grey if it cannot do anything, or while all that it could do is under way. */
   #markNext() {
     const waits = this.stop.needsProgram === "here" || this.#wantsNext;
-    this.#next.ariaDisabled = String(this.#isLoading && waits);
+    this.#next.ariaDisabled = String(this.#isDeadEnd() || (this.#isLoading && waits));
   }
 
   /** The reader comes to a stop. @param {number} place */
   #arrive(place) {
     this.#keepFocus();
     this.#show(place);
-    if (this.stop.needsProgram === "here") this.#onNeed();
+    if (this.stop.needsProgram === "here") this.#onNeed?.();
   }
 
   /** The buttons of a move. When all of them have been pressed, the film goes on. */
@@ -295,7 +307,7 @@ export class FilmPlayer {
   #goOn() {
     if (this.stop.needsProgram) {
       this.#wantsNext = this.stop.needsProgram === "next";
-      return this.#onNeed();
+      return this.#onNeed?.();
     }
     if (this.stop.isLast) return this.#arrive(this.#start);
     const to = this.#place + 1;
@@ -315,7 +327,7 @@ export class FilmPlayer {
 
   #askForChange() {
     this.#wantsChange = true;
-    this.#onNeed();
+    this.#onNeed?.();
   }
 
   /** @param {MouseEvent} event */

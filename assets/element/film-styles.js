@@ -45,6 +45,8 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 .film .next { min-width: min(150px, 24cqw); margin-inline: auto 2px; padding: 0 12px; background: var(--ink); color: var(--surface); font-weight: 600; }
 .film .next.second { background: none; color: var(--ink); box-shadow: inset 0 0 0 1px light-dark(#c5c7cd, #3e434c); }
 .film .change { flex: none; width: 88px; padding: 0 6px 0 10px; font-size: 13px; }
+.no-simulator .stage { cursor: auto; }
+.film.no-simulator .next { margin-inline-end: 10px; }
 @media (hover: hover) { .film .ways button:hover:not(.next, [aria-disabled="true"]) { background: var(--sunken); color: var(--ink); } }
 @container (width < 600px) {
 .card { gap: 8px; }

@@ -1,4 +1,5 @@
 // Whether the film of an element shows what the element asks for. A page can change the element after its film was drawn.
+import { hasSimulator } from "./simulator.js";
 
 /** @import { Film } from "./film-file.js" */
 
@@ -11,7 +12,8 @@ export const allowsFilm = (element) => {
   const isOn = (name) => ![null, "false", "0"].includes(value(name));
   if (!value("film") || isOn("autoplay") || isOn("play") || FOR_PROGRAM.some((name) => element.hasAttribute(name))) return false;
   if (![null, "few"].includes(value("controls")) || value("size") === "fill" || value("theme") === "contrast") return false;
-  // A film has no colours with high contrast.
+  // A film has no colours with high contrast, but it is better than no figure.
+  if (!hasSimulator(element)) return true;
   return !matchMedia("(prefers-contrast: more), (forced-colors: active)").matches;
 };
 

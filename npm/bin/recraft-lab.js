@@ -18,7 +18,9 @@ recraft-lab                 serve the lab on this computer, and open it in the b
   --no-open         do not open the browser
 
 recraft-lab copy FOLDER     copy the lab into a folder of your site, such as static/lab
-  --figures         copy only what figures need
+  --figures         copy only what figures need: their script and the simulator
+  --films           copy only what films need, without the simulator
+  --simulator URL   with --films: load the simulator from the lab at this URL
   --force           copy into a folder that contains other files
 
 recraft-lab film FILE       draw a scenario as a film, and print the element for your page. FILE can be a name from the library
@@ -29,7 +31,7 @@ recraft-lab film FILE       draw a scenario as a film, and print the element for
   --lang CODE       en (default), es or zh
   --title TEXT      the name of the figure for screen readers
   --folder FOLDER   write the film into this folder (default: films)
-  --address URL     the address of this folder in your page (default: the folder)
+  --address URL     the URL of this folder in your page (default: the folder)
 
 recraft-lab hugo [FOLDER…]  prepare the Hugo site in this folder, and draw the code blocks in FOLDER (default: content)
 
@@ -42,7 +44,7 @@ const TEXT = /** @type {const} */ ({ type: "string" });
 const FLAG = /** @type {const} */ ({ type: "boolean" });
 const OPTIONS = {
   serve: { port: TEXT, host: TEXT, "no-open": FLAG },
-  copy: { figures: FLAG, force: FLAG },
+  copy: { figures: FLAG, films: FLAG, simulator: TEXT, force: FLAG },
   film: { size: TEXT, step: TEXT, layout: TEXT, theme: TEXT, lang: TEXT, title: TEXT, folder: TEXT, address: TEXT },
 };
 

@@ -9,7 +9,7 @@ import { drawer, filesIn, placed, writeFilms, writeIfChanged } from "../draw.js"
 import { attributesOf } from "../fence.js";
 import { LAB, updateLab } from "../hugo/lab-folder.js";
 import { drawingName, readOptions } from "../hugo/options.js";
-import { hasOtherFiles } from "./copy.js";
+import { hasOtherFiles, simulatorOfCopy } from "./copy.js";
 import { fail, warn } from "./messages.js";
 
 const SETTINGS = /^(config|(hugo|config)\.(toml|ya?ml|json))$/;
@@ -67,13 +67,15 @@ const filmsOf = (drawing) => Object.values(drawing?.figures ?? {}).flatMap(({ fi
  * @param {string} name @param {Record<string, string>} attributes @returns {Drawing}
  */
 const drawInAllLanguages = (name, attributes) => {
-  const lab = drawer().fingerprint();
+  const hasSimulator = simulatorOfCopy(LAB) !== false;
+  // Without a simulator, the same block can have more warnings.
+  const lab = drawer().fingerprint() + (hasSimulator ? "" : "-films");
   const earlier = readDrawing(name);
   if (earlier?.lab === lab && earlier.warnings.length === 0 && filmsOf(earlier).every((file) => existsSync(join(DRAWINGS, file)))) return earlier;
   /** @type {Drawing} */
   const drawing = { lab, warnings: [], figures: {} };
   for (const lang of drawer().languages) {
-    const { html, files, warnings } = drawer().draw(attributes, { address: "", lang });
+    const { html, files, warnings } = drawer().draw(attributes, { address: "", lang, hasSimulator });
     writeFilms(DRAWINGS, files);
     drawing.figures[lang] = { html, files: Object.keys(files) };
     // The other languages have the same warnings in other words.

@@ -20,6 +20,9 @@ const TYPES = {
   ".webmanifest": "application/manifest+json",
 };
 
+/** @param {string} path @returns {string} */
+export const contentType = (path) => TYPES[extname(path)] ?? "application/octet-stream";
+
 /** A path can have a wrong code, such as %zz. @param {string} path */
 const decoded = (path) => {
   try {
@@ -41,7 +44,7 @@ const file = (target) => {
 const answer = ({ url }, response) => {
   const found = file(url ?? "/");
   if (!found) return void response.writeHead(404).end("There is no such file.");
-  response.writeHead(200, { "content-type": TYPES[extname(found)] ?? "application/octet-stream", "cache-control": "no-cache" });
+  response.writeHead(200, { "content-type": contentType(found), "cache-control": "no-cache" });
   createReadStream(found).pipe(response);
 };
 

@@ -10,7 +10,7 @@ const DRAWN = fileURLToPath(new URL("./drawn.js", import.meta.url));
 /** @this {any} The bundler's context. @param {string} compiled */
 export default function addFilms(compiled) {
   if (!compiled.includes("language-recraft")) return compiled;
-  const { address, lang, isServer } = this.getOptions();
+  const { address, lang, hasSimulator, isServer } = this.getOptions();
   const warn = (message) => {
     // Each build must repeat the warning until the author corrects the block.
     this.cacheable(false);
@@ -21,7 +21,7 @@ export default function addFilms(compiled) {
   for (const { info, code } of blocksIn(readFileSync(this.resourcePath, "utf8"))) {
     const attributes = figure(info, code);
     if (!attributes) continue;
-    const { html, files } = drawBlock(attributes, { address, lang, file: this.resourcePath, warn });
+    const { html, files } = drawBlock(attributes, { address, lang, hasSimulator, file: this.resourcePath, warn });
     if (!isServer) {
       for (const [name, svg] of Object.entries(files)) this.emitFile(`${FILMS}/${name}`, svg);
     }

@@ -48,6 +48,20 @@ export const plainElement = (attributes) => {
   return `<recraft-lab${written.join("")}></recraft-lab>`;
 };
 
+/** What the author must know about a figure if the site has no simulator. @param {Figure} figure @returns {Warning[]} */
+const warningsWithoutSimulator = ({ note, files }) => {
+  /** @param {string} problem */
+  const warning = (problem) => ({
+    line: 0,
+    column: 0,
+    text: `${problem}, and the site has no simulator. Change the block, or set the option \`simulator\``,
+  });
+  if (note) return [warning(note)];
+  // The field of a stop, in the JSON that the film contains.
+  const endsEarly = Object.values(files).some((svg) => /needsProgram("|&quot;):/.test(svg));
+  return endsEarly ? [warning("this film ends at a question, challenge, task or side road")] : [];
+};
+
 export class Drawer {
   #page;
   #patienceS;
@@ -82,14 +96,16 @@ export class Drawer {
   /**
    * Draws a figure. If this fails, the figure has a warning and no film.
    * @param {Attributes} attributes
-   * @param {{ address: string, lang?: string }} site The address of the folder of the films, and the language of the page.
+   * @param {{ address: string, lang?: string, hasSimulator?: boolean }} site The URL of the folder of the films, and the language of the page.
    * @returns {Figure}
    */
-  draw(attributes, { address, lang }) {
+  draw(attributes, { address, lang, hasSimulator = true }) {
     const words = this.#words[servedLanguage(attributes.lang || lang, this.languages)];
     const folder = address === "" || address.endsWith("/") ? address : `${address}/`;
     try {
-      return JSON.parse(this.#ask({ request: JSON.stringify({ attributes, address: folder }), words }));
+      const figure = JSON.parse(this.#ask({ request: JSON.stringify({ attributes, address: folder }), words }));
+      if (!hasSimulator) figure.warnings.push(...warningsWithoutSimulator(figure));
+      return figure;
     } catch (error) {
       // After a failure, the memory of the program can be in any state.
       this.#thread?.worker.terminate();

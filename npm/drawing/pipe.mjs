@@ -4,6 +4,8 @@ import { json } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { Drawer } from "./drawer.mjs";
 
-const { blocks, address, lang } = /** @type {{ blocks: Record<string, string>[], address: string, lang: string }} */ (await json(process.stdin));
+const { blocks, ...site } = /** @type {{ blocks: Record<string, string>[], address: string, lang: string, hasSimulator: boolean }} */ (
+  await json(process.stdin)
+);
 const drawer = new Drawer(fileURLToPath(new URL("..", import.meta.url)));
-console.log(JSON.stringify(blocks.map((attributes) => drawer.draw(attributes, { address, lang }))));
+console.log(JSON.stringify(blocks.map((attributes) => drawer.draw(attributes, site))));

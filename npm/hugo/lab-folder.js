@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { filesOfLab, hasWholeLab } from "../commands/copy.js";
+import { filesForFilms, filesOfLab, hasWholeLab, ONLY_FOR_MKDOCS, simulatorOfCopy } from "../commands/copy.js";
 import { warn } from "../commands/messages.js";
 import { filesIn, PAGE, writeIfChanged } from "../draw.js";
 
@@ -13,7 +13,6 @@ const CHECKSUMS = "assets/recraft/lab-checksums.json";
 const REPLACED = "assets/recraft/replaced";
 /** The program and the texts of the lab. They have other names in each version. */
 const NAMED_BY_HASH = /^(recraft-lab|words\/[\w-]+)-[0-9a-f]{12,16}(\.js|_bg\.wasm|\.txt)$/;
-const ONLY_FOR_MKDOCS = /^(recraft_mkdocs\.py$|drawing[/\\])/;
 
 /** @param {string | Buffer} content */
 const checksum = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
@@ -35,6 +34,12 @@ const filesOfOtherVersions = () => {
   return names.filter((name) => NAMED_BY_HASH.test(name) && !existsSync(join(PAGE, name)));
 };
 
+/** The files for the kind of copy that the site already has. By default, it gets one for figures. */
+const filesOfCopy = () => {
+  const simulator = simulatorOfCopy(LAB);
+  return simulator === undefined ? filesOfLab({ figures: !hasWholeLab(LAB) }) : filesForFilms(simulator);
+};
+
 export const updateLab = () => {
   const earlier = readChecksums();
   /** @type {Record<string, string>} */
@@ -51,8 +56,7 @@ export const updateLab = () => {
   const outdated = filesOfOtherVersions();
   // Someone has copied another version over ours. Its pages ask for its own program, so they cannot stay.
   const isMixed = outdated.some((name) => !earlier[name]);
-  // The site can link to its whole lab.
-  for (const { path, content } of filesOfLab({ figures: !hasWholeLab(LAB) })) {
+  for (const { path, content } of filesOfCopy()) {
     if (ONLY_FOR_MKDOCS.test(path)) continue;
     const name = path.replaceAll("\\", "/");
     const file = join(LAB, path);

@@ -95,6 +95,18 @@ test("copy takes everything, or only what figures need", () => {
   }
 });
 
+test("a copy for films has no simulator, and hugo keeps it so", () => {
+  write("hugo.toml", "");
+  write("content/a.md", block("", "recraft scenario 1\nnodes 3\n") + block("", `${SCENARIO}ask "Who leads?" answer "No node."\n`));
+  lab("copy", "static/lab", "--films");
+  assert.match(lab("hugo").stderr, /a\.md:1: .*no captions.*no simulator.*\n.*a\.md:5: this film ends at a question/);
+  lab("copy", "static/lab", "--films", "--simulator", "https://lab.example/v1");
+  assert.equal(lab("hugo").stderr, "");
+  assert.match(read("static/lab/recraft-lab.js"), /^.*"https:\/\/lab\.example\/v1\/";\n/);
+  assert.deepEqual(readdirSync("static/lab").sort(), ["LICENSE-APACHE", "LICENSE-MIT", "recraft-lab.js", "recraft_mkdocs.py"]);
+  assert.match(lab("copy", "other", "--films", "--simulator", "lab.example").stderr, /Give the URL of a hosted lab/);
+});
+
 test("hugo warns with file and line, and removes only its own stale drawings", () => {
   write("hugo.toml", "");
   write("assets/recraft/0123456789abcdef.svg", "The author's picture");

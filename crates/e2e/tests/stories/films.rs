@@ -283,6 +283,27 @@ fn a_question_loads_the_program_and_the_film_stays_usable_if_that_fails() {
 }
 
 #[test]
+fn a_site_without_a_simulator_offers_none_and_says_where_one_is_needed() {
+    const FILMS_ONLY: &str = "globalThis[Symbol.for('recraft-lab simulator')] = false;";
+    in_each_browser(|page| {
+        Host { script: FILMS_ONLY, ..Host::of("films-only", QUESTION)? }.open(page)?;
+        wait_for_caption(page, "Three nodes.")?;
+        press(page, ".stage")?;
+        assert_eq!(ask(page, "#a", "state()")?["code"], "frame");
+        wait(page, "!part('.change') && !part('.status').textContent")?;
+        press(page, ".next")?;
+        wait(page, "part('.status').textContent.includes('needs the simulator')")?;
+        wait(page, "part('.next').ariaDisabled === 'true'")?;
+        page.script::<()>(
+            "document.body.lang = 'es'; document.querySelector('#a').removeAttribute('film');",
+        )?;
+        wait(page, "part('.problem').textContent.includes('necesita el simulador')")?;
+        assert!(page.all("iframe")?.is_empty());
+        expect_report(page, "has only films")
+    });
+}
+
+#[test]
 fn a_program_that_stalls_loads_again_at_the_next_press() {
     const STALLS_ONCE: &str = "if (!sessionStorage.stalled) WebAssembly.compileStreaming = () => {
         sessionStorage.stalled = 1;
