@@ -1,12 +1,22 @@
 // For VitePress: `export default withRecraft({ title: "…" })` in .vitepress/config.mjs.
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { drawBlock, FILMS, filmsUsedIn, serveFilms, writeIfChanged } from "./draw.js";
+import { filesOfLab, ONLY_FOR_MKDOCS } from "./commands/copy.js";
+import { contentType } from "./commands/serve.js";
+import { drawBlock, ELEMENT, FILMS, filmsUsedIn, serveFilms, writeIfChanged } from "./draw.js";
 import { plainElement } from "./drawing/drawer.mjs";
-import { figure } from "./fence.js";
+import { figure, withoutTabTitle } from "./fence.js";
+import { readSimulator, simulatorSetting } from "./simulator.js";
 
-const ELEMENT = fileURLToPath(new URL("./index.js", import.meta.url)).replaceAll("\\", "/");
+/** @import { Simulator } from "./simulator.js" */
 
+/** The folder of the simulator in a built site. */
+const SIMULATOR = "recraft-simulator";
+/** The element with the lab as one large chunk. Only figures with `sandbox` load that chunk. */
+const ELEMENT_WITH_PAGE = fileURLToPath(new URL("./index.js", import.meta.url)).replaceAll("\\", "/");
+
+/** VitePress appends this word to the first block of a code group. */
+const ACTIVE = / active$/;
 const OPENS = /<recraft-lab\b(?![^]*<\/?recraft-lab\b)/;
 const SCRIPT = /<script\s+type=["']?text\/recraft["']?\s*>([^]*?)<\/script>/;
 
@@ -24,14 +34,35 @@ const moveScenarios = ({ tokens, md }) => {
   });
 };
 
+/** Marks the blocks that are tabs of a `::: code-group`. @param {any} state */
+const markTabs = ({ tokens }) => {
+  let isInGroup = false;
+  for (const token of tokens) {
+    if (token.type.startsWith("container_code-group_")) isInGroup = token.nesting > 0;
+    else if (isInGroup && token.type === "fence") token.meta = { ...token.meta, isRecraftTab: true };
+  }
+};
+
 /** @param {any} md @param {(attributes: Record<string, string>, page: any) => string} element */
 const renderBlocks = (md, element) => {
   md.core.ruler.push("recraft-lab", moveScenarios);
+  md.core.ruler.push("recraft-lab-tabs", markTabs);
   const { fence } = md.renderer.rules;
-  md.renderer.rules.fence = (tokens, place, options, page, renderer) => {
-    const attributes = figure(tokens[place].info, tokens[place].content);
-    if (!attributes) return fence(tokens, place, options, page, renderer);
-    return `${element(attributes, page)}\n`;
+  md.renderer.rules.fence = (tokens, index, options, page, renderer) => {
+    const token = tokens[index];
+    const renderAsCode = () => fence(tokens, index, options, page, renderer);
+    const isTab = Boolean(token.meta?.isRecraftTab);
+    const isActive = isTab && ACTIVE.test(token.info);
+    const info = withoutTabTitle(isActive ? token.info.replace(ACTIVE, "") : token.info);
+    if (!figure(info, token.content)) return renderAsCode();
+    if (token.src) {
+      // For `<<< file`, VitePress reads and watches the file only when it renders the block as code.
+      token.info = "txt";
+      renderAsCode();
+    }
+    const html = element(figure(info, token.content), page);
+    if (!isTab) return `${html}\n`;
+    return `<div class="vp-block${isActive ? " active" : ""}" style="padding:0">${html}</div>\n`;
   };
 };
 
@@ -44,6 +75,12 @@ class Films {
   #files = new Map();
   /** VitePress reads a page several times. @type {Set<string>} */
   #warned = new Set();
+  #hasSimulator;
+
+  /** @param {boolean} hasSimulator */
+  constructor(hasSimulator) {
+    this.#hasSimulator = hasSimulator;
+  }
 
   /** @param {Record<string, string>} attributes @param {{ path?: string, realPath?: string, localeIndex?: string }} page */
   element(attributes, page) {
@@ -52,6 +89,7 @@ class Films {
     const { html, files } = drawBlock(attributes, {
       address: site.base + FILMS,
       lang: site.locales[page.localeIndex ?? "root"]?.lang ?? site.lang,
+      hasSimulator: this.#hasSimulator,
       file: page.realPath ?? page.path,
       warn: (message) => {
         if (!this.#warned.has(message)) logger.warn(`recraft-lab: ${message}`);
@@ -80,17 +118,43 @@ class Films {
   }
 }
 
-/** Loads the element with the site. VitePress preloads each import() of its own script: with a plain import, that would be the whole lab. */
-const loader = {
-  name: "recraft-lab",
-  transform: (code, id) =>
-    /vitepress\/dist\/client\/app\/index\.js/.test(id) ? `if (!import.meta.env.SSR) import(${JSON.stringify(ELEMENT)});\n${code}` : undefined,
+/** The simulator as separate files, so that a reader loads only those that a figure uses. */
+const simulatorFiles = () => filesOfLab({ figures: true, posters: true }).filter(({ path }) => !ONLY_FOR_MKDOCS.test(path));
+
+/** Serves the simulator in `vitepress dev`. */
+const simulatorServer = {
+  name: "recraft-lab-simulator",
+  configureServer: (server) => {
+    const files = new Map(simulatorFiles().map(({ path, content }) => [`/${path.replaceAll("\\", "/")}`, content]));
+    server.middlewares.use(server.config.base + SIMULATOR, (request, response, next) => {
+      const path = request.url.split("?")[0].replace(/\/$/, "/index.html");
+      if (!files.has(path)) return next();
+      response.writeHead(200, { "content-type": contentType(path) }).end(files.get(path));
+    });
+  },
 };
 
-/** @param {Record<string, any>} config */
-export const withRecraft = (config = {}) => {
+/**
+ * Loads the element with the site. VitePress preloads each import() of its own script: with a plain import, that would be the whole lab.
+ * @param {Simulator | undefined} simulator
+ */
+const loader = (simulator) => ({
+  name: "recraft-lab",
+  transform: (code, id) => {
+    if (!/vitepress\/dist\/client\/app\/index\.js/.test(id)) return undefined;
+    const setting = simulatorSetting(simulator ?? `${globalThis.VITEPRESS_CONFIG.site.base}${SIMULATOR}/`);
+    const script = simulator === undefined ? ELEMENT_WITH_PAGE : ELEMENT;
+    return `${setting}if (!import.meta.env.SSR) import(${JSON.stringify(script)});\n${code}`;
+  },
+});
+
+/** @param {Record<string, any>} config @param {{ simulator?: Simulator }} options By default, the site gets its own simulator. */
+export const withRecraft = (config = {}, options = {}) => {
   const { markdown, vue, vite } = config;
-  const films = new Films();
+  const simulator = readSimulator(options.simulator);
+  const films = new Films(simulator !== false);
+  const plugins = [...(vite?.plugins ?? []), loader(simulator), films.server()];
+  if (simulator === undefined) plugins.push(simulatorServer);
   const compilerOptions = vue?.template?.compilerOptions;
   const isCustomElement = (tag) => tag === "recraft-lab" || Boolean(compilerOptions?.isCustomElement?.(tag));
   return {
@@ -103,9 +167,12 @@ export const withRecraft = (config = {}) => {
       },
     },
     vue: { ...vue, template: { ...vue?.template, compilerOptions: { ...compilerOptions, isCustomElement } } },
-    vite: { ...vite, plugins: [...(vite?.plugins ?? []), loader, films.server()] },
+    vite: { ...vite, plugins },
     buildEnd: async (built) => {
       films.publish(built.outDir);
+      if (simulator === undefined) {
+        for (const { path, content } of simulatorFiles()) writeIfChanged(join(built.outDir, SIMULATOR, path), content);
+      }
       await config.buildEnd?.(built);
     },
   };

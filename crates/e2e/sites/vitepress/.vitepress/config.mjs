@@ -1,3 +1,3 @@
 import { withRecraft } from "recraft-lab/vitepress";
 
-export default withRecraft({ title: "A site with labs" });
+export default withRecraft({ title: "A site with labs", head: [["link", { rel: "icon", href: "data:," }]] });
