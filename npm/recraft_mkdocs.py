@@ -1,27 +1,41 @@
-"""For MkDocs: a fenced block with the language recraft is a live figure.
+"""A Markdown extension for MkDocs and Zensical: a fenced block with the language recraft is a live figure.
 
-Put the lab into the docs (`npx ./recraft-lab.tgz copy docs/lab --figures`), and write `hooks: [docs/lab/recraft_mkdocs.py]` in mkdocs.yml.
-If Node is there, the build draws each figure as a film.
+Put the lab into the docs: `npx ./recraft-lab.tgz copy docs/lab --figures`. For MkDocs, add `hooks: [docs/lab/recraft_mkdocs.py]` to
+mkdocs.yml. Zensical has no hooks, so list `docs.lab.recraft_mkdocs` under `markdown_extensions`, and `lab/recraft-lab.js` under
+`extra_javascript`. If Node is installed, the build draws each figure as a film.
+
+This is not a custom fence of SuperFences, which rejects options such as `step=1` and which many sites do not have.
 """
 
+import hashlib
+import html
 import json
 import logging
 import re
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 from textwrap import dedent
+from typing import NamedTuple
 
+from markdown import Extension
+
+LAB = Path(__file__).parent
 SCRIPT = "recraft-lab.js"
-PIPE = Path(__file__).parent / "drawing" / "pipe.mjs"
+PIPE = "drawing/pipe.mjs"
+# A copy for films cannot draw. It uses the installed package, and saves the results for builds that do not have it.
+INSTALLED = ["node_modules/recraft-lab/page", "node_modules/recraft-lab/target/npm/page"]
+SAVED = LAB / ".drawings"
 # The folder of the films in the built site.
 FILMS = "recraft-films"
-# Markdown also reads the HTML of a block in a list or a note. It must not find its own signs there.
-SIGNS_IN_VALUES = re.compile(r"""[&<>"`\\\[\]{}$+\r\n]""")
-SIGNS_IN_TEXT = re.compile(r"[!-/:-@\[-`{-~\r\n]")
-WITHOUT_END_TAG = ["img", "source"]
-# A block of any language, with its fence. So a block inside a longer fence stays text.
-BLOCK = re.compile(r"^( *)(`{3,}|~{3,})([^\n]*)\n(.*?)^\1\2[`~]*[ \t]*$", re.DOTALL | re.MULTILINE)
+FENCE = re.compile(r"(?P<prefix>[ >]*)(?P<fence>`{3,}|~{3,})(?P<info>.*)")
+# The attribute list of Python-Markdown: { .recraft step=1 }
+BRACES = re.compile(r"\{\s*\.(recraft(?:\s.*)?)\}")
+PLACEHOLDER = '<div data-recraft-block="{}"></div>'
+# Comments match too, so that the placeholders inside them are skipped.
+PLACEHOLDER_IN_HTML = re.compile(r'<!--.*?-->|(<p>)?<div data-recraft-block="(?P<index>\d+)"></div>(?(1)</p>)', re.DOTALL)
+PLACEHOLDER_IN_CODE = re.compile(r'&lt;div data-recraft-block=(?:"|&quot;)(?P<index>\d+)(?:"|&quot;)&gt;&lt;/div&gt;')
 # fence.js and crates/figure/src/options.rs read the same options. The examples in crates/figure/tests/options test all three.
 ATTRIBUTES = ["scenario", "size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "at", "step", "title", "lang", "keys", "sandbox"]
 FOR_PICTURES = ["animate", "from", "to"]
@@ -32,83 +46,17 @@ OPTION = re.compile(r"""([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?"
 log = logging.getLogger("mkdocs.plugins.recraft")
 
 
-def on_config(config):
-    """Load the element in every page."""
-    folder = Path(__file__).parent.relative_to(config.docs_dir)
-    config.extra_javascript.append(f"{folder.as_posix()}/{SCRIPT}")
-    if not shutil.which("node"):
-        log.info("recraft-lab: Node was not found, so each figure loads the whole lab. For light figures, install Node 20 or later.")
+# Reading blocks
 
 
-def on_page_markdown(markdown, page, config, **_):
-    """Turn the blocks into figures."""
-    blocks = [block for block in BLOCK.finditer(markdown) if attributes_of(block)]
-    if not blocks:
-        return markdown
-    figures = draw([attributes_of(block) for block in blocks], page, config)
-    # From the end, so that the places of the earlier blocks stay right.
-    for block, figure in reversed(list(zip(blocks, figures))):
-        element = written({"tag": "recraft-lab", "attributes": figure["attributes"], "children": figure["children"]})
-        markdown = f"{markdown[: block.start()]}{block[1]}<div>{element}</div>{markdown[block.end() :]}"
-    for block, figure in zip(blocks, figures):
-        for warning in figure["warnings"]:
-            log.warning("recraft-lab: %s: %s", place(warning, block, page), warning["text"])
-        for name, svg in figure["files"].items():
-            file = Path(config.site_dir, FILMS, name)
-            file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_bytes(svg.encode())
-    return markdown
+class Block(NamedTuple):
+    """A figure in Markdown. `start` and `end` are the indexes of the lines with its fences."""
 
-
-def on_post_page(output, page, **_):
-    """Make the addresses of the films relative. A blog also shows the beginning of a post in other pages, so only now is the place known."""
-    to_root = "../" * page.url.count("/")
-    return re.sub(rf'(<recraft-lab\b[^<]*? film="?)({FILMS}/[0-9a-f]+\.svg)', rf"\g<1>{to_root}\g<2>", output)
-
-
-def draw(blocks, page, config):
-    """The figures for the attributes of these blocks, as drawing/drawer.mjs describes them. Without Node, they have no films."""
-    plain = [{"attributes": attributes, "children": [], "files": {}, "warnings": []} for attributes in blocks]
-    node = shutil.which("node")
-    if not node:
-        return plain
-    # Material has `language`, and other themes have `locale`.
-    lang = str(config.theme.get("language") or config.theme.get("locale"))
-    request = json.dumps({"blocks": blocks, "address": FILMS, "lang": lang})
-    drawn = subprocess.run([node, str(PIPE)], input=request, capture_output=True, encoding="utf-8", errors="replace", check=False)
-    if drawn.returncode != 0:
-        advice = "Use Node 20 or later, and copy the lab again"
-        log.warning("recraft-lab: %s: the films cannot be drawn. %s.\n%s", page.file.src_uri, advice, drawn.stderr.strip())
-        return plain
-    return json.loads(drawn.stdout)
-
-
-def place(warning, block, page):
-    """The file and the line of a warning. MkDocs has removed the front matter, so this looks for the block in the file."""
-    file = page.file.abs_src_path
-    source = Path(file).read_text(encoding="utf-8-sig") if file else ""
-    start = source.find(block[0])
-    if start < 0:
-        return page.file.src_uri
-    fence = source.count("\n", 0, start) + 1
-    if warning["line"] == 0:
-        return f"{page.file.src_uri}:{fence}"
-    return f"{page.file.src_uri}:{fence + warning['line']}:{warning['column']}"
-
-
-def written(content):
-    """An element or a text as HTML, on one line: a blank line would end the HTML."""
-    if isinstance(content, str):
-        return escaped(content, SIGNS_IN_TEXT)
-    tag = content["tag"]
-    attributes = "".join(f' {name}="{escaped(value, SIGNS_IN_VALUES)}"' for name, value in content["attributes"].items())
-    if tag in WITHOUT_END_TAG:
-        return f"<{tag}{attributes}>"
-    return f"<{tag}{attributes}>{''.join(map(written, content['children']))}</{tag}>"
-
-
-def escaped(text, signs):
-    return signs.sub(lambda sign: f"&#{ord(sign[0])};", text)
+    start: int
+    end: int
+    prefix: str
+    source: str
+    attributes: dict
 
 
 def continues_value(name, word):
@@ -134,9 +82,10 @@ def read_options(info):
     return options
 
 
-def attributes_of(block):
+def attributes_of(info, code):
     """The attributes of the figure for a block, or None if it is another block."""
-    _, _, info, code = block.groups()
+    if braces := BRACES.fullmatch(info.strip()):
+        info = braces[1]
     (language, _), *pairs = read_options(info) or [("", "")]
     options = dict(pairs)
     if language != "recraft" or "text" in options:
@@ -147,3 +96,248 @@ def attributes_of(block):
     if code.strip() or "scenario" not in options:
         attributes["code"] = dedent(code)
     return attributes
+
+
+def first_match(pattern, lines, start):
+    """The index of the first line from `start` on that matches, or None."""
+    return next((index for index in range(start, len(lines)) if re.match(pattern, lines[index])), None)
+
+
+def blocks_in(lines):
+    """The figures in these lines. Those inside another fenced block or a comment do not count."""
+    lines = [re.sub(r"^[ \t>]+", lambda prefix: prefix[0].expandtabs(4), line.rstrip("\r")) for line in lines]
+    end = None
+    for start, line in enumerate(lines):
+        if end is not None and start <= end:
+            continue
+        if line.startswith("<!--"):
+            end = first_match(r".*-->", lines, start)
+        elif opening := FENCE.fullmatch(line):
+            prefix, fence, info = opening.groups()
+            # With a second fence in the line, it is inline code.
+            end = None if fence in info else first_match(rf"{prefix}{fence}+\s*$", lines, start + 1)
+            if end is None:
+                continue
+            inside = [re.sub(rf"^[ >]{{0,{len(prefix)}}}", "", line) for line in lines[start : end + 1]]
+            if attributes := attributes_of(info, "".join(f"{line}\n" for line in inside[1:-1])):
+                yield Block(start, end, prefix, "\n".join(inside), attributes)
+
+
+def location(warning, block, file, name):
+    """The page and line of a warning. Front matter and includes shift the lines, so this looks for the block in the file."""
+    source = Path(file).read_text(encoding="utf-8-sig") if file and Path(file).is_file() else ""
+    fence = next((found.start + 1 for found in blocks_in(source.split("\n")) if found.attributes == block.attributes), None)
+    line = warning["line"]
+    if fence is None:
+        part = f"line {line}" if line > 0 else "options"
+        return f"{name}, {part} of an included recraft block"
+    if line == 0:
+        return f"{name}:{fence}"
+    return f"{name}:{fence + line}:{warning['column']}"
+
+
+# Drawing
+
+
+def plain_figure(attributes, problem=None):
+    """A figure without a film."""
+    written = "".join(f' {name}="{html.escape(value)}"' for name, value in attributes.items()).replace("\n", "&#10;")
+    warnings = [{"line": 0, "column": 0, "text": problem}] if problem else []
+    return {"html": f"<recraft-lab{written}></recraft-lab>", "files": {}, "warnings": warnings}
+
+
+def draw(blocks, lang):
+    """The figures for the attributes of these blocks, as drawing/drawer.mjs describes them."""
+    site = {"address": FILMS, "lang": lang}
+    if not (LAB / PIPE).is_file():
+        return draw_with_package(blocks, site)
+    if not shutil.which("node"):
+        return [plain_figure(attributes) for attributes in blocks]
+    return run_node(LAB / PIPE, blocks, site)
+
+
+def draw_with_package(blocks, site):
+    """Draw for a copy that was made with --films. Without the npm package, use the drawings of an earlier build."""
+    # simulator.js writes this line.
+    setting = (LAB / SCRIPT).read_text(encoding="utf-8").partition("\n")[0]
+    site = {**site, "hasSimulator": not setting.endswith("= false;")}
+    files = [SAVED / f"{hashlib.sha256(json.dumps([block, site]).encode()).hexdigest()[:16]}.json" for block in blocks]
+    candidates = (folder / package / PIPE for folder in LAB.resolve().parents for package in INSTALLED)
+    pipe = next(filter(Path.is_file, candidates), None)
+    if not pipe or not shutil.which("node"):
+        return [saved_figure(file, attributes) for file, attributes in zip(files, blocks)]
+    figures = run_node(pipe, blocks, site)
+    for file, figure in zip(files, figures):
+        # A failure must not replace a good drawing.
+        if figure["files"] or not figure["warnings"]:
+            write_if_changed(file, json.dumps({name: figure[name] for name in ["html", "files", "warnings"]}))
+    return figures
+
+
+def saved_figure(file, attributes):
+    try:
+        return json.loads(file.read_bytes())
+    except (OSError, ValueError):
+        return plain_figure(attributes, "this block has no saved film. Run `npm install ./recraft-lab.tgz`, and build again")
+
+
+def run_node(pipe, blocks, site):
+    request = json.dumps({"blocks": blocks, **site})
+    command = [shutil.which("node"), str(pipe)]
+    drawn = subprocess.run(command, input=request, capture_output=True, encoding="utf-8", errors="replace", check=False)
+    if drawn.returncode != 0:
+        problem = f"the film cannot be drawn. Use Node 20 or later, and copy the lab again.\n{drawn.stderr.strip()}"
+        return [plain_figure(attributes, problem) for attributes in blocks]
+    return json.loads(drawn.stdout)
+
+
+def write_if_changed(file, text):
+    """Write a file unless it has this content. A server that watches the file would build the site again."""
+    if file.is_file() and file.read_bytes() == text.encode():
+        return
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_bytes(text.encode())
+
+
+def with_relative_films(text, url):
+    """HTML in which the URLs of the films are relative to the page at `url`."""
+    to_root = "../" * url.count("/")
+    return re.sub(rf'(<recraft-lab\b[^<]*? film="?)({FILMS}/[0-9a-f]+\.svg)', rf"\g<1>{to_root}\g<2>", text)
+
+
+# The extension
+
+
+class BlockPreprocessor:
+    """Replaces each block with a placeholder, so that Markdown decides where it belongs but does not change it."""
+
+    def __init__(self):
+        self.blocks = []
+
+    def run(self, lines):
+        result = []
+        copied = 0
+        for block in blocks_in(lines):
+            result += [*lines[copied : block.start], block.prefix + PLACEHOLDER.format(len(self.blocks))]
+            copied = block.end + 1
+            self.blocks.append(block)
+        return result + lines[copied:]
+
+
+class FigurePostprocessor:
+    """Replaces the placeholders with figures. `render` turns a list of blocks into a list of elements."""
+
+    def __init__(self, blocks, render):
+        self.blocks = blocks
+        self.render = render
+
+    def run(self, text):
+        if not self.blocks:
+            return text
+        # Markdown has found these blocks to be part of indented code.
+        text = PLACEHOLDER_IN_CODE.sub(lambda found: html.escape(self.blocks[int(found["index"])].source), text)
+        shown = [self.blocks[int(found["index"])] for found in PLACEHOLDER_IN_HTML.finditer(text) if found["index"]]
+        if not shown:
+            return text
+        elements = iter(self.render(shown))
+        return PLACEHOLDER_IN_HTML.sub(lambda found: f"<div>{next(elements)}</div>" if found["index"] else found[0], text)
+
+
+class FigureExtension(Extension):
+    """What both generators share. A subclass provides `render`."""
+
+    def extendMarkdown(self, md):
+        finder = BlockPreprocessor()
+        # After Snippets (32) has included its files, and before SuperFences (31.05 and 25) takes the blocks for code.
+        md.preprocessors.register(finder, "recraft", 31.5)
+        # After raw HTML (30) is back in the page.
+        md.postprocessors.register(FigurePostprocessor(finder.blocks, lambda blocks: self.render(blocks, md)), "recraft", 15)
+
+
+def publish(figures, folder):
+    """Write the films into the site in this folder."""
+    for figure in figures:
+        for name, svg in figure["files"].items():
+            write_if_changed(Path(folder, FILMS, name), svg)
+
+
+def warnings_of(blocks, figures, file, name):
+    return [
+        f"recraft-lab: {location(warning, block, file, name)}: {warning['text']}"
+        for block, figure in zip(blocks, figures)
+        for warning in figure["warnings"]
+    ]
+
+
+# MkDocs
+
+
+class MkDocsExtension(FigureExtension):
+    site = None
+    # None while a plugin renders a page for the second time, as a blog does for its excerpts.
+    page = None
+
+    def render(self, blocks, _md):
+        # Material has `language`, and other themes have `locale`.
+        lang = str(self.site.theme.get("language") or self.site.theme.get("locale"))
+        figures = draw([block.attributes for block in blocks], lang)
+        publish(figures, self.site.site_dir)
+        if self.page:
+            for warning in warnings_of(blocks, figures, self.page.file.abs_src_path, self.page.file.src_uri):
+                log.warning(warning)
+        return [figure["html"] for figure in figures]
+
+
+mkdocs_extension = MkDocsExtension()
+
+
+def on_config(config):
+    """Add the extension, and load the element in every page."""
+    mkdocs_extension.site = config
+    config.markdown_extensions.append(mkdocs_extension)
+    script = (LAB / SCRIPT).relative_to(config.docs_dir).as_posix()
+    if script not in config.extra_javascript:
+        config.extra_javascript.append(script)
+    if (LAB / PIPE).is_file() and not shutil.which("node"):
+        log.info("recraft-lab: Node was not found, so each figure loads the whole lab. For light figures, install Node 20 or later.")
+
+
+def on_page_markdown(_markdown, page, **_):
+    mkdocs_extension.page = page
+
+
+def on_page_content(_html, **_):
+    mkdocs_extension.page = None
+
+
+def on_post_page(output, page, **_):
+    """Make the URLs of the films relative. A blog also shows the beginning of a post in other pages, so only now is the page known."""
+    return with_relative_films(output, page.url)
+
+
+# Zensical
+
+
+class ZensicalExtension(FigureExtension):
+    def render(self, blocks, md):
+        if "rendering_context" not in md.preprocessors:
+            raise RuntimeError("recraft-lab: this extension needs Zensical 0.1 or later. In MkDocs, list recraft_mkdocs.py under `hooks`")
+        context = md.preprocessors["rendering_context"]
+        site = context.config
+        docs = Path(site["root_dir"], site["docs_dir"])
+        figures = draw([block.attributes for block in blocks], site["theme"]["language"])
+        publish(figures, Path(site["root_dir"], site["site_dir"]))
+        # A later build takes the page from its cache, and can only copy the films from the docs.
+        publish(figures, docs)
+        warnings = warnings_of(blocks, figures, docs / context.page.path, context.page.path)
+        # Zensical does not count the warnings of an extension.
+        if warnings and (site.get("strict") or "--strict" in sys.argv or "-s" in sys.argv):
+            raise RuntimeError("\n".join(warnings))
+        for warning in warnings:
+            log.warning(warning)
+        return [with_relative_films(figure["html"], context.page.url) for figure in figures]
+
+
+def makeExtension(**options):
+    """Python-Markdown calls this for an entry in `markdown_extensions`."""
+    return ZensicalExtension(**options)

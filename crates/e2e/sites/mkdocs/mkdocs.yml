@@ -7,3 +7,7 @@ theme:
   features:
     - navigation.instant
 hooks: [docs/lab/recraft_mkdocs.py]
+markdown_extensions:
+  - admonition
+  - pymdownx.snippets
+  - pymdownx.superfences

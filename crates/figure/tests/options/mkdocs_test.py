@@ -4,20 +4,30 @@ import html
 import json
 import re
 import runpy
+import shutil
 import unittest
 from pathlib import Path
+from types import SimpleNamespace
 from unittest.mock import patch
 
 HERE = Path(__file__).resolve().parent
-# An import would leave compiled files in the sources of the npm package.
-HOOK = runpy.run_path(str(HERE.parents[3] / "npm" / "recraft_mkdocs.py"))
+# These tests need no Python-Markdown. `cargo xtask test sites` uses the real generators.
+with patch.dict("sys.modules", markdown=SimpleNamespace(Extension=object)):
+    # An import would leave compiled files in the sources of the npm package.
+    HOOK = runpy.run_path(str(HERE.parents[3] / "npm" / "recraft_mkdocs.py"))
 CODE = "cluster 3\n"
 
 
 def without_node(markdown):
-    """The page where nothing can draw a film. Then the hook needs nothing of MkDocs."""
-    with patch("shutil.which", return_value=None):
-        return HOOK["on_page_markdown"](markdown, page=None, config=None)
+    """The page where nothing can draw a film."""
+
+    def render(blocks):
+        return [figure["html"] for figure in HOOK["draw"]([block.attributes for block in blocks], "en")]
+
+    finder = HOOK["BlockPreprocessor"]()
+    text = "\n".join(finder.run(markdown.split("\n")))
+    with patch.object(shutil, "which", return_value=None):
+        return HOOK["FigurePostprocessor"](finder.blocks, render).run(text)
 
 
 class Options(unittest.TestCase):
@@ -45,11 +55,17 @@ class Pages(unittest.TestCase):
         figure = '<div><recraft-lab size="small" code="{}&#10;"></recraft-lab></div>'.format
         self.assertEqual(page, f"A\n\n{figure('one')}\n\n```sh\nls\n```\n\n- B\n\n    {figure('two')}\nC")
 
-    def test_markdown_finds_none_of_its_signs_in_a_figure(self):
-        text = "`a` *b* [c](d) {{ e }} --f <g>"
-        element = HOOK["written"]({"tag": "li", "attributes": {"title": text}, "children": [text]})
-        value, content = re.fullmatch(r'<li title="([^"`\[{<]*)">([\w &#;]*)</li>', element).groups()
-        self.assertEqual([html.unescape(value), html.unescape(content)], [text, text])
+    def test_markdown_sees_nothing_of_a_figure(self):
+        lines = HOOK["BlockPreprocessor"]().run(["> ```recraft", "> `a` *b* [c](d) {{ e }} --f <g>", "> ```"])
+        self.assertEqual(lines, ['> <div data-recraft-block="0"></div>'])
+
+    def test_a_block_loses_the_prefix_of_its_container(self):
+        for page in ["> ```recraft\n> a\n>\n> ```", "\t```recraft\n\ta\n\n\t```", "~~~ { .recraft }\r\na\r\n\r\n~~~\r\n"]:
+            self.assertIn('size="small" code="a&#10;&#10;"', without_node(page))
+
+    def test_examples_and_comments_stay_as_they_are(self):
+        for page in ["````text\n```recraft\na\n```\n````", "<!--\n```recraft\na\n-->\n\n```sh\nls\n```"]:
+            self.assertEqual(without_node(page), page)
 
 
 if __name__ == "__main__":
