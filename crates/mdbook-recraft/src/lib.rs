@@ -6,8 +6,10 @@
 //! ````text
 //! ```recraft
 //! recraft scenario 1
+//! show only what is named
 //! nodes 3
 //! until c1 has a leader
+//! say "The node with the crown takes all writes." showing c1
 //! crash the leader of c1
 //! ```
 //! ````

@@ -53,6 +53,7 @@ mod same_run;
 mod sandbox;
 mod scorm;
 mod share;
+mod site_plugins;
 mod sites;
 mod smoke;
 mod stage;

@@ -32,7 +32,7 @@ pub(super) fn recipe(heading: &str) -> &'static str {
 }
 
 /// Each figure of the page shows a cluster, and no error.
-pub(super) fn expect_runs(page: &Page) -> Outcome {
+fn expect_runs(page: &Page) -> Outcome {
     for place in 1..=page.all("recraft-lab")?.len() {
         let lab = format!("recraft-lab:nth-of-type({place})");
         frame(page, &lab)?;

@@ -18,11 +18,11 @@ use xtask::process::{cargo_natively, command, run_aside};
 use xtask::{page::Form, project};
 
 use super::host::{ask, frame, lab, open};
-use super::manual::{FOR_AUTHORS, LAB, blocks, expect_runs, recipe};
+use super::manual::{FOR_AUTHORS, LAB, blocks, recipe};
 
 /// Copies the sources of a site into an empty folder beside the installed generator, where Node looks for it. The
 /// tests run in several browsers at the same time, and each needs its own copy.
-fn sources(generator: &str, name: &str) -> Outcome<PathBuf> {
+pub(super) fn sources(generator: &str, name: &str) -> Outcome<PathBuf> {
     let browsers = env::var("RECRAFT_BROWSERS").unwrap_or_default();
     let folder = generators::installed(generator).join(format!("site-{name}-{browsers}"));
     let _ = fs::remove_dir_all(&folder);
@@ -31,7 +31,7 @@ fn sources(generator: &str, name: &str) -> Outcome<PathBuf> {
 }
 
 /// The sources of a site, with the lab in one of their folders.
-fn with_copied_lab(generator: &str, name: &str, place: &str) -> Outcome<PathBuf> {
+pub(super) fn with_copied_lab(generator: &str, name: &str, place: &str) -> Outcome<PathBuf> {
     let folder = sources(generator, name)?;
     install(&folder)?;
     run_aside(&mut npx(&folder, &format!("npx ./recraft-lab.tgz copy {place} --figures")))?;
@@ -39,7 +39,7 @@ fn with_copied_lab(generator: &str, name: &str, place: &str) -> Outcome<PathBuf>
 }
 
 /// A command of the manual, in a folder where the package is installed.
-fn npx(folder: &Path, line: &str) -> Command {
+pub(super) fn npx(folder: &Path, line: &str) -> Command {
     let (_, words) = line.split_once(" ./recraft-lab.tgz ").expect("it is a command of the package");
     let mut node = command("node");
     node.arg("node_modules/recraft-lab/bin/recraft-lab.js").args(words.split(' ')).current_dir(folder);
@@ -47,13 +47,13 @@ fn npx(folder: &Path, line: &str) -> Command {
 }
 
 /// A program that pip has installed.
-fn from_pip(generator: &str, program: &str) -> Command {
+pub(super) fn from_pip(generator: &str, program: &str) -> Command {
     command(
         generators::installed(generator).join(if cfg!(windows) { "Scripts" } else { "bin" }).join(program),
     )
 }
 
-fn write(folder: &Path, files: &[(&str, &str)]) -> Outcome {
+pub(super) fn write(folder: &Path, files: &[(&str, &str)]) -> Outcome {
     files.iter().try_for_each(|(name, text)| {
         let file = folder.join(name);
         fs::create_dir_all(file.parent().unwrap_or(folder))
@@ -94,7 +94,7 @@ fn built(
 }
 
 /// Packs the lab, and installs the package as an author does. The generator itself is in the folder above.
-fn install(folder: &Path) -> Outcome {
+pub(super) fn install(folder: &Path) -> Outcome {
     // A test must not read the package while another one writes it.
     static PACKED: OnceLock<Outcome> = OnceLock::new();
     let quick = tested_page() == Form::Quick.folder();
@@ -115,20 +115,20 @@ fn open_own_figure(page: &Page, site: &Running) -> Outcome {
 }
 
 /// The captions of the author's scenario in the sites.
-const CAPTIONS: [&str; 2] = ["Three nodes have started.", "n2 has crashed."];
+pub(super) const CAPTIONS: [&str; 2] = ["Three nodes have started.", "n2 has crashed."];
 
 /// A script that gives a part of the film in a figure, if it is there.
-fn in_film(lab: &str, part: &str) -> String {
+pub(super) fn in_film(lab: &str, part: &str) -> String {
     format!("document.querySelector('{lab}')?.shadowRoot?.querySelector('.film {part}')")
 }
 
-fn wait_for_caption(page: &Page, lab: &str, caption: &str) -> Outcome {
+pub(super) fn wait_for_caption(page: &Page, lab: &str, caption: &str) -> Outcome {
     let script = format!("return {}?.textContent ?? '';", in_film(lab, ".says"));
     page.wait_until(caption, || Ok(page.script::<String>(&script)?.contains(caption)))
 }
 
 /// A figure is a film that steps through these captions without the lab. After a press, the lab goes on at the last one.
-fn expect_film(page: &Page, lab: &str, captions: &[&str]) -> Outcome {
+pub(super) fn expect_film(page: &Page, lab: &str, captions: &[&str]) -> Outcome {
     page.script::<()>(&format!("document.querySelector('{lab}').scrollIntoView({{ block: 'center' }});"))?;
     for (place, caption) in captions.iter().enumerate() {
         if place > 0 {
@@ -238,7 +238,7 @@ fn the_npm_package_works_with_webpack() {
 }
 
 /// The size of the page and of all files that it has loaded, after gzip.
-const LOADED: &str = "
+pub(super) const LOADED: &str = "
     const files = [location.href, ...performance.getEntriesByType('resource').map((entry) => entry.name)];
     const weigh = async (file) => (await new Response((await fetch(file)).body.pipeThrough(new CompressionStream('gzip'))).blob()).size;
     return Promise.all(files.filter((file) => file.startsWith('http')).map(weigh)).then((sizes) => sizes.reduce((sum, size) => sum + size));";
@@ -433,7 +433,15 @@ fn a_code_block_is_a_figure_in_hugo() {
 #[ignore = "cargo xtask test sites"]
 fn the_recipe_for_sphinx_works() {
     in_each_browser(|page| {
-        let folder = with_copied_lab("sphinx", "sphinx", "_static/lab")?;
+        let folder = sources("sphinx", "sphinx")?;
+        install(&folder)?;
+        write(&folder, &[("crash.scenario", blocks(FOR_AUTHORS, "recraft text")[0])])?;
+        let (copy, film) =
+            blocks(recipe("Sphinx"), "sh")[0].split_once('\n').expect("there are two commands");
+        run_aside(&mut npx(&folder, copy))?;
+        let (film, file) = film.split_once(" > ").expect("the element goes into a file");
+        let printed = npx(&folder, film).output().or_fail("Node does not start")?;
+        write(&folder, &[(file, &String::from_utf8_lossy(&printed.stdout))])?;
         let (settings, figure) = (blocks(recipe("Sphinx"), "python")[0], blocks(recipe("Sphinx"), "rst")[0]);
         let settings =
             format!("{settings}\nexclude_patterns = ['node_modules']\nhtml_favicon = '_static/lab/icon.svg'");
@@ -441,7 +449,7 @@ fn the_recipe_for_sphinx_works() {
         run_aside(from_pip("sphinx", "sphinx-build").args(["--quiet", ".", "site"]).current_dir(&folder))?;
         page.go_to(&Site::new(folder.join("site")).start(0)?.url())?;
         page.find("recraft-lab")?;
-        expect_runs(page)
+        expect_film(page, "recraft-lab", &["It takes all writes.", "is down."])
     });
 }
 

@@ -1,0 +1,195 @@
+//! The plugins follow their generators' Markdown: includes, quotations, tabs and comments. They also work without a copy of
+//! the simulator. `cargo xtask test sites` runs these tests.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use recraft_e2e::{OrFail, Outcome, Page, Site, generators, in_each_browser};
+use xtask::process::{command, run_aside};
+
+use super::host::{frame, lab};
+use super::manual::{LAB, blocks, recipe};
+use super::sites::{
+    CAPTIONS, LOADED, expect_film, from_pip, in_film, install, npx, sources, wait_for_caption,
+    with_copied_lab, write,
+};
+
+const SETTINGS: &str = include_str!("../../sites/mkdocs/mkdocs.yml");
+/// The titles of the figures in `forms.md`.
+const FORMS: [&str; 5] = ["snippet", "included", "quotation", "tab", "braces"];
+const WRONG: &str =
+    "---\ntitle: Wrong\n---\n\n> ```recraft\n> recraft scenario 1\n> nodes 3\n> crsh n2\n> ```\n";
+
+/// The command that builds a site with MkDocs or Zensical.
+fn build(generator: &str, folder: &Path) -> Command {
+    let mut python = from_pip("mkdocs", "python");
+    python.args(["-m", generator, "build"]).env("SITE_URL", "http://127.0.0.1/").current_dir(folder);
+    python
+}
+
+/// A wrong block gives this warning, and fails only a strict build.
+fn expect_warning(generator: &str, folder: &Path, warning: &str) -> Outcome {
+    write(folder, &[("docs/wrong.md", WRONG)])?;
+    for options in [&[][..], &["--strict"]] {
+        let built = build(generator, folder).args(options).output().or_fail("Python does not start")?;
+        let said = String::from_utf8_lossy(&[built.stdout, built.stderr].concat()).into_owned();
+        assert!(said.contains(warning), "{said}");
+        assert_eq!(built.status.success(), options.is_empty(), "{said}");
+    }
+    Ok(())
+}
+
+fn expect_first_caption(page: &Page, figure: &str) -> Outcome {
+    page.find(figure)?;
+    page.script::<()>(&format!("document.querySelector('{figure}').scrollIntoView();"))?;
+    wait_for_caption(page, figure, CAPTIONS[0])
+}
+
+/// Builds the site without a warning, and looks at each way to write a block.
+fn expect_forms(page: &Page, generator: &str, folder: &Path) -> Outcome {
+    run_aside(build(generator, folder).arg("--strict"))?;
+    page.go_to(&format!("{}forms/", Site::new(folder.join("site")).start(0)?.url()))?;
+    for title in FORMS {
+        expect_first_caption(page, &format!("[title={title}]"))?;
+    }
+    assert_eq!(page.all("recraft-lab")?.len(), FORMS.len());
+    page.find("blockquote [title=quotation]")?;
+    page.find(".admonition [title=tab]")?;
+    let code: String = page.script("return document.querySelector('pre code').textContent;")?;
+    assert_eq!(code.trim(), "```recraft\nan example\n```");
+    expect_film(page, "[title=braces]", &CAPTIONS)
+}
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn mkdocs_finds_each_block_with_and_without_superfences() {
+    let with_tabs = SETTINGS.replace("superfences", "superfences: { preserve_tabs: true }");
+    let plain = SETTINGS
+        .replace("  - pymdownx.superfences\n", "")
+        .replace("name: material", "name: mkdocs\n  highlightjs: false");
+    in_each_browser(|page| {
+        let folder = with_copied_lab("mkdocs", "forms", "docs/lab")?;
+        for settings in [SETTINGS, &with_tabs, &plain] {
+            write(&folder, &[("mkdocs.yml", &settings.replace("navigation.instant", "navigation.top"))])?;
+            expect_forms(page, "mkdocs", &folder)?;
+        }
+        expect_warning("mkdocs", &folder, "wrong.md:8:1: ")
+    });
+}
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn zensical_builds_the_same_site() {
+    let settings = SETTINGS
+        .replace("markdown_extensions:", blocks(recipe("Zensical"), "yaml")[0])
+        .replace("navigation.instant", "navigation.top");
+    in_each_browser(|page| {
+        let folder = with_copied_lab("mkdocs", "zensical", "docs/lab")?;
+        write(&folder, &[("mkdocs.yml", &settings)])?;
+        // The second build takes its pages from the cache. MkDocs accepts the same settings.
+        for generator in ["zensical", "zensical", "mkdocs"] {
+            expect_forms(page, generator, &folder)?;
+        }
+        expect_warning("zensical", &folder, "wrong.md:8:1: ")
+    });
+}
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn mkdocs_needs_only_saved_films_and_a_simulator_of_another_origin() {
+    in_each_browser(|page| {
+        let folder = sources("mkdocs", "films")?;
+        install(&folder)?;
+        write(&folder, &[("mkdocs.yml", &SETTINGS.replace("navigation.instant", "navigation.top"))])?;
+        let copy = blocks(recipe("Films only"), "sh")[0].replace("copy lab", "copy docs/lab");
+        run_aside(&mut npx(&folder, &copy.replace(LAB, &lab()?.url())))?;
+        run_aside(&mut build("mkdocs", &folder))?;
+        fs::remove_dir_all(folder.join("node_modules")).or_fail("the package cannot be removed")?;
+        expect_forms(page, "mkdocs", &folder)?;
+        expect_warning("mkdocs", &folder, "wrong.md:5: this block has no saved film")
+    });
+}
+
+/// Builds a VitePress site under a base, and returns its URL.
+fn vitepress(folder: &Path) -> Outcome<String> {
+    let program = generators::installed("vitepress").join("node_modules/vitepress/bin/vitepress.js");
+    run_aside(command("node").arg(program).args(["build", "--base", "/docs/"]).current_dir(folder))?;
+    Ok(Site { under: "/docs/".to_owned(), ..Site::new(folder.join(".vitepress/dist")) }.start(0)?.url())
+}
+
+const IMPORTED: &str = "#imported recraft-lab";
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn vitepress_has_imports_code_groups_and_the_ordinary_simulator() {
+    const VISIBLE: &str =
+        "return [...document.querySelector('.blocks').children].map((tab) => tab.offsetHeight > 0);";
+    in_each_browser(|page| {
+        let folder = sources("vitepress", "forms")?;
+        install(&folder)?;
+        page.go_to(&format!("{}forms.html", vitepress(&folder)?))?;
+        expect_first_caption(page, ".active [title=\"first [tab]\"]")?;
+        assert_eq!(page.script::<[bool; 3]>(VISIBLE)?, [true, false, false]);
+        page.script::<()>("document.querySelectorAll('.tabs label')[1].click();")?;
+        expect_first_caption(page, ".active recraft-lab:not([title])")?;
+        assert_eq!(page.script::<[bool; 3]>(VISIBLE)?, [false, true, false]);
+
+        expect_film(page, IMPORTED, &CAPTIONS)?;
+        let path: String =
+            page.within(&frame(page, IMPORTED)?, |page| page.script("return location.pathname;"))?;
+        assert_eq!(path, "/docs/recraft-simulator/embed.html");
+        let bytes: u32 = page.script(LOADED)?;
+        assert!(bytes < 500_000, "the page loads {bytes} bytes outside the frame");
+        // This server sends no CORS headers.
+        expect_film(page, "recraft-lab[sandbox]", &CAPTIONS)
+    });
+}
+
+/// The server of `vitepress dev`. It ends with its input.
+const DEV_SERVER: &str = "
+    const server = await (await import('vitepress')).createServer('.', { base: '/docs/', host: '127.0.0.1' });
+    await server.listen();
+    console.log(server.resolvedUrls.local[0]);
+    process.stdin.on('end', () => process.exit()).resume();";
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn the_dev_server_of_vitepress_has_films_and_the_simulator() {
+    in_each_browser(|page| {
+        let folder = sources("vitepress", "dev")?;
+        install(&folder)?;
+        let mut node = command("node");
+        node.args(["--input-type=module", "-e", DEV_SERVER]).current_dir(&folder);
+        let mut server =
+            node.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().or_fail("Node does not start")?;
+        let mut lines =
+            BufReader::new(server.stdout.take().expect("it is piped")).lines().map_while(Result::ok);
+        let url = lines.find(|line| line.starts_with("http")).expect("the server starts");
+        page.go_to(&format!("{url}forms.html"))?;
+        page.find(IMPORTED)?;
+        expect_film(page, IMPORTED, &CAPTIONS)?;
+        page.go_to(&lab()?.url())?;
+        server.wait().map(drop).or_fail("the server does not end")
+    });
+}
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn vitepress_can_leave_out_the_simulator() {
+    let settings = include_str!("../../sites/vitepress/.vitepress/config.mjs")
+        .replace("});", "}, { simulator: false });");
+    in_each_browser(|page| {
+        let folder = sources("vitepress", "films")?;
+        install(&folder)?;
+        write(&folder, &[(".vitepress/config.mjs", &settings)])?;
+        page.go_to(&format!("{}forms.html", vitepress(&folder)?))?;
+        expect_first_caption(page, IMPORTED)?;
+        assert!(page.script::<bool>(&format!("return !{};", in_film(IMPORTED, ".change")))?);
+        for file in xtask::project::files(&folder.join(".vitepress/dist"))? {
+            assert!(file.metadata().is_ok_and(|data| data.len() < 500_000), "{}", file.display());
+        }
+        Ok(())
+    });
+}
