@@ -1,12 +1,13 @@
 """A Markdown extension for MkDocs and Zensical: a fenced block with the language recraft is a live figure.
 
 Put the lab into the docs: `npx ./recraft-lab.tgz copy docs/lab --figures`. For MkDocs, add `hooks: [docs/lab/recraft_mkdocs.py]` to
-mkdocs.yml. Zensical has no hooks, so list `docs.lab.recraft_mkdocs` under `markdown_extensions`, and `lab/recraft-lab.js` under
-`extra_javascript`. If Node is installed, the build draws each figure as a film.
+mkdocs.yml. Zensical has no hooks, so list `docs.lab.recraft_mkdocs` under `markdown_extensions`, `lab/recraft-lab.js` under
+`extra_javascript`, and `docs/lab` under `watch`. If Node is installed, the build draws each figure as a film.
 
 This is not a custom fence of SuperFences, which rejects options such as `step=1` and which many sites do not have.
 """
 
+import atexit
 import hashlib
 import html
 import json
@@ -318,6 +319,17 @@ def on_post_page(output, page, **_):
 # Zensical
 
 
+def report_in_zensical(warnings, site):
+    """Log the warnings, or stop a strict build. Zensical itself does not count the warnings of an extension."""
+    is_strict = site.get("strict") or any(re.fullmatch(r"--strict|-c?s.*", word) for word in sys.argv)
+    if is_strict and "build" in sys.argv:
+        raise RuntimeError("\n".join(warnings))
+    for warning in warnings:
+        log.warning(warning)
+    # The next build must repeat the warnings. The recipe lists the lab under `watch`, so this invalidates the cached pages.
+    atexit.register((LAB / SCRIPT).touch)
+
+
 class ZensicalExtension(FigureExtension):
     def render(self, blocks, md):
         if "rendering_context" not in md.preprocessors:
@@ -330,11 +342,8 @@ class ZensicalExtension(FigureExtension):
         # A later build takes the page from its cache, and can only copy the films from the docs.
         publish(figures, docs)
         warnings = warnings_of(blocks, figures, docs / context.page.path, context.page.path)
-        # Zensical does not count the warnings of an extension.
-        if warnings and (site.get("strict") or "--strict" in sys.argv or "-s" in sys.argv):
-            raise RuntimeError("\n".join(warnings))
-        for warning in warnings:
-            log.warning(warning)
+        if warnings:
+            report_in_zensical(warnings, site)
         return [with_relative_films(figure["html"], context.page.url) for figure in figures]
 
 
