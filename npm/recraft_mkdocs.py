@@ -19,6 +19,7 @@ import sys
 from pathlib import Path
 from textwrap import dedent
 from typing import NamedTuple
+from urllib.parse import urlsplit
 
 from markdown import Extension
 
@@ -32,7 +33,7 @@ SAVED = LAB / ".drawings"
 FILMS = "recraft-films"
 FENCE = re.compile(r"(?P<prefix>[ >]*)(?P<fence>`{3,}|~{3,})(?P<info>.*)")
 # The attribute list of Python-Markdown: { .recraft step=1 }
-BRACES = re.compile(r"\{\s*\.(recraft(?:\s.*)?)\}")
+BRACES = re.compile(r"\{(?P<before>.*\s|)\.recraft(?P<after>\s.*|)\}")
 PLACEHOLDER = '<div data-recraft-block="{}"></div>'
 # Comments match too, so that the placeholders inside them are skipped.
 PLACEHOLDER_IN_HTML = re.compile(r'<!--.*?-->|(<p>)?<div data-recraft-block="(?P<index>\d+)"></div>(?(1)</p>)', re.DOTALL)
@@ -86,10 +87,10 @@ def read_options(info):
 def attributes_of(info, code):
     """The attributes of the figure for a block, or None if it is another block."""
     if braces := BRACES.fullmatch(info.strip()):
-        info = braces[1]
+        info = f"recraft {braces['before']} {braces['after']}"
     (language, _), *pairs = read_options(info) or [("", "")]
     options = dict(pairs)
-    if language != "recraft" or "text" in options:
+    if language not in ["recraft", ".recraft"] or "text" in options:
         return None
     attributes = {"size": "small", **{name: value for name, value in pairs if name in ATTRIBUTES}}
     if unknown := [name for name in options if name not in NAMES]:
@@ -200,10 +201,13 @@ def write_if_changed(file, text):
     file.write_bytes(text.encode())
 
 
-def with_relative_films(text, url):
-    """HTML in which the URLs of the films are relative to the page at `url`."""
-    to_root = "../" * url.count("/")
-    return re.sub(rf'(<recraft-lab\b[^<]*? film="?)({FILMS}/[0-9a-f]+\.svg)', rf"\g<1>{to_root}\g<2>", text)
+def path_to_root(page):
+    return "../" * page.url.count("/")
+
+
+def with_film_urls(text, root):
+    """HTML in which the URLs of the films begin with the URL of the site's root."""
+    return re.sub(rf'(<recraft-lab\b[^<]*? film="?)({FILMS}/[0-9a-f]+\.svg)', rf"\g<1>{root}\g<2>", text)
 
 
 # The extension
@@ -313,7 +317,7 @@ def on_page_content(_html, **_):
 
 def on_post_page(output, page, **_):
     """Make the URLs of the films relative. A blog also shows the beginning of a post in other pages, so only now is the page known."""
-    return with_relative_films(output, page.url)
+    return with_film_urls(output, path_to_root(page))
 
 
 # Zensical
@@ -344,7 +348,11 @@ class ZensicalExtension(FigureExtension):
         warnings = warnings_of(blocks, figures, docs / context.page.path, context.page.path)
         if warnings:
             report_in_zensical(warnings, site)
-        return [with_relative_films(figure["html"], context.page.url) for figure in figures]
+        root = path_to_root(context.page)
+        # A blog copies the beginning of a post into pages at other depths.
+        if "date" in context.page.meta and site.get("site_url"):
+            root = urlsplit(site["site_url"]).path.rstrip("/") + "/"
+        return [with_film_urls(figure["html"], root) for figure in figures]
 
 
 def makeExtension(**options):

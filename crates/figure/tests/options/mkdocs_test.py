@@ -60,7 +60,7 @@ class Pages(unittest.TestCase):
         self.assertEqual(lines, ['> <div data-recraft-block="0"></div>'])
 
     def test_a_block_loses_the_prefix_of_its_container(self):
-        for page in ["> ```recraft\n> a\n>\n> ```", "\t```recraft\n\ta\n\n\t```", "~~~ { .recraft }\r\na\r\n\r\n~~~\r\n"]:
+        for page in ["> ```recraft\n> a\n>\n> ```", "\t```.recraft\n\ta\n\n\t```", "~~~ { .recraft }\r\na\r\n\r\n~~~\r\n"]:
             self.assertIn('size="small" code="a&#10;&#10;"', without_node(page))
 
     def test_examples_and_comments_stay_as_they_are(self):
