@@ -133,7 +133,7 @@ fn vitepress_has_imports_code_groups_and_the_ordinary_simulator() {
         expect_first_caption(page, ".active [title=\"first [tab]\"]")?;
         assert_eq!(page.script::<[bool; 3]>(VISIBLE)?, [true, false, false]);
         page.script::<()>("document.querySelectorAll('.tabs label')[1].click();")?;
-        expect_first_caption(page, ".active recraft-lab:not([title])")?;
+        expect_first_caption(page, ".active [size=medium]")?;
         assert_eq!(page.script::<[bool; 3]>(VISIBLE)?, [false, true, false]);
 
         expect_film(page, IMPORTED, &CAPTIONS)?;
