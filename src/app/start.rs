@@ -45,12 +45,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         problems.extend(more);
         options
     });
-    if start.measure_simulator {
-        measure::simulator(start.preset, browser::timed);
-    }
-    if start.measure_history {
-        measure::history(start.preset, measure::HISTORY_EVENTS, browser::timed);
-    }
+    run_benchmarks(&start);
     let mut session = session(&start);
     let is_plain = embedded.is_none() && problems.is_empty() && asks_for_nothing(&start, &query);
     session.origin.awaits_client = is_plain;
@@ -138,6 +133,16 @@ pub fn app(on: &Callback<Msg>) -> App {
     }
     app.report_missing_language();
     app
+}
+
+/// Runs the benchmarks that the URL asks for.
+fn run_benchmarks(start: &Start) {
+    if start.measure_simulator {
+        measure::simulator(start.preset, browser::timed);
+    }
+    if start.measure_history {
+        measure::history(start.preset, measure::HISTORY_EVENTS, browser::timed);
+    }
 }
 
 fn listen_to_keys(on: &Callback<Msg>) -> Option<[Listener; 2]> {
