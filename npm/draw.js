@@ -45,16 +45,26 @@ const placedInMarkdown = (warnings, attributes, file) => {
   return warnings.map(({ line, text }) => `${name}, ${line > 0 ? `line ${line}` : "options"} of a recraft block: ${text}`);
 };
 
+/** @typedef {{ file: string, region: string }} Import A file with a scenario. If `region` is not empty, the page shows only that part. */
+
+/** @param {Warning} warning @param {Import} imported */
+const placedInImport = (warning, { file, region }) => {
+  if (region) return `${relative(".", file)}, line ${warning.line} of the region ${region}: ${warning.text}`;
+  return placed(warning, relative(".", file), 0);
+};
+
 /**
  * Draws a block of a page, and reports what is wrong in it.
  * @param {Attributes} attributes
- * @param {{ address: string, lang?: string, hasSimulator?: boolean, file?: string, warn: (message: string) => void }} page
+ * @param {{ address: string, lang?: string, hasSimulator?: boolean, file?: string, imported?: Import, warn: (message: string) => void }} page
  * @returns {Figure}
  */
-export const drawBlock = (attributes, { file, warn, ...site }) => {
+export const drawBlock = (attributes, { file, imported, warn, ...site }) => {
   const drawn = drawer().draw(attributes, site);
   if (drawn.warnings.length > 0) {
-    for (const message of placedInMarkdown(drawn.warnings, attributes, file)) warn(message);
+    const inPage = placedInMarkdown(drawn.warnings, attributes, file);
+    // The options of an import are in the page.
+    drawn.warnings.forEach((warning, index) => warn(imported && warning.line > 0 ? placedInImport(warning, imported) : inPage[index]));
   }
   return drawn;
 };

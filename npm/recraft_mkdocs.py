@@ -31,13 +31,15 @@ INSTALLED = ["node_modules/recraft-lab/page", "node_modules/recraft-lab/target/n
 SAVED = LAB / ".drawings"
 # The folder of the films in the built site.
 FILMS = "recraft-films"
-FENCE = re.compile(r"(?P<prefix>[ >]*)(?P<fence>`{3,}|~{3,})(?P<info>.*)")
-# The attribute list of Python-Markdown: { .recraft step=1 }
-BRACES = re.compile(r"\{(?P<before>.*\s|)\.recraft(?P<after>\s.*|)\}")
-PLACEHOLDER = '<div data-recraft-block="{}"></div>'
+# Indentation, quotation markers and list markers.
+PREFIX = re.compile(r"(?:[ >]|[-*+] |\d+[.)] )*")
+FENCE = re.compile(rf"(?P<prefix>{PREFIX.pattern})(?P<fence>```+|~~~+)(?P<info>.*)")
+# The attribute lists of Python-Markdown: `{ .recraft #id .class step=1 }` and `recraft { step=1 }`.
+BRACES = re.compile(r"(?P<language>\.?recraft\s+|)\{(?P<list>\s*[.#a-z].*)\}")
+PLACEHOLDER = '<{tag} data-recraft-block="{index}"></{tag}>'
 # Comments match too, so that the placeholders inside them are skipped.
-PLACEHOLDER_IN_HTML = re.compile(r'<!--.*?-->|(<p>)?<div data-recraft-block="(?P<index>\d+)"></div>(?(1)</p>)', re.DOTALL)
-PLACEHOLDER_IN_CODE = re.compile(r'&lt;div data-recraft-block=(?:"|&quot;)(?P<index>\d+)(?:"|&quot;)&gt;&lt;/div&gt;')
+PLACEHOLDER_IN_HTML = re.compile(r'<!--.*?-->|(<p>)?<\w+ data-recraft-block="(?P<index>\d+)"></\w+>(?(1)</p>)', re.DOTALL)
+PLACEHOLDER_IN_CODE = re.compile(r'&lt;\w+ data-recraft-block=(?:"|&quot;)(?P<index>\d+)(?:"|&quot;)&gt;&lt;/\w+&gt;')
 # fence.js and crates/figure/src/options.rs read the same options. The examples in crates/figure/tests/options test all three.
 ATTRIBUTES = ["scenario", "size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "at", "step", "title", "lang", "keys", "sandbox"]
 FOR_PICTURES = ["animate", "from", "to"]
@@ -59,6 +61,8 @@ class Block(NamedTuple):
     prefix: str
     source: str
     attributes: dict
+    # The `#id` and each `.class` for the <div> around the figure.
+    selectors: list
 
 
 def continues_value(name, word):
@@ -84,11 +88,20 @@ def read_options(info):
     return options
 
 
-def attributes_of(info, code):
-    """The attributes of the figure for a block, or None if it is another block."""
-    if braces := BRACES.fullmatch(info.strip()):
-        info = f"recraft {braces['before']} {braces['after']}"
-    (language, _), *pairs = read_options(info) or [("", "")]
+def read_info(info):
+    """The options after a fence, starting with the language, and the selectors in its attribute list."""
+    braces = BRACES.fullmatch(info.strip())
+    listed = read_options(braces["list"]) if braces else []
+    if not braces or not (braces["language"] or ".recraft" in dict(listed)):
+        return read_options(info), []
+    options = [(name, value) for name, value in listed if name[0] not in ".#"]
+    selectors = [name for name, _ in listed if name[0] in ".#" and name != ".recraft"]
+    return [("recraft", ""), *options], selectors
+
+
+def attributes_of(written, code):
+    """The attributes of the figure for a block with these options, or None if it is another block."""
+    (language, _), *pairs = written or [("", "")]
     options = dict(pairs)
     if language not in ["recraft", ".recraft"] or "text" in options:
         return None
@@ -100,29 +113,56 @@ def attributes_of(info, code):
     return attributes
 
 
-def first_match(pattern, lines, start):
-    """The index of the first line from `start` on that matches, or None."""
-    return next((index for index in range(start, len(lines)) if re.match(pattern, lines[index])), None)
+def enter_level(levels, level, make):
+    """The item at this level of a stack. Deeper levels are dropped, and missing ones are made."""
+    del levels[level + 1 :]
+    while len(levels) <= level:
+        levels.append(make())
+    return levels[level]
+
+
+def closing_lines(lines):
+    """Maps the index of each line that can open a block or comment to the index of the line that would close it.
+
+    A block cannot reach past its quotation, or past a fence with less indentation. Reading backward keeps the time linear.
+    """
+    ends = {}
+    comment_end = None
+    # The nearest closing fences, by depth of quotation, then by indentation, then by character and length.
+    by_depth = []
+    for index, line in reversed(list(enumerate(lines))):
+        if "-->" in line:
+            comment_end = index
+        if line.startswith("<!--"):
+            ends[index] = comment_end
+        by_indentation = enter_level(by_depth, PREFIX.match(line)[0].count(">"), list)
+        found = FENCE.fullmatch(line)
+        # With a second fence in the line, it is inline code.
+        if not found or found["fence"] in found["info"]:
+            continue
+        prefix, fence, info = found.groups()
+        closing = enter_level(by_indentation, len(re.split("> ?", prefix)[-1]), dict)
+        ends[index] = closing.get((fence[0], len(fence)))
+        if not info.strip() and not prefix.strip(" >"):
+            closing.update({(fence[0], length): index for length in range(3, len(fence) + 1)})
+    return ends
 
 
 def blocks_in(lines):
     """The figures in these lines. Those inside another fenced block or a comment do not count."""
     lines = [re.sub(r"^[ \t>]+", lambda prefix: prefix[0].expandtabs(4), line.rstrip("\r")) for line in lines]
-    end = None
+    ends = closing_lines(lines)
+    end = -1
     for start, line in enumerate(lines):
-        if end is not None and start <= end:
+        if start <= end or ends.get(start) is None:
             continue
-        if line.startswith("<!--"):
-            end = first_match(r".*-->", lines, start)
-        elif opening := FENCE.fullmatch(line):
+        end = ends[start]
+        if opening := FENCE.fullmatch(line):
             prefix, fence, info = opening.groups()
-            # With a second fence in the line, it is inline code.
-            end = None if fence in info else first_match(rf"{prefix}{fence}+\s*$", lines, start + 1)
-            if end is None:
-                continue
-            inside = [re.sub(rf"^[ >]{{0,{len(prefix)}}}", "", line) for line in lines[start : end + 1]]
-            if attributes := attributes_of(info, "".join(f"{line}\n" for line in inside[1:-1])):
-                yield Block(start, end, prefix, "\n".join(inside), attributes)
+            rest = [re.sub(rf"^[ >]{{0,{len(prefix)}}}", "", line) for line in lines[start + 1 : end + 1]]
+            options, selectors = read_info(info)
+            if attributes := attributes_of(options, "".join(f"{line}\n" for line in rest[:-1])):
+                yield Block(start, end, prefix, "\n".join([fence + info, *rest]), attributes, selectors)
 
 
 def location(warning, block, file, name):
@@ -223,10 +263,21 @@ class BlockPreprocessor:
         result = []
         copied = 0
         for block in blocks_in(lines):
-            result += [*lines[copied : block.start], block.prefix + PLACEHOLDER.format(len(self.blocks))]
+            # Markdown ignores a <div> that does not start a line, so its end tag would close a surrounding <div markdown>.
+            tag = "div" if re.fullmatch(" {0,3}", block.prefix) else "span"
+            result += [*lines[copied : block.start], block.prefix + PLACEHOLDER.format(tag=tag, index=len(self.blocks))]
             copied = block.end + 1
             self.blocks.append(block)
         return result + lines[copied:]
+
+
+def wrap(element, block):
+    """The element in a <div> with the ID and classes of its block."""
+    written = ""
+    for sign, name in [("#", "id"), (".", "class")]:
+        if value := " ".join(selector[1:] for selector in block.selectors if selector[0] == sign):
+            written += f' {name}="{html.escape(value)}"'
+    return f"<div{written}>{element}</div>"
 
 
 class FigurePostprocessor:
@@ -244,8 +295,8 @@ class FigurePostprocessor:
         shown = [self.blocks[int(found["index"])] for found in PLACEHOLDER_IN_HTML.finditer(text) if found["index"]]
         if not shown:
             return text
-        elements = iter(self.render(shown))
-        return PLACEHOLDER_IN_HTML.sub(lambda found: f"<div>{next(elements)}</div>" if found["index"] else found[0], text)
+        elements = map(wrap, self.render(shown), shown)
+        return PLACEHOLDER_IN_HTML.sub(lambda found: next(elements) if found["index"] else found[0], text)
 
 
 class FigureExtension(Extension):

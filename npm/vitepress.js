@@ -8,6 +8,7 @@ import { plainElement } from "./drawing/drawer.mjs";
 import { figure, withoutTabTitle } from "./fence.js";
 import { readSimulator, simulatorSetting } from "./simulator.js";
 
+/** @import { Import } from "./draw.js" */
 /** @import { Simulator } from "./simulator.js" */
 
 /** The folder of the simulator in a built site. */
@@ -43,7 +44,7 @@ const markTabs = ({ tokens }) => {
   }
 };
 
-/** @param {any} md @param {(attributes: Record<string, string>, page: any) => string} element */
+/** @param {any} md @param {(attributes: Record<string, string>, page: any, imported?: Import) => string} element */
 const renderBlocks = (md, element) => {
   md.core.ruler.push("recraft-lab", moveScenarios);
   md.core.ruler.push("recraft-lab-tabs", markTabs);
@@ -60,7 +61,8 @@ const renderBlocks = (md, element) => {
       token.info = "txt";
       renderAsCode();
     }
-    const html = element(figure(info, token.content), page);
+    const imported = token.src && { file: token.src[0], region: token.src[1] };
+    const html = element(figure(info, token.content), page, imported);
     if (!isTab) return `${html}\n`;
     return `<div class="vp-block${isActive ? " active" : ""}" style="padding:0">${html}</div>\n`;
   };
@@ -82,8 +84,8 @@ class Films {
     this.#hasSimulator = hasSimulator;
   }
 
-  /** @param {Record<string, string>} attributes @param {{ path?: string, realPath?: string, localeIndex?: string }} page */
-  element(attributes, page) {
+  /** @param {Record<string, string>} attributes @param {{ path?: string, realPath?: string, localeIndex?: string }} page @param {Import} [imported] */
+  element(attributes, page, imported) {
     // VitePress keeps its settings here. Only they have the base that was given on the command line.
     const { site, logger } = globalThis.VITEPRESS_CONFIG;
     const { html, files } = drawBlock(attributes, {
@@ -91,6 +93,7 @@ class Films {
       lang: site.locales[page.localeIndex ?? "root"]?.lang ?? site.lang,
       hasSimulator: this.#hasSimulator,
       file: page.realPath ?? page.path,
+      imported,
       warn: (message) => {
         if (!this.#warned.has(message)) logger.warn(`recraft-lab: ${message}`);
         this.#warned.add(message);
@@ -163,7 +166,7 @@ export const withRecraft = (config = {}, options = {}) => {
       ...markdown,
       config: async (md) => {
         await markdown?.config?.(md);
-        renderBlocks(md, (attributes, page) => films.element(attributes, page));
+        renderBlocks(md, (attributes, page, imported) => films.element(attributes, page, imported));
       },
     },
     vue: { ...vue, template: { ...vue?.template, compilerOptions: { ...compilerOptions, isCustomElement } } },

@@ -256,10 +256,12 @@ export class FilmPlayer {
     return !this.#onNeed && Boolean(this.stop.needsProgram);
   }
 
-  /** The main button is grey if it cannot do anything, or while all that it could do is under way. */
+  /** The main button is hidden if it cannot do anything, and grey while all that it could do is under way. */
   #markNext() {
     const waits = this.stop.needsProgram === "here" || this.#wantsNext;
-    this.#next.ariaDisabled = String(this.#isDeadEnd() || (this.#isLoading && waits));
+    this.#next.ariaDisabled = String(this.#isLoading && waits);
+    if (this.#isDeadEnd() && this.#next.matches(":focus")) this.#back.focus({ preventScroll: true });
+    this.#next.hidden = this.#isDeadEnd();
   }
 
   /** The reader comes to a stop. @param {number} place */

@@ -4,7 +4,7 @@ import { isAbsolute, sep } from "node:path";
 import process from "node:process";
 import { plainText } from "../blocks.js";
 import { drawer, placed, writeFilms } from "../draw.js";
-import { servedLanguage } from "../drawing/drawer.mjs";
+import { EARLY_END, endsEarly, servedLanguage } from "../drawing/drawer.mjs";
 import { fail, warn } from "./messages.js";
 
 /** The text of a file. Windows PowerShell writes UTF-16. @param {string} file */
@@ -28,14 +28,14 @@ const source = (name) => {
 /** @param {string | undefined} name @param {Record<string, string>} options All but `folder` and `address` are attributes of the element. */
 export const film = (name, { folder = "films", address, ...attributes }) => {
   if (!name) fail("name a scenario, such as: recraft-lab film crash.scenario");
-  if (isAbsolute(folder) && address === undefined) fail(`a page cannot know the path ${folder}. Add its address, such as --address /films/`);
+  if (isAbsolute(folder) && address === undefined) fail(`a page cannot know the path ${folder}. Add its URL, such as --address /films/`);
   const { languages } = drawer();
   const asksForEnglish = /^en($|[-_])/i.test(attributes.lang || "en");
   if (!asksForEnglish && servedLanguage(attributes.lang, languages) === "en") {
     warn(`the lab does not have the language ${attributes.lang}, so the buttons are in English. It has ${languages.join(", ")}`);
   }
-  const usualAddress = folder.split(sep).join("/").split("/").map(encodeURIComponent).join("/");
-  const { html, files, warnings, note } = drawer().draw({ ...attributes, ...source(name) }, { address: address ?? usualAddress });
+  const defaultUrl = folder.split(sep).join("/").split("/").map(encodeURIComponent).join("/");
+  const { html, files, warnings, note } = drawer().draw({ ...attributes, ...source(name) }, { address: address ?? defaultUrl });
   if (warnings.length > 0) {
     for (const warning of warnings) warn(placed(warning, name, 0));
     process.exitCode = 1;
@@ -43,5 +43,6 @@ export const film = (name, { folder = "films", address, ...attributes }) => {
   }
   writeFilms(folder, files);
   if (note) warn(`${name}: ${note}`);
+  if (endsEarly(files)) warn(`${name}: ${EARLY_END}. Readers need the simulator to continue`);
   console.log(html);
 };

@@ -48,6 +48,11 @@ export const plainElement = (attributes) => {
   return `<recraft-lab${written.join("")}></recraft-lab>`;
 };
 
+export const EARLY_END = "this film ends at a question, challenge, task or side road";
+
+/** Whether the JSON in a film has a stop from which only the simulator can continue. @param {Figure["files"]} files */
+export const endsEarly = (files) => Object.values(files).some((svg) => /needsProgram("|&quot;):/.test(svg));
+
 /** What the author must know about a figure if the site has no simulator. @param {Figure} figure @returns {Warning[]} */
 const warningsWithoutSimulator = ({ note, files }) => {
   /** @param {string} problem */
@@ -57,9 +62,7 @@ const warningsWithoutSimulator = ({ note, files }) => {
     text: `${problem}, and the site has no simulator. Change the block, or set the option \`simulator\``,
   });
   if (note) return [warning(note)];
-  // The field of a stop, in the JSON that the film contains.
-  const endsEarly = Object.values(files).some((svg) => /needsProgram("|&quot;):/.test(svg));
-  return endsEarly ? [warning("this film ends at a question, challenge, task or side road")] : [];
+  return endsEarly(files) ? [warning(EARLY_END)] : [];
 };
 
 export class Drawer {

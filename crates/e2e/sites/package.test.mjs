@@ -78,6 +78,13 @@ test("film says why a figure has no film", () => {
   assert.match(stderr, /caption/);
 });
 
+test("film says when a film ends at a question", () => {
+  write("a.scenario", `${SCENARIO}ask "Who leads?" answer "No node."\n`);
+  const { status, stderr } = lab("film", "a.scenario");
+  assert.equal(status, 0);
+  assert.match(stderr, /a\.scenario: this film ends at a question/);
+});
+
 test("copy takes everything, or only what figures need", () => {
   const all = (folder) => readdirSync(folder, { recursive: true }).sort();
   lab("copy", "whole");

@@ -16,6 +16,8 @@ with patch.dict("sys.modules", markdown=SimpleNamespace(Extension=object)):
     # An import would leave compiled files in the sources of the npm package.
     HOOK = runpy.run_path(str(HERE.parents[3] / "npm" / "recraft_mkdocs.py"))
 CODE = "cluster 3\n"
+# Unlike the other readers, Python-Markdown has attribute lists.
+ATTRIBUTE_LIST = {"info": "recraft {size=large}", "attributes": {"size": "large"}}
 
 
 def without_node(markdown):
@@ -34,7 +36,7 @@ class Options(unittest.TestCase):
     def test_examples(self):
         for example in json.loads((HERE / "examples.json").read_text(encoding="utf-8")):
             with self.subTest(example["why"]):
-                self.check(example)
+                self.check(ATTRIBUTE_LIST if example["info"] == ATTRIBUTE_LIST["info"] else example)
 
     def check(self, example):
         block = f"```{example['info']}\n{CODE}```"
@@ -57,11 +59,25 @@ class Pages(unittest.TestCase):
 
     def test_markdown_sees_nothing_of_a_figure(self):
         lines = HOOK["BlockPreprocessor"]().run(["> ```recraft", "> `a` *b* [c](d) {{ e }} --f <g>", "> ```"])
-        self.assertEqual(lines, ['> <div data-recraft-block="0"></div>'])
+        self.assertEqual(lines, ['> <span data-recraft-block="0"></span>'])
 
     def test_a_block_loses_the_prefix_of_its_container(self):
         for page in ["> ```recraft\n> a\n>\n> ```", "\t```.recraft\n\ta\n\n\t```", "~~~ { .recraft }\r\na\r\n\r\n~~~\r\n"]:
             self.assertIn('size="small" code="a&#10;&#10;"', without_node(page))
+
+    def test_a_block_ends_with_its_container(self):
+        for before in ["> ```sh\n> ls\n>```", "> ```sh\n> ls", "- ```sh\n  ls\n  ```", "  ```sh", "````", "<!--"]:
+            for prefix in ["", "> ", "1. "]:
+                indentation = prefix.replace("1.", "  ")
+                with self.subTest(before=before, prefix=prefix):
+                    after = "> ```sh\n> ls\n> ```" if prefix else "> ```sh\n> ```\n\n  ```sh\n  ```"
+                    page = without_node(f"{before}\n\n{prefix}```recraft\n{indentation}a\n{indentation}```\n\n{after}")
+                    self.assertIn('code="a&#10;"', page)
+
+    def test_an_attribute_list_has_options_an_id_and_classes(self):
+        for info in ["{ .recraft #fig1 .wide step=1 .left }", "recraft { step=1 #fig1 .wide .left }"]:
+            page = without_node(f"```{info}\na\n```")
+            self.assertIn('<div id="fig1" class="wide left"><recraft-lab size="small" step="1" code=', page)
 
     def test_examples_and_comments_stay_as_they_are(self):
         for page in ["````text\n```recraft\na\n```\n````", "<!--\n```recraft\na\n-->\n\n```sh\nls\n```"]:
