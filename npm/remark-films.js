@@ -1,4 +1,4 @@
-// The plugin for remark in Node. With a folder and its address, it also draws films: `[recraft, { folder: "public/films", address: "/films/" }]`.
+// The plugin for remark in Node. With a folder and its URL, it also draws films: `[recraft, { folder: "public/films", address: "/films/" }]`.
 import { drawBlock, writeFilms } from "./draw.js";
 import { replaceBlocks } from "./fence.js";
 
@@ -6,7 +6,7 @@ import { replaceBlocks } from "./fence.js";
 export default ({ folder, address, lang } = {}) => {
   if (folder === undefined && address === undefined) return (tree) => replaceBlocks(tree);
   if (typeof folder !== "string" || typeof address !== "string") {
-    throw new Error('recraft-lab/remark: films need a folder and its address, such as { folder: "public/films", address: "/films/" }');
+    throw new Error('recraft-lab/remark: films need a folder and its URL, such as { folder: "public/films", address: "/films/" }');
   }
   // Most tools do not show the messages of a file, so a warning goes to the console.
   const warn = (message) => console.warn(`recraft-lab: ${message}`);

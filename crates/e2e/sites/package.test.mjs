@@ -55,7 +55,7 @@ test("film reads a file as Windows saves it", () => {
   assert.deepEqual(others, [plain, plain]);
 });
 
-test("film takes a name of the library, a language, a folder and an address", () => {
+test("film takes a name of the library, a language, a folder and a URL", () => {
   const { stdout } = lab("film", "election", "--lang", "es-MX", "--folder", "static/a", "--address", "/docs/a");
   assert.match(stdout, /<li>[^<]*líder/);
   assert.ok(existsSync(filmOf(stdout).replace("/docs/", "static/")));
@@ -222,7 +222,7 @@ test("hugo writes nothing outside a Hugo site", () => {
   assert.deepEqual(readdirSync("."), []);
 });
 
-test("the plugin for remark draws films only if it has a folder and an address", () => {
+test("the plugin for remark draws films only if it has a folder and a URL", () => {
   const run = (options) => {
     const script = `import recraft from "recraft-lab/remark";
       const tree = { children: [{ type: "code", lang: "recraft", value: ${JSON.stringify(SCENARIO)} }] };
@@ -231,7 +231,7 @@ test("the plugin for remark draws films only if it has a folder and an address",
     return spawnSync(process.execPath, ["--input-type=module", "--eval", script], { cwd: INSTALLED, encoding: "utf8" });
   };
   assert.equal(run(undefined).stdout, "no film\n");
-  assert.match(run({ folder: resolve("films") }).stderr, /films need a folder and its address/);
+  assert.match(run({ folder: resolve("films") }).stderr, /films need a folder and its URL/);
   const address = run({ folder: resolve("films"), address: "/films/" }).stdout.trim();
   assert.match(read(`.${address}`), /<svg/);
 });
