@@ -522,7 +522,7 @@ import { hasSimulator, noSimulatorError, noSimulatorText, siteSimulator } from "
         return this.#fail({
           code: "frame",
           message:
-            "The lab is a file on your disk, and browsers do not start it from there. Open your page through a local web server, or write the address of a lab on the web into src.",
+            "The lab is a file on your disk, and browsers do not start it from there. Open your page through a local web server, or set src to the URL of a hosted lab.",
         });
       }
       // Some hosts answer with another address, and drop the options. The name of a frame stays.
@@ -879,7 +879,7 @@ import { hasSimulator, noSimulatorError, noSimulatorText, siteSimulator } from "
       const message =
         protocol === "blob:"
           ? "The browser does not start the lab. The Content-Security-Policy of your page must have blob: in frame-src, and data: in script-src."
-          : `There is no answer from ${origin}${pathname}. See whether this address opens in the browser, and whether the Content-Security-Policy of your page has it in frame-src.`;
+          : `There is no answer from ${origin}${pathname}. Check whether this URL opens in the browser, and whether the Content-Security-Policy of your page has it in frame-src.`;
       return { code: "frame", message };
     }
 
