@@ -28,7 +28,11 @@ const OTHER_PROGRAMS: [&str; 16] = [
     "maelstrom",
 ];
 /// Options of other programs that the manual names without their program.
-const OTHER_OPTIONS: [&str; 6] = [
+const OTHER_OPTIONS: [&str; 10] = [
+    "--8<--",
+    "--allow-git",
+    "--clean",
+    "--strict",
     "--election-timeout",
     "--force-new-cluster",
     "--heartbeat-interval",
@@ -96,6 +100,7 @@ fn each_option_in_the_manual_exists() {
         .map(|file| fs::read_to_string(root().join(file)).expect("it is a text"))
         .concat()
         .replace('_', "-");
+    let npm_help = fs::read_to_string(root().join("npm/bin/recraft-lab.js")).expect("it is a text");
     let has = |help: &str, option: &str| {
         help.split(|sign: char| !sign.is_alphanumeric() && sign != '-').any(|word| word == option)
     };
@@ -118,6 +123,7 @@ fn each_option_in_the_manual_exists() {
                     (_, [first, ..]) if OTHER_PROGRAMS.iter().any(|other| first.ends_with(other)) => continue,
                     _ => {
                         helps.iter().any(|(_, help)| has(help, option))
+                            || has(&npm_help, option)
                             || tools.contains(&format!("{}:", &option[2..]))
                     }
                 };
