@@ -84,7 +84,7 @@ fn has_opacity(page: &Page, id: &str, opacity: u8) -> Outcome<bool> {
     page.script(&format!("return getComputedStyle(document.getElementById('{id}')).opacity === '{opacity}';"))
 }
 
-fn wait_for_opacity(page: &Page, id: &str, opacity: u8) -> Outcome {
+pub(crate) fn wait_for_opacity(page: &Page, id: &str, opacity: u8) -> Outcome {
     page.wait_until(&format!("opacity {opacity} of #{id}"), || has_opacity(page, id, opacity))
 }
 

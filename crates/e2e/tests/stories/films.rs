@@ -293,7 +293,7 @@ fn a_site_without_a_simulator_offers_none_and_says_where_one_is_needed() {
         wait(page, "!part('.change') && !part('.status').textContent")?;
         press(page, ".next")?;
         wait(page, "part('.status').textContent.includes('needs the simulator')")?;
-        wait(page, "part('.next').hidden")?;
+        wait(page, "part('.next').offsetWidth === 0")?;
         page.script::<()>(
             "document.body.lang = 'es'; document.querySelector('#a').removeAttribute('film');",
         )?;

@@ -5,12 +5,12 @@ use recraft_e2e::{Outcome, Page, in_each_browser, key};
 use crate::keeping::{go, reload, wait_until};
 
 /// Waits until a press counts again, and presses the key.
-fn press(page: &Page, key: &str) -> Outcome {
+pub(crate) fn press(page: &Page, key: &str) -> Outcome {
     page.find(":root:not([data-just-arrived]) #lecture-bar:not([data-shows=opening])")?;
     page.press(key)
 }
 
-fn at(page: &Page, place: usize, shows: &str) -> Outcome {
+pub(crate) fn at(page: &Page, place: usize, shows: &str) -> Outcome {
     page.find(&format!("#lecture-bar[data-place='{place}'][data-shows={shows}]")).map(drop)
 }
 

@@ -7,7 +7,7 @@ use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser_as, key};
 use self::screenshot::Screenshot;
 use crate::lanes::middle;
 use crate::manual::{FOR_AUTHORS, blocks};
-use crate::{board, films, log_timeline};
+use crate::{back_row, board, films, lecture, log_timeline};
 
 const FAILURES: &str = include_str!("../../../../../docs/failures.md");
 const FOR_ENGINEERS: &str = include_str!("../../../../../docs/for-engineers.md");
@@ -44,7 +44,7 @@ fn ask_why_c3_is_stuck(page: &Page) -> Outcome {
     page.wait_for_rest()?;
     // The steps are drawn on a canvas. Those of c3 are in the row above the first lane.
     let [_, top, _, height] = page.find("#lane-n1")?.place()?;
-    page.click_at(780.0, top - height / 2.0)?;
+    page.click_at(820.0, top - height / 2.0)?;
     expect_quote(page, "1 of 2 members is up; the cluster needs 2.")
 }
 
@@ -96,8 +96,8 @@ fn the_readme_shows_a_crash_dragged_through_a_split() {
         animation.add_frame(2000)?;
 
         let (start, y) = middle(page, "#pin-1")?;
-        // Here the pin snaps to the step after the split's first one.
-        let end = middle(page, "#pin-0")?.0 + 76.0;
+        // Here the pin snaps to the start of the split's second step.
+        let end = middle(page, "#pin-0")?.0 + 96.0;
         page.mouse_down(start, y)?;
         for tenth in 1..=10 {
             page.mouse_move(start + (end - start) * f64::from(tenth) / 10.0, y)?;
@@ -136,19 +136,21 @@ fn a_teacher_shows_who_can_win_an_election() {
         page.wait_for_text("These logs can exist, from term 2 on.")?;
         click(page, "#logs-add")?;
         page.open_tool("#menu-lecture")?;
-        click(page, "#lecture-present")?;
-        page.wait_for_text("1 of 1")?;
-        page.by_role("heading", "What do these logs tell us?")?;
-        page.wait_for_rest()?;
-        page.press(key::PAGE_DOWN)?;
-        page.wait_for_text("S1 and S2")?;
+        click(page, "#lecture-present:not([aria-disabled])")?;
+        lecture::at(page, 0, "stage")?;
+        lecture::press(page, key::PAGE_DOWN)?;
+        page.wait_for_text("S2 can win")?;
+        back_row::wait_for_opacity(page, "hall", 0)?;
+        page.wait_until("the note about the new slide to go", || {
+            Ok(!page.find("body")?.text()?.contains("is slide 1"))
+        })?;
         Screenshot::take(page, "docs/pictures/teacher.png")
     });
 }
 
 #[test]
 fn an_engineer_sees_who_was_down() {
-    in_window(1100, 640, |page| {
+    in_window(1100, 564, |page| {
         log_timeline::paste(page, blocks(FOR_ENGINEERS, "log")[0])?;
         page.wait_for_text("m2 had stopped")?;
         Screenshot::take(page, "docs/pictures/outage.png")
