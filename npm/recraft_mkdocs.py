@@ -37,8 +37,8 @@ FENCE = re.compile(rf"(?P<prefix>{PREFIX.pattern})(?P<fence>```+|~~~+)(?P<info>.
 # The attribute lists of Python-Markdown: `{ .recraft #id .class step=1 }` and `recraft { step=1 }`.
 BRACES = re.compile(r"(?P<language>\.?recraft\s+|)\{(?P<list>\s*[.#a-z].*)\}")
 PLACEHOLDER = '<{tag} data-recraft-block="{index}"></{tag}>'
-# Comments match too, so that the placeholders inside them are skipped.
-PLACEHOLDER_IN_HTML = re.compile(r'<!--.*?-->|(<p>)?<\w+ data-recraft-block="(?P<index>\d+)"></\w+>(?(1)</p>)', re.DOTALL)
+# Comments match too, so that the placeholders inside them are skipped. In a script, `<!--` does not start a comment.
+PLACEHOLDER_IN_HTML = re.compile(r'<!--.*?-->|<script\b.*?</script>|(<p>)?<\w+ data-recraft-block="(?P<index>\d+)"></\w+>(?(1)</p>)', re.DOTALL)
 PLACEHOLDER_IN_CODE = re.compile(r'&lt;\w+ data-recraft-block=(?:"|&quot;)(?P<index>\d+)(?:"|&quot;)&gt;&lt;/\w+&gt;')
 # fence.js and crates/figure/src/options.rs read the same options. The examples in crates/figure/tests/options test all three.
 ATTRIBUTES = ["scenario", "size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "at", "step", "title", "lang", "keys", "sandbox"]
@@ -137,8 +137,8 @@ def closing_lines(lines):
             ends[index] = comment_end
         by_indentation = enter_level(by_depth, PREFIX.match(line)[0].count(">"), list)
         found = FENCE.fullmatch(line)
-        # With a second fence in the line, it is inline code.
-        if not found or found["fence"] in found["info"]:
+        # With a second fence of backticks in the line, it is inline code.
+        if not found or ("`" in found["fence"] and found["fence"] in found["info"]):
             continue
         prefix, fence, info = found.groups()
         closing = enter_level(by_indentation, len(re.split("> ?", prefix)[-1]), dict)
@@ -148,13 +148,21 @@ def closing_lines(lines):
     return ends
 
 
+def leaves_list_item(lines, start, end):
+    """Whether a block that opens after a list marker would reach past its item."""
+    prefix = PREFIX.match(lines[start])[0]
+    if not prefix.strip(" >"):
+        return False
+    return any(lines[index][: len(prefix)].strip(" >") for index in range(start + 1, end))
+
+
 def blocks_in(lines):
     """The figures in these lines. Those inside another fenced block or a comment do not count."""
     lines = [re.sub(r"^[ \t>]+", lambda prefix: prefix[0].expandtabs(4), line.rstrip("\r")) for line in lines]
     ends = closing_lines(lines)
     end = -1
     for start, line in enumerate(lines):
-        if start <= end or ends.get(start) is None:
+        if start <= end or ends.get(start) is None or leaves_list_item(lines, start, ends[start]):
             continue
         end = ends[start]
         if opening := FENCE.fullmatch(line):

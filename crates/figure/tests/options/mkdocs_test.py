@@ -74,6 +74,15 @@ class Pages(unittest.TestCase):
                     page = without_node(f"{before}\n\n{prefix}```recraft\n{indentation}a\n{indentation}```\n\n{after}")
                     self.assertIn('code="a&#10;"', page)
 
+    def test_text_that_resembles_a_fence_or_a_comment_hides_no_figure(self):
+        for page in [
+            "-   ``` opens a block\n\n!!! note\n    ```recraft\n    a\n    ```",
+            '<script>let a = "<!--";</script>\n\n```recraft\na\n```\n\n<!-- b -->',
+            '~~~recraft title="b ~~~ c"\na\n~~~',
+        ]:
+            with self.subTest(page):
+                self.assertIn('code="a&#10;"', without_node(page))
+
     def test_an_attribute_list_has_options_an_id_and_classes(self):
         for info in ["{ .recraft #fig1 .wide step=1 .left }", "recraft { step=1 #fig1 .wide .left }"]:
             page = without_node(f"```{info}\na\n```")
