@@ -74,6 +74,8 @@ pub(crate) fn pages() -> Vec<(String, String)> {
 
 /// What stands in backticks, and the lines of blocks for the shell.
 fn code(page: &str) -> Vec<String> {
+    // The fourth backtick of a longer fence would swap code and prose in the text that follows.
+    let page = page.replace("````", "```");
     let parts = page.split("```").enumerate();
     let pieces = |(place, part): (usize, &str)| match (place % 2, part.strip_prefix("sh\n")) {
         (0, _) => part.split('`').skip(1).step_by(2).map(|piece| piece.replace('\n', " ")).collect(),
