@@ -119,13 +119,14 @@ pub fn output(command: &mut Command) -> Option<String> {
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// The version that a program reports: the first word of its output that starts with a digit.
+/// The version that a program reports: the first word of its output that starts with a digit, or with `v` and a digit.
 pub fn version_of(program: &Path) -> Option<String> {
     version_in(&output(command(program).arg("--version"))?)
 }
 
 fn version_in(text: &str) -> Option<String> {
-    let word = text.split_whitespace().find(|word| word.starts_with(|first: char| first.is_ascii_digit()))?;
+    let mut words = text.split_whitespace().map(|word| word.strip_prefix('v').unwrap_or(word));
+    let word = words.find(|word| word.starts_with(|first: char| first.is_ascii_digit()))?;
     Some(word.trim_end_matches([',', ')', 'e', 's', 'r']).to_owned())
 }
 
@@ -143,6 +144,7 @@ mod tests {
         assert_eq!(version_in("trunk 0.21.14\n").as_deref(), Some("0.21.14"));
         assert_eq!(version_in("wasm-opt version 132 (version_132)").as_deref(), Some("132"));
         assert_eq!(version_in("Mozilla Firefox 153.7.0esr").as_deref(), Some("153.7.0"));
+        assert_eq!(version_in("mdbook v0.5.4").as_deref(), Some("0.5.4"));
         assert_eq!(version_in("no number"), None);
     }
 
