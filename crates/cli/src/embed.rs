@@ -32,7 +32,10 @@ impl Lab {
 fn address(text: &str) -> Result<String, String> {
     let is_web = ["https://", "http://"].iter().any(|scheme| text.starts_with(scheme));
     let is_plain = !text.contains(|c: char| c.is_whitespace() || c.is_control() || "\"<>()".contains(c));
-    (is_web && is_plain).then(|| text.to_owned()).ok_or("write a URL such as https://lab.example/".into())
+    if !is_web || !is_plain {
+        return Err("write a URL such as https://lab.example/".into());
+    }
+    Ok(text.to_owned())
 }
 
 #[derive(Debug, Args)]

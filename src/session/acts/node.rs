@@ -239,9 +239,11 @@ fn end_timer(session: &Session, node: NodeId) -> Act {
         about,
         Action::Do(Command::Timeout { node }),
     );
-    let votes = matches!(role, None | Some(Role::Follower { .. } | Role::Candidate { .. }));
-    let why_not = t!("{node} has no election timer at the moment.", node = names.of(node));
-    act.named(t!("Force a timeout")).unless((!votes).then_some(why_not))
+    let why_not = match role {
+        None | Some(Role::Follower { .. } | Role::Candidate { .. }) => None,
+        Some(_) => Some(t!("{node} has no election timer at the moment.", node = names.of(node))),
+    };
+    act.named(t!("Force a timeout")).unless(why_not)
 }
 
 fn running(session: &Session, node: NodeId) -> Option<&Node> {

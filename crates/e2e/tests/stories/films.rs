@@ -22,7 +22,11 @@ const QUESTION: &str =
     "recraft scenario 1\nnodes 3\nsay \"Three nodes.\"\nask \"Who leads?\" answer \"No node yet.\"";
 
 fn figure(code: &str) -> Figure {
-    let attributes = [("id", "a"), ("code", code)].map(|(name, value)| (name.to_owned(), value.to_owned()));
+    figure_with([("id", "a"), ("code", code)])
+}
+
+fn figure_with(attributes: [(&str, &str); 2]) -> Figure {
+    let attributes = attributes.map(|(name, value)| (name.to_owned(), value.to_owned()));
     draw(&Request { attributes: attributes.into(), address: String::new() }, &[])
 }
 
@@ -81,8 +85,7 @@ fn wait_for_caption(page: &Page, text: &str) -> Outcome {
 
 /// Opens a page with the film that `film --step 1` draws.
 pub(super) fn open_at_first_caption(page: &Page, name: &'static str, code: &str) -> Outcome {
-    let attributes = [("step", "1"), ("code", code)].map(|(name, value)| (name.to_owned(), value.to_owned()));
-    let figure = draw(&Request { attributes: attributes.into(), address: String::new() }, &[]);
+    let figure = figure_with([("step", "1"), ("code", code)]);
     Host { name, figure, script: "", lab: lab()? }.open(page)?;
     wait(page, "part('.film:not(.moving) .says')")
 }
