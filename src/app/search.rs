@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use recraft_history::lesson::Part;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::Extensions;
@@ -98,7 +99,7 @@ impl App {
             does: Msg::GoBack(kept.visit.number),
         }));
         entries.extend(self.page.library.lessons().iter().map(|lesson| {
-            of_library(lesson, t!("Lesson"), Msg::Lessons(LessonsMsg::Begin(lesson.name().into())))
+            of_library(lesson, kind_of(lesson), Msg::Lessons(LessonsMsg::Begin(lesson.name().into())))
         }));
         entries.extend(Rule::ALL.map(|rule| Entry {
             title: rule_question(rule).into(),
@@ -231,11 +232,14 @@ impl App {
     }
 }
 
-fn kind_of(scenario: &library::Entry) -> &'static str {
-    match scenario.shelf() {
-        Some(Shelf::Famous) => t!("Famous failure"),
-        Some(Shelf::Runbooks) => t!("Runbook"),
-        _ => t!("Scenario"),
+fn kind_of(entry: &library::Entry) -> &'static str {
+    match (entry.part(), entry.shelf()) {
+        (Some(Part::Tasks), _) => t!("Task"),
+        (Some(Part::Levels), _) => t!("Level"),
+        (Some(Part::Raft | Part::Recraft | Part::Puzzles), _) => t!("Lesson"),
+        (None, Some(Shelf::Famous)) => t!("Famous failure"),
+        (None, Some(Shelf::Runbooks)) => t!("Runbook"),
+        (None, _) => t!("Scenario"),
     }
 }
 
@@ -266,7 +270,7 @@ fn experiments() -> [Entry; 2] {
             WhatIfMsg::OfRun,
         ),
         entry(
-            t!("Ready experiments…"),
+            t!("Ready-made experiments…"),
             t!("Figure 16, ReCraft against a manager, a region fails, a slow disk, a partial outage"),
             WhatIfMsg::Pane(Pane::Shelf),
         ),

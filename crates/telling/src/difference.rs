@@ -38,7 +38,7 @@ pub fn differences(before: &Tracks, now: &Tracks, end_us: u64) -> Vec<String> {
     found.sort_by_key(|(weight, _)| Reverse(*weight));
     if found.is_empty() {
         return vec![t!(
-            "Up to {end}, both runs have the same number of elections, and the same time without a working leader.",
+            "In the first {end}, both runs have the same number of elections and the same time without a working leader.",
             end = duration(end_us)
         )];
     }
@@ -181,7 +181,7 @@ fn leaderless(before: &Tracks, now: &Tracks, end_us: u64) -> Option<(Weight, Str
         return None;
     }
     let sentence = t!(
-        "Up to {end}, a working leader is missing for {now} instead of {before}.",
+        "In the first {end}, the time without a working leader is {now} instead of {before}.",
         end = duration(end_us),
         now,
         before
@@ -213,8 +213,8 @@ fn elections(before: &Tracks, now: &Tracks, end_us: u64) -> Option<(Weight, Stri
     }
     let sentence = tn!(
         now,
-        "Up to {end}, the nodes start {count} election instead of {before}.",
-        "Up to {end}, the nodes start {count} elections instead of {before}.",
+        "In the first {end}, the nodes start {count} election instead of {before}.",
+        "In the first {end}, the nodes start {count} elections instead of {before}.",
         end = duration(end_us),
         before
     );

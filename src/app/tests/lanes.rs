@@ -271,12 +271,12 @@ fn a_comparison_covers_what_was_played_and_ends_with_the_next_command() {
     lab.play_for_ms(5_000);
     lab.run("#pin-0 #pin-later #pin-switch #pin-switch");
     assert!(
-        lab.text("lanes-note").starts_with("Up to 6.00 s, a working leader is missing"),
+        lab.text("lanes-note").starts_with("In the first 6.00 s, the time without a working leader"),
         "{}",
         lab.text("lanes-note")
     );
     lab.play_for_ms(7_000);
-    assert!(lab.text("lanes-note").starts_with("Up to 9.00 s"));
+    assert!(lab.text("lanes-note").starts_with("In the first 9.00 s"));
     lab.run("#offer-write");
     assert!(lab.session().before_branch().is_none());
 }

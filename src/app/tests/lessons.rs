@@ -10,10 +10,13 @@ use recraft_scene::lanes::Detail;
 use recraft_scene::view::View;
 use recraft_sim::chance::Chance;
 
+use super::lab::Lab;
 use crate::features::lanes::letters::letters;
 use crate::features::lessons::course::english;
+use crate::features::search::found;
 use crate::features::timeline::model::Timeline;
 use crate::input::{InputContext, Intent, KeyMeaning, meaning_of_key};
+use crate::msg::{Dialog, Msg};
 use crate::page::library::scenario;
 use crate::session::Preset;
 use crate::session::{Action, LessonCard, LessonStep, Selection, Session, Travel};
@@ -505,4 +508,18 @@ fn a_key_never_contradicts_the_number_in_its_answer() {
     assert_eq!(keys(&["n2", "n5", "None of them"]), "250");
     assert_eq!(keys(&["Both", "Only the part of n4", "Neither", "Only the part of n1"]), "0491");
     assert_eq!(keys(&["Yes", "No"]), "12");
+}
+
+#[test]
+fn the_search_tells_lessons_tasks_and_levels_apart() {
+    let mut lab = Lab::open("?preset=five");
+    lab.send(Msg::Open(Some(Dialog::Search)));
+    lab.wait();
+    let index = lab.app.search_index();
+    for (title, kind) in
+        [("What consensus is for", "Lesson"), ("Lose a write", "Task"), ("Whose log?", "Level")]
+    {
+        let entry = found(&index, title).into_iter().find(|entry| entry.title == title).unwrap();
+        assert_eq!(entry.kind, kind, "{title}");
+    }
 }

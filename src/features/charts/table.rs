@@ -63,7 +63,7 @@ pub fn more(on: &Callback<Msg>) -> Element {
     };
     div("row many-runs")
         .child(open("charts-what-if", WhatIfMsg::OfRun, t!("Measure hundreds of runs")))
-        .child(open("charts-shelf", WhatIfMsg::Pane(Pane::Shelf), t!("Ready experiments…")))
+        .child(open("charts-shelf", WhatIfMsg::Pane(Pane::Shelf), t!("Ready-made experiments…")))
 }
 
 fn range(figures: &Figures, on: &Callback<Msg>) -> Element {

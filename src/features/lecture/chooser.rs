@@ -65,7 +65,7 @@ pub fn chooser(lectures: &Lectures, page: &Page) -> Element {
         .child(action("lecture-new", t!("New lecture"), LectureMsg::New, on).class("quiet"))
         .child(file_button(on));
     div("lecture-chooser")
-        .child(group(t!("Ready lectures"), div("row").children(ready)))
+        .child(group(t!("Ready-made lectures"), div("row").children(ready)))
         .child(group(t!("Your lectures"), own))
         .child(removed_lecture(lectures, on))
 }

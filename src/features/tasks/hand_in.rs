@@ -310,7 +310,7 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
         button("link")
             .id("hand-in-not-you")
             .on_click(press(on, Msg::HandIn(HandInMsg::NotYou(true))))
-            .child(if name.is_empty() { t!("Not you?").into() } else { t!("Not {name}?", name) })
+            .child(if name.is_empty() { t!("Not your work?").into() } else { t!("Not {name}?", name) })
     });
     let sure = state.not_you.then(|| {
         let way = |id, msg| button("button").id(id).on_click(press(on, Msg::HandIn(msg)));
