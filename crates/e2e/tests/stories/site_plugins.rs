@@ -12,8 +12,8 @@ use xtask::process::{command, run_aside};
 use super::host::{frame, lab};
 use super::manual::{LAB, blocks, recipe};
 use super::sites::{
-    CAPTIONS, LOADED, expect_film, from_pip, in_film, install, npx, sources, wait_for_caption,
-    with_copied_lab, write,
+    ASTRO, CAPTIONS, DOCUSAURUS, LOADED, built_in, expect_film, from_pip, in_film, install, npx,
+    open_own_figure, sources, wait_for_caption, with_copied_lab, write,
 };
 
 const SETTINGS: &str = include_str!("../../sites/mkdocs/mkdocs.yml");
@@ -187,9 +187,55 @@ fn vitepress_can_leave_out_the_simulator() {
         page.go_to(&format!("{}forms.html", vitepress(&folder)?))?;
         expect_first_caption(page, IMPORTED)?;
         assert!(page.script::<bool>(&format!("return !{};", in_film(IMPORTED, ".change")))?);
-        for file in xtask::project::files(&folder.join(".vitepress/dist"))? {
-            assert!(file.metadata().is_ok_and(|data| data.len() < 500_000), "{}", file.display());
-        }
-        Ok(())
+        expect_small_files(&folder.join(".vitepress/dist"), 500_000)
+    });
+}
+
+/// Checks that a built site has no copy of the simulator, which takes several megabytes in any form.
+fn expect_small_files(site: &Path, bytes_max: u64) -> Outcome {
+    for file in xtask::project::files(site)? {
+        assert!(file.metadata().is_ok_and(|data| data.len() < bytes_max), "{}", file.display());
+    }
+    Ok(())
+}
+
+/// Steps through a film, and checks that its simulator comes from the lab at this URL.
+fn expect_hosted_simulator(page: &Page, figure: &str, url: &str) -> Outcome {
+    expect_film(page, figure, &CAPTIONS)?;
+    let loaded: String = page.within(&frame(page, figure)?, |page| page.script("return location.href;"))?;
+    assert!(loaded.starts_with(&format!("{url}embed.html")), "{loaded}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn astro_can_use_a_hosted_simulator() {
+    in_each_browser(|page| {
+        let url = lab()?.url();
+        let settings = include_str!("../../sites/astro/astro.config.mjs")
+            .replace("recraft()", &format!("recraft({{ simulator: '{url}' }})"));
+        let folder = sources("astro", "hosted")?;
+        write(&folder, &[("astro.config.mjs", &settings)])?;
+        open_own_figure(page, &built_in(&folder, "astro", ASTRO, "dist")?)?;
+        expect_hosted_simulator(page, "[size=medium]", &url)?;
+        expect_small_files(&folder.join("dist"), 500_000)
+    });
+}
+
+#[test]
+#[ignore = "cargo xtask test sites"]
+fn docusaurus_can_use_a_hosted_simulator() {
+    in_each_browser(|page| {
+        let url = lab()?.url();
+        let settings = include_str!("../../sites/docusaurus/docusaurus.config.js").replace(
+            "\"recraft-lab/docusaurus\"",
+            &format!("['recraft-lab/docusaurus', {{ simulator: '{url}' }}]"),
+        );
+        let folder = sources("docusaurus", "hosted")?;
+        write(&folder, &[("docusaurus.config.js", &settings)])?;
+        open_own_figure(page, &built_in(&folder, "docusaurus", DOCUSAURUS, "build")?)?;
+        expect_hosted_simulator(page, "[size=medium]", &url)?;
+        // The scripts of Docusaurus itself are not minified here.
+        expect_small_files(&folder.join("build"), 2_000_000)
     });
 }

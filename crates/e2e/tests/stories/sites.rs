@@ -74,22 +74,31 @@ fn mkdocs() -> Outcome<Running> {
     Ok(running)
 }
 
+/// Builds an unchanged copy of a site. See [`built_in`].
+fn built((generator, name): (&str, &str), tool: (&str, &[&str]), output: &str) -> Outcome<Running> {
+    built_in(&sources(generator, name)?, generator, tool, output)
+}
+
+pub(super) const ASTRO: (&str, &[&str]) = ("astro/bin/astro.mjs", &["build"]);
+pub(super) const DOCUSAURUS: (&str, &[&str]) =
+    ("@docusaurus/core/bin/docusaurus.mjs", &["build", "--no-minify"]);
+
 /// Builds a site with a tool from npm, after the package of the lab was installed there. `program` is a file in
 /// `node_modules`, and `output` the folder with the built site.
-fn built(
-    (generator, name): (&str, &str),
+pub(super) fn built_in(
+    folder: &Path,
+    generator: &str,
     (program, arguments): (&str, &[&str]),
     output: &str,
 ) -> Outcome<Running> {
-    let folder = sources(generator, name)?;
-    install(&folder)?;
+    install(folder)?;
     // Astro looks there for the packages that it must compile.
     fs::copy(generators::site(generator).join("package.json"), folder.join("package.json"))
         .or_fail("the site cannot be written")?;
     let program = generators::installed(generator).join("node_modules").join(program);
     let mut node = command("node");
     node.env("ASTRO_TELEMETRY_DISABLED", "1").env("NEXT_TELEMETRY_DISABLED", "1");
-    run_aside(node.arg(program).args(arguments).current_dir(&folder))?;
+    run_aside(node.arg(program).args(arguments).current_dir(folder))?;
     Site::new(folder.join(output)).start(0)
 }
 
@@ -107,7 +116,7 @@ pub(super) fn install(folder: &Path) -> Outcome {
 }
 
 /// The first page has a library scenario. Goes on to the next one, which has a scenario of the author with two captions.
-fn open_own_figure(page: &Page, site: &Running) -> Outcome {
+pub(super) fn open_own_figure(page: &Page, site: &Running) -> Outcome {
     page.go_to(&site.url())?;
     page.within(&frame(page, "#first")?, |page| page.wait_for_text("There is no leader yet."))?;
     next_page(page)?;
@@ -302,8 +311,7 @@ fn options_survive_a_host_that_shortens_addresses() {
 #[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_docusaurus() {
     in_each_browser(|page| {
-        let docusaurus = ("@docusaurus/core/bin/docusaurus.mjs", &["build", "--no-minify"][..]);
-        let site = built(("docusaurus", "docusaurus"), docusaurus, "build")?;
+        let site = built(("docusaurus", "docusaurus"), DOCUSAURUS, "build")?;
         open_own_figure(page, &site)?;
         // Its block is empty.
         page.find("recraft-lab[scenario=merge][film]")?;
@@ -315,7 +323,7 @@ fn a_code_block_is_a_figure_in_docusaurus() {
 #[ignore = "cargo xtask test sites"]
 fn a_code_block_is_a_figure_in_astro() {
     in_each_browser(|page| {
-        let site = built(("astro", "astro"), ("astro/bin/astro.mjs", &["build"]), "dist")?;
+        let site = built(("astro", "astro"), ASTRO, "dist")?;
         open_own_figure(page, &site)?;
         expect_film(page, "[size=medium]", &CAPTIONS)
     });
