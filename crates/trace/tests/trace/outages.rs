@@ -5,7 +5,7 @@ use recraft_trace::read::Notice;
 use recraft_trace::timeline::Status;
 use recraft_trace::words::answer::answer;
 use recraft_trace::words::leaders::{self, Period};
-use recraft_trace::{Source, Trace};
+use recraft_trace::{Reason, Source, Trace};
 
 use crate::story;
 
@@ -14,7 +14,8 @@ fn read(files: &[&[&str]]) -> (Trace, Vec<String>) {
     let timed = |line: &&str| {
         let (seconds, text) = line.split_once(' ').unwrap();
         let ms = (seconds.parse::<f64>().unwrap() * 1e3).round() as u64;
-        format!("2026-01-01T10:{:02}:{:02}.{:03}Z INFO {text}\n", ms / 60_000, ms / 1_000 % 60, ms % 1_000)
+        let clock = format!("{}:{:02}:{:02}", 10 + ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60);
+        format!("2026-01-01T{clock}.{:03}Z INFO {text}\n", ms % 1_000)
     };
     let texts: Vec<String> = files.iter().map(|lines| lines.iter().map(timed).collect()).collect();
     let sources: Vec<Source<'_>> = texts.iter().map(|text| Source { name: "log", text }).collect();
@@ -324,4 +325,49 @@ fn the_answer_counts_the_complaining_members_that_it_does_not_name() {
         let said = said(&lines.iter().map(|lines| &lines[..]).collect::<Vec<_>>());
         assert!(said.ends_with(ending), "{said}");
     }
+}
+
+#[test]
+fn a_quiet_leader_does_not_prove_that_a_member_ran_just_before_its_restart() {
+    let leader = ["0 a1 switched to configuration voters=(161 178)", A_LEADS, "70 etcdserver: compacted"];
+    let follower = [
+        "0.1 raft.node: b2 elected leader a1 at term 2",
+        "60 newRaft b2 [peers: [], term: 2, commit: 9, applied: 9, lastindex: 9, lastterm: 2]",
+        "60.1 raft.node: b2 elected leader a1 at term 2",
+    ];
+    let (trace, _) = read(&[&leader, &follower]);
+    let timeline = &trace.timelines[0];
+    let bar = timeline.bars.iter().find(|bar| trace.name(bar.node) == "b2").unwrap();
+    let status_at = |seconds: u64| {
+        let time_us = timeline.span.from_us + seconds * 1_000_000;
+        bar.stretches.iter().find(|stretch| time_us < stretch.span.until_us).unwrap().status
+    };
+    // The leader would have noticed an earlier stop.
+    assert_eq!(status_at(57), Status::Follows);
+    assert_eq!(status_at(59), Status::Unknown);
+}
+
+#[test]
+fn a_member_that_starts_late_belongs_to_the_same_recovery() {
+    const STATE: &str = "[peers: [], term: 1, commit: 9, applied: 9, lastindex: 9, lastterm: 1]";
+    let is_left_behind = |start_s: u32| {
+        let first = [
+            "0 forcing restart of member a1".to_owned(),
+            format!("0 newRaft a1 {STATE}"),
+            "1 a1 became leader at term 2".to_owned(),
+            format!("{} a1 became follower at term 3", start_s + 61),
+        ];
+        let late = [
+            format!("{start_s} forcing restart of member b2"),
+            format!("{start_s} newRaft b2 {STATE}"),
+            format!("{} b2 became candidate at term 3", start_s + 60),
+            format!("{}.01 b2 became leader at term 3", start_s + 60),
+        ];
+        let (trace, _) = read(&[&first.each_ref().map(String::as_str), &late.each_ref().map(String::as_str)]);
+        assert_eq!(trace.elections().len(), 2);
+        matches!(trace.elections()[1].replaced, Some((_, Reason::LeftBehind)))
+    };
+    assert!(!is_left_behind(30));
+    // After more than an hour, it is another recovery, which has started a second cluster.
+    assert!(is_left_behind(4_000));
 }
