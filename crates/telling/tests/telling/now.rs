@@ -6,6 +6,8 @@ use recraft_protocol::settings::MembershipScheme;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
+use recraft_sim::world::World;
+use recraft_telling::account::Account;
 use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::now::Now;
 use recraft_telling::waiting::waiting_for;
@@ -372,4 +374,34 @@ fn the_text_promises_no_leader_that_a_changed_rule_prevents() {
     let said = all_said(&mut run);
     assert!(said.contains(" has 4 votes. A changed rule decides how many it needs."));
     assert!(!said.contains("A new leader needs") && !said.contains(" more."));
+}
+
+/// The clusters of a split count their terms and indexes separately, so their entries can have the same ids.
+#[test]
+fn an_entry_of_another_cluster_is_not_counted_as_a_copy() {
+    let put = |key: &str| Command::Request {
+        client: ClientId(1),
+        operation: Operation::Put { key: key.into(), value: "1".into() },
+    };
+    let mut run = three_clusters();
+    for _ in 0..5 {
+        run.command(put("plum"));
+        run.run_ms(200);
+    }
+    let node = if leader(&run.world, 4) == Some(NodeId(9)) { NodeId(8) } else { NodeId(9) };
+    let moved = NodeSet::from([node.0]);
+    run.command(Command::Crash { node });
+    run.command(Command::ChangeMembers { cluster: ClusterId(4), add: NodeSet::new(), remove: moved.clone() });
+    run.run_ms(500);
+    run.command(Command::ChangeMembers { cluster: ClusterId(3), add: moved, remove: NodeSet::new() });
+    run.run_ms(500);
+
+    let new_leader = leader(&run.world, 3).unwrap();
+    let last = |world: &World| world.server(new_leader).unwrap().node_or_disk().log().last();
+    let before = last(&run.world);
+    run.command(put("kiwi"));
+    run.until(|world| last(world) > before);
+    assert!(run.world.server(node).unwrap().node_or_disk().log().holds(last(&run.world)));
+    let said = Account::diagnosed(&run.world, ClusterId(3), &Diagnosis::default()).sentences(NUMBERS);
+    assert!(said.starts_with("1 of 4 members has it."), "{said}");
 }
