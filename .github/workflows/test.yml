@@ -28,7 +28,7 @@ jobs:
       fail-fast: false
       matrix:
         parts:
-          - format scripts clippy tidy words native programs stories
+          - format scripts clippy tidy words native slow schemas programs stories
           - comparisons crate writers size e2e
           - e2e --browser firefox
     steps:
@@ -45,6 +45,28 @@ jobs:
           tool: cargo-nextest
       # Each part runs alone on your machine, too: `cargo xtask test PART`.
       - run: cargo xtask test ${{ matrix.parts }}
+
+  soak:
+    name: ${{ matrix.tests }}
+    if: inputs.release
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        tests:
+          - soak
+          - soak e2e --browser firefox
+    steps:
+      - uses: actions/checkout@v7
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ matrix.tests }}
+      - uses: taiki-e/install-action@v2
+        with:
+          tool: cargo-nextest
+      # With the usual seeds, so that a publication does not depend on luck.
+      - run: cargo xtask test ${{ matrix.tests }}
 
   sites:
     name: the lab in the sites of other generators
@@ -99,4 +121,4 @@ jobs:
           path: target/tools
           key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/*') }}
       - run: cargo xtask build
-      - run: cargo xtask test native
+      - run: cargo xtask test tidy native slow

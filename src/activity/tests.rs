@@ -245,6 +245,7 @@ impl Lab {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_way_to_open_keeps_each_thing_on_the_stage() {
     let mut lab = Lab::new(Setting::Page);
     for (first, on_stage) in WAYS.iter().enumerate() {
@@ -270,6 +271,7 @@ fn each_way_to_open_keeps_each_thing_on_the_stage() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_sequence_of_ordinary_actions_loses_a_run_or_an_answer() {
     let mut lab = Lab::new(Setting::Page);
     for seed in 0..12 {

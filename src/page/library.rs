@@ -169,6 +169,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn runs_of_an_earlier_edition_keep_their_captions() {
         for entry in scenarios() {
             let earlier = entry.in_edition(recraft_protocol::edition::Edition::RECOVERY);

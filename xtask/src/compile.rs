@@ -16,9 +16,8 @@ pub const PACKAGE: &str = "recraft-lab";
 /// profile has its own folder, and would compile the libraries for macros again.
 const QUICK_FLAGS: [&str; 3] = ["-Cdebug-assertions=off", "-Coverflow-checks=off", "-Ccodegen-units=16"];
 
-/// The crates that are optimised for the tests, but not for the quick page. They take long to optimise, and the frames of
-/// the Sandbox do not depend on them.
-const UNOPTIMISED: [&str; 4] = ["recraft-logs", "recraft-script", "recraft-search", "recraft-trace"];
+/// The crate that is optimised for the tests, but not for the quick page. The frames of the Sandbox do not depend on it.
+const UNOPTIMISED: &str = "recraft-logs";
 
 /// Compiles these programs for the release page. Like Trunk, it names no package, so both get the same features of libraries.
 pub fn release(programs: &[&str]) -> Outcome {
@@ -47,9 +46,7 @@ fn quick_build(programs: &[&str]) -> Command {
     let mut build = cargo_build(programs);
     build.args(["--package", PACKAGE]);
     build.arg("--config").arg(format!("target.{TARGET}.rustflags = {QUICK_FLAGS:?}"));
-    for package in UNOPTIMISED {
-        build.arg("--config").arg(format!("profile.dev.package.{package}.opt-level = 0"));
-    }
+    build.arg("--config").arg(format!("profile.dev.package.{UNOPTIMISED}.opt-level = 0"));
     build
 }
 

@@ -10,7 +10,8 @@
 //! - [`test`] runs each part of the test suite as a [`part_process`], and shows its [`progress`]. [`native`] runs the lints
 //!   and the native tests, [`stories`] runs the browser tests, [`scripts`] checks the
 //!   JavaScript and the workflows, [`etcd`] tests the reader of logs against a real server, and [`trunk`] compares the
-//!   two ways to build the page. [`controls`] and [`long_files`] only report;
+//!   two ways to build the page. [`controls`] and [`long_files`] only report. [`ignored`] finds the tests that `cargo test`
+//!   leaves out, and [`soak`] chooses the parts of a soak run;
 //! - [`size`] measures the page, [`bundle`] packs it into one file, and [`package`] makes the packages of a release;
 //! - [`book`] builds the book, and [`book_pages`] changes its pages;
 //! - [`words`] updates the message files.
@@ -31,6 +32,7 @@ pub mod element;
 pub mod essay;
 pub mod etcd;
 pub mod failure;
+pub mod ignored;
 pub mod long_files;
 pub mod native;
 pub mod offline;
@@ -49,6 +51,7 @@ pub mod serve;
 pub mod setup;
 pub mod site;
 pub mod size;
+pub mod soak;
 pub mod stories;
 pub mod test;
 #[cfg(test)]

@@ -81,7 +81,7 @@ pub fn crates() -> Outcome<BTreeSet<PathBuf>> {
     Ok(folders)
 }
 
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
+pub(crate) fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 

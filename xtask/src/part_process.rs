@@ -10,6 +10,7 @@ use std::thread;
 use std::time::Duration;
 
 use crate::failure::{OrFail, Outcome};
+use crate::options::Tests;
 use crate::process::lines_of;
 use crate::progress::{Line, Progress};
 use crate::project;
@@ -33,13 +34,17 @@ pub fn log_of(part: Part) -> PathBuf {
 }
 
 /// Starts this program again with the same options, for only this part. `line` shows its progress.
-pub fn run(part: Part, line: &mut Line) -> Outcome<Ended> {
+pub fn run(part: Part, options: &Tests, line: &mut Line) -> Outcome<Ended> {
     let place = log_of(part);
     fs::create_dir_all(place.parent().unwrap_or(&place))
         .or_fail("the folder for the output cannot be made")?;
     let mut log = File::create(place).or_fail("the file for the output cannot be made")?;
     let (output, input) = io::pipe().or_fail("the output of a part cannot be read")?;
-    let mut child = Command::new(env::current_exe().or_fail("this program cannot find itself")?)
+    let mut command = Command::new(env::current_exe().or_fail("this program cannot find itself")?);
+    if let Some(soak) = options.soak() {
+        soak.switch_on(&mut command);
+    }
+    let mut child = command
         .args(env::args_os().skip(1))
         .args(["--this-process-runs", &part.name()])
         // Colours would hide the words by which the progress is read.
@@ -49,6 +54,8 @@ pub fn run(part: Part, line: &mut Line) -> Outcome<Ended> {
         .stderr(input)
         .spawn()
         .or_fail("a part cannot be started")?;
+    // The command holds the other end of the pipe, which would never close.
+    drop(command);
     let (sender, lines) = mpsc::channel();
     thread::spawn(move || lines_of(output).try_for_each(|line| sender.send(line)));
     let mut progress = Progress::default();

@@ -24,14 +24,8 @@ pub fn cargo() -> Command {
 
 /// The package that compares the project with other implementations. Only it needs their libraries.
 pub const COMPARISONS: &str = "recraft-bench";
-
-/// Cargo for all packages but [`COMPARISONS`]. Cargo compiles a library again if other packages are chosen, because
-/// each package may ask for other features of it. So the usual checks choose the same packages.
-pub fn cargo_without_comparisons(verb: &str) -> Command {
-    let mut cargo = cargo();
-    cargo.args(verb.split(' ')).args(["--workspace", "--exclude", COMPARISONS]);
-    cargo
-}
+/// The package of the browser tests.
+pub const BROWSER_TESTS: &str = "recraft-e2e";
 
 /// Cargo for the default members of the workspace, as in a plain `cargo test`. They need no browser.
 pub fn cargo_natively(verb: &str) -> Command {

@@ -1,10 +1,18 @@
 //! Turns the output of a part of the tests into one line: what the part does now, and later how it has ended.
 
+use std::collections::BTreeMap;
 use std::io::{self, IsTerminal as _};
 use std::time::{Duration, Instant};
 
 /// Begins a line that a part only reports, such as a missing translation.
 pub const HINT: &str = "hint: ";
+
+/// Begins a line with the time of a browser test: `took: 2.5 s chromium smoke::the_page_opens`.
+pub const TOOK: &str = "took:";
+
+/// How many of a part's slowest tests are listed, and from which time on.
+const SLOWEST_MAX: usize = 10;
+const SLOW_S: f64 = 1.0;
 
 /// A longer line would wrap in a small terminal, and could not be written again.
 const COLUMNS: usize = 79;
@@ -12,7 +20,7 @@ const COLUMNS: usize = 79;
 const STEP: Duration = Duration::from_secs(30);
 
 /// What the output of a part has said so far.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Default)]
 pub struct Progress {
     /// The crate that Cargo has begun last, unless tests have begun since then.
     compiling: Option<String>,
@@ -20,6 +28,8 @@ pub struct Progress {
     /// The tests that have ended. Ignored ones do not count.
     pub tests: usize,
     pub hints: usize,
+    /// The seconds of each test. Only cargo-nextest and the browser tests report them.
+    times: BTreeMap<String, f64>,
 }
 
 impl Progress {
@@ -39,7 +49,13 @@ impl Progress {
                 self.compiling = None;
                 self.announced_tests += count.parse().unwrap_or(0);
             }
-            ["PASS" | "LEAK", ..] | ["test", .., "...", "ok"] => self.tests += 1,
+            ["PASS" | "LEAK", .., program, test] => {
+                self.tests += 1;
+                let seconds = line.split(['[', ']']).nth(1).unwrap_or_default();
+                self.add_time(program, test, seconds.trim_matches([' ', 's']));
+            }
+            [TOOK, seconds, "s", browser, test] => self.add_time(browser, test, seconds),
+            ["test", .., "...", "ok"] => self.tests += 1,
             ["test", _, "...", "ignored" | "ignored,", ..] => {
                 self.announced_tests = self.announced_tests.saturating_sub(1);
             }
@@ -52,6 +68,21 @@ impl Progress {
             }
         }
         false
+    }
+
+    /// A browser test reports a time for each page that it opens, so the times add up.
+    fn add_time(&mut self, program: &str, test: &str, seconds: &str) {
+        *self.times.entry(format!("{program} {test}")).or_default() += seconds.parse().unwrap_or(0.0);
+    }
+
+    /// The slowest tests with their seconds, the slowest one first.
+    pub fn slowest_tests(&self) -> Vec<(&str, f64)> {
+        let mut tests: Vec<(&str, f64)> =
+            self.times.iter().map(|(name, &seconds)| (&**name, seconds)).collect();
+        tests.retain(|&(_, seconds)| seconds >= SLOW_S);
+        tests.sort_by(|one, other| other.1.total_cmp(&one.1));
+        tests.truncate(SLOWEST_MAX);
+        tests
     }
 
     fn doing(&self) -> String {
@@ -124,6 +155,28 @@ mod tests {
         assert_eq!(after(&format!("{compiling}{nextest}")), ("1 of 30 tests".to_owned(), Vec::new()));
         let browser = "[firefox] running 3 tests\n[firefox] test a::b ... ok\n[firefox] test a::c ... ignored, needs Go\n";
         assert_eq!(after(browser), ("1 of 2 tests".to_owned(), Vec::new()));
+    }
+
+    #[test]
+    fn the_ten_slowest_tests_are_listed() {
+        let mut progress = Progress::default();
+        for line in [
+            "        PASS [   0.004s] ( 1/30) sim a::quick",
+            "        PASS [ 104.250s] (12/30) sim::world a::long",
+            "took: 1.5 s firefox b::twice",
+            "took: 2.0 s firefox b::twice",
+            "took: 1.0 s chromium b::twice",
+        ] {
+            assert!(!progress.read(line), "{line}");
+        }
+        let expected =
+            [("sim::world a::long", 104.25), ("firefox b::twice", 3.5), ("chromium b::twice", 1.0)];
+        assert_eq!(progress.slowest_tests(), expected);
+        for nth in 0..20 {
+            progress.read(&format!("took: 2.0 s chromium c::{nth}"));
+        }
+        assert_eq!(progress.slowest_tests().len(), 10);
+        assert_eq!(progress.slowest_tests()[..2], expected[..2]);
     }
 
     #[test]

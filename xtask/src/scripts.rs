@@ -58,7 +58,7 @@ fn code_blocks() -> Command {
 
 fn rules_against_node() -> Command {
     let mut test = cargo_natively("test");
-    test.args(["--test", "rules", "--", "--ignored"]);
+    test.args(["--test", "rules", "--", "browser::", "--ignored"]);
     test
 }
 

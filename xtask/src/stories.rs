@@ -5,9 +5,10 @@ use std::process::Command;
 
 use crate::browser_tools::PAGE;
 use crate::failure::Outcome;
+use crate::ignored::{self, Reason};
 use crate::options::Tests;
 use crate::page::Form;
-use crate::process::{self, Aside, cargo_without_comparisons};
+use crate::process::{self, Aside, BROWSER_TESTS, cargo};
 use crate::setup::{self, Browser};
 use crate::test::{Part, Verdict};
 use crate::{controls, page};
@@ -33,9 +34,12 @@ const MAIN: [&str; 17] = [
     "what_if::a_region_fails_in_hundreds_of_runs_and_the_worst_one_opens",
 ];
 
+/// What the part `e2e` runs in Firefox and in WebKit, where tests take twice as long as in Chromium.
+const SHORT_IN_FIREFOX: [&str; 3] = ["same_run::", "smoke::", "worker::"];
+const SHORT_IN_WEBKIT: [&str; 2] = ["same_run::", "smoke::"];
+
 /// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
-/// layout. By default, only these run in Firefox, because tests take twice as long there. `--browser firefox`
-/// runs all of them.
+/// layout. A soak run has only these in Firefox, unless `--browser firefox` asks for all.
 const DEPEND_ON_THE_BROWSER: [&str; 17] = [
     "before_the_program::",
     "begin::",
@@ -56,7 +60,7 @@ const DEPEND_ON_THE_BROWSER: [&str; 17] = [
     "worker::",
 ];
 
-/// The tests that run in WebKit, the engine of Safari: what most visitors do, and what depends on the browser.
+/// The tests of a soak run in WebKit, the engine of Safari: what most visitors do, and what depends on the browser.
 /// WebKit's driver cannot do what some of the others need.
 const IN_WEBKIT: [&str; 16] = [
     "before_the_program::start_allows_the_first_move_in_each_language_and_the_chapter_counts",
@@ -77,18 +81,35 @@ const IN_WEBKIT: [&str; 16] = [
     "worker::all_workers_of_a_search_share_one_copy_of_their_program",
 ];
 
-/// The tests of a part that run in this browser, as arguments of the test program. Without arguments, it runs all
-/// that are not ignored.
+/// The names, or the beginnings of names, of the tests that a part runs in this browser. Empty for all tests.
 fn chosen_in(part: Part, browser: Browser, options: &Tests) -> Vec<&str> {
-    let mut arguments = match (options.name.as_deref(), part, browser) {
-        (Some(name), ..) => vec![name],
-        (None, Part::Stories, _) => MAIN.to_vec(),
-        (None, Part::EndToEnd, Browser::WebKit) => IN_WEBKIT.to_vec(),
-        (None, Part::EndToEnd, Browser::Firefox) if !options.has_browser() => DEPEND_ON_THE_BROWSER.to_vec(),
+    if let Some(name) = &options.name {
+        return vec![name];
+    }
+    let is_soak = options.soak().is_some();
+    match (part, browser) {
+        (Part::Stories, _) => MAIN.to_vec(),
+        (Part::EndToEnd, Browser::WebKit) if is_soak || options.has_browser() => IN_WEBKIT.to_vec(),
+        (Part::EndToEnd, Browser::WebKit) => SHORT_IN_WEBKIT.to_vec(),
+        (Part::EndToEnd, Browser::Firefox) if options.has_browser() => Vec::new(),
+        (Part::EndToEnd, Browser::Firefox) if is_soak => DEPEND_ON_THE_BROWSER.to_vec(),
+        (Part::EndToEnd, Browser::Firefox) => SHORT_IN_FIREFOX.to_vec(),
         _ => Vec::new(),
+    }
+}
+
+/// The arguments of the test program that select the ignored tests of a part.
+fn ignored_in(part: Part, options: &Tests) -> Outcome<Vec<String>> {
+    let (switch, left_out) = if part == Part::Sites {
+        ("--ignored", Reason::Soak)
+    } else if options.includes_soak_tests() {
+        ("--include-ignored", Reason::Needs)
+    } else {
+        return Ok(Vec::new());
     };
-    arguments.extend((part == Part::Sites).then_some("--ignored"));
-    arguments
+    let mut arguments = ignored::skipping(&[left_out], ignored::IN_BROWSERS)?;
+    arguments.push(switch.to_owned());
+    Ok(arguments)
 }
 
 /// Runs the browser tests of a part. Chromium and Firefox run at the same time: a busy machine shows races in the
@@ -125,6 +146,7 @@ fn run_in(browsers: &[Browser], part: Part, options: &Tests) -> Outcome {
     setup::for_page(form)?;
     page::build(form)?;
     process::run(stories().arg("--no-run"))?;
+    let ignored = ignored_in(part, options)?;
     let mut running = Vec::new();
     let mut outcome = Ok(());
     for &browser in browsers {
@@ -136,13 +158,13 @@ fn run_in(browsers: &[Browser], part: Part, options: &Tests) -> Outcome {
         }
         eprintln!("{browser}: {}", setup::installed_browser(browser)?.display());
         // Firefox has few tests. One at a time, they use the processors whenever Chromium's tests wait.
-        let threads = if chosen == DEPEND_ON_THE_BROWSER { 1 } else { 2 };
+        let threads = if browser == Browser::Firefox && browsers.len() > 1 { 1 } else { 2 };
         let mut test = stories();
-        test.arg("--").arg(format!("--test-threads={threads}")).args(&chosen);
+        test.arg("--").arg(format!("--test-threads={threads}")).args(&chosen).args(&ignored);
         test.env("RECRAFT_BROWSERS", browser.name()).env(PAGE, form.name());
         running.push(Running {
             browser,
-            has_all_tests: chosen.is_empty(),
+            has_all_tests: chosen.is_empty() && options.soak().is_some(),
             tests: Aside::start(test, browser.name()),
         });
     }
@@ -151,7 +173,7 @@ fn run_in(browsers: &[Browser], part: Part, options: &Tests) -> Outcome {
 
 struct Running {
     browser: Browser,
-    /// A single test uses only some of the controls, so only complete runs report the unused ones.
+    /// Only a soak run has all tests, so only that reports the unused controls.
     has_all_tests: bool,
     tests: Aside,
 }
@@ -161,30 +183,67 @@ fn finish(running: Vec<Running>) -> Outcome {
     let mut outcome = Ok(());
     for Running { browser, has_all_tests, tests } in running {
         let report = || if has_all_tests { controls::report_unused(browser) } else { Ok(()) };
-        outcome = outcome.and(tests.wait().and_then(|()| report()));
+        // The command is too long for a message.
+        let ended = tests.wait().map_err(|failure| failure.at(format!("the tests in {browser}")));
+        outcome = outcome.and(ended.and_then(|()| report()));
     }
     outcome
 }
 
-/// The browser tests, with the libraries that the native tests have compiled.
 fn stories() -> Command {
-    let mut test = cargo_without_comparisons("test");
-    test.args(["--test", "stories"]);
+    let mut test = cargo();
+    test.args(["test", "--package", BROWSER_TESTS, "--test", "stories"]);
     test
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::options::tests::tests;
 
-    /// The test program ignores a name that no test has.
+    /// The source of a listed test's group, and the beginning of its name.
+    fn source_of(listed: &str) -> (String, &str) {
+        let (group, name) = listed.split_once("::").unwrap();
+        let file = crate::project::root().join(format!("crates/e2e/tests/stories/{group}.rs"));
+        (std::fs::read_to_string(file).unwrap_or_default(), name)
+    }
+
+    /// The test program accepts a name that no test has, or that only ignored tests have.
     #[test]
-    fn each_listed_test_exists() {
-        for listed in MAIN.iter().chain(&DEPEND_ON_THE_BROWSER).chain(&IN_WEBKIT) {
-            let (group, name) = listed.split_once("::").unwrap();
-            let file = crate::project::root().join(format!("crates/e2e/tests/stories/{group}.rs"));
-            let source = std::fs::read_to_string(file).unwrap_or_default();
+    fn each_listed_test_exists_and_runs() {
+        for listed in MAIN.iter().chain(&SHORT_IN_FIREFOX).chain(&SHORT_IN_WEBKIT) {
+            let (source, name) = source_of(listed);
             assert!(source.contains(&format!("#[test]\nfn {name}")), "{listed}");
         }
+        for listed in DEPEND_ON_THE_BROWSER.iter().chain(&IN_WEBKIT) {
+            let (source, name) = source_of(listed);
+            let source = source.replace("#[ignore = \"soak\"]\n", "");
+            assert!(source.contains(&format!("#[test]\nfn {name}")), "{listed}");
+        }
+    }
+
+    #[test]
+    fn each_browser_opens_the_page_and_compares_state_hashes() {
+        for options in [tests("e2e"), tests("soak")] {
+            for browser in Browser::ALL {
+                let chosen = chosen_in(Part::EndToEnd, browser, &options);
+                let runs = |group| chosen.is_empty() || chosen.iter().any(|name| name.starts_with(group));
+                assert!(runs("smoke::") && runs("same_run::"), "{browser}");
+            }
+        }
+    }
+
+    #[test]
+    fn only_the_part_sites_runs_the_tests_that_need_generators() {
+        const NEEDS_HUGO: &str = "a_code_block_is_a_figure_in_hugo";
+        let has =
+            |part, words, argument| ignored_in(part, &tests(words)).unwrap().iter().any(|it| it == argument);
+        assert!(ignored_in(Part::EndToEnd, &tests("e2e")).unwrap().is_empty());
+        for words in ["soak", "e2e --name figure"] {
+            assert!(
+                has(Part::EndToEnd, words, "--include-ignored") && has(Part::EndToEnd, words, NEEDS_HUGO)
+            );
+        }
+        assert!(has(Part::Sites, "sites", "--ignored") && !has(Part::Sites, "sites", NEEDS_HUGO));
     }
 }

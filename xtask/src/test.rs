@@ -17,12 +17,16 @@ pub enum Part {
     Format,
     /// Lints
     Clippy,
-    /// The project's rules for sources. Long files are only listed
+    /// The project's rules for sources, and the tests of xtask. Long files are only listed
     Tidy,
     /// Errors in translations. Missing translations are only listed
     Words,
-    /// Unit, integration and documentation tests
+    /// The tests of a plain `cargo test`
     Native,
+    /// The native tests that take a second or more. The longest ones play only a sample of their runs
+    Slow,
+    /// Run files and the output of `recraft run --json`, against their schemas
+    Schemas,
     /// `recraft test` with programs in Go and Python, and the hook for MkDocs
     Programs,
     /// Format, types and usual mistakes of the scripts, the workflows, the reader of code blocks, and our JavaScript against Node.js
@@ -37,7 +41,7 @@ pub enum Part {
     Writers,
     /// The size of a first visit
     Size,
-    /// The release page in three browsers. Controls without a test are only listed
+    /// The short browser tests, on the release page, in three browsers
     #[value(name = "e2e")]
     EndToEnd,
     /// The lab in sites that Docusaurus, Astro and other generators build
@@ -50,12 +54,14 @@ pub enum Part {
 
 impl Part {
     /// What `cargo xtask test` runs without `--all`.
-    pub const USUAL: [Self; 8] = [
+    pub const USUAL: [Self; 10] = [
         Self::Format,
         Self::Clippy,
         Self::Tidy,
         Self::Words,
         Self::Native,
+        Self::Slow,
+        Self::Schemas,
         Self::Programs,
         Self::Scripts,
         Self::Stories,
@@ -67,7 +73,10 @@ impl Part {
 
     /// Whether `--name` chooses among its tests.
     const fn takes_name(self) -> bool {
-        matches!(self, Self::Native | Self::Programs | Self::Stories | Self::EndToEnd | Self::Sites)
+        matches!(
+            self,
+            Self::Native | Self::Slow | Self::Programs | Self::Stories | Self::EndToEnd | Self::Sites
+        )
     }
 
     pub fn name(self) -> String {
@@ -96,7 +105,7 @@ pub fn test(options: &Tests) -> Outcome {
         part_process::report(&check(part, options)?);
         return Ok(());
     }
-    let parts = options.chosen_parts();
+    let parts = options.chosen_parts()?;
     setup::for_tests(&ForTests {
         browsers: parts.iter().flat_map(|&part| options.browsers(part)).collect(),
         script_checks: parts.contains(&Part::Scripts),
@@ -106,15 +115,25 @@ pub fn test(options: &Tests) -> Outcome {
     })?;
     let results = parts.iter().map(|&part| run(part, options)).collect::<Outcome<Vec<_>>>()?;
     println!("{}", summary(&results));
-    outcome(&results)
+    let outcome = outcome(&results);
+    if let Some(soak) = options.soak()
+        && results.iter().any(|result| result.verdict.is_none())
+    {
+        let advice = format!("see above why, and repeat a test with `{}`", soak.repetition());
+        return outcome.map_err(|failure| failure.advice(advice));
+    }
+    outcome
 }
 
 fn run(part: Part, options: &Tests) -> Outcome<PartResult> {
     let mut line = Line::begin(part.name());
-    let ended = part_process::run(part, &mut line)?;
+    let ended = part_process::run(part, options, &mut line)?;
     let mut result = PartResult { part, verdict: ended.verdict, progress: ended.progress };
     result.demand_a_test(options.name.as_deref());
     line.end(&result.text());
+    for (name, seconds) in result.progress.slowest_tests() {
+        eprintln!("{seconds:>16.1} s  {name}");
+    }
     if result.verdict.is_none() {
         eprintln!("\n{}\n", ended.said.join("\n").trim());
     }
@@ -133,7 +152,9 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
         Part::Clippy => native::clippy()?,
         Part::Tidy => native::tidy()?,
         Part::Words => words::test()?,
-        Part::Native => native::tests(options.name.as_deref())?,
+        Part::Native => native::tests(options)?,
+        Part::Slow => native::slow_tests(options)?,
+        Part::Schemas => native::schemas()?,
         Part::Programs => return programs::test(options),
         Part::Scripts => scripts::check()?,
         Part::Comparisons => native::comparisons()?,

@@ -2,13 +2,16 @@
 
 use std::env;
 use std::fs;
+use std::io::{self, Write as _};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::{Path, PathBuf};
 use std::thread;
+use std::time::Instant;
 
 use xtask::browser_tools::PAGE;
 use xtask::failure::{Failure, Outcome};
 use xtask::page::Form;
+use xtask::progress::TOOK;
 use xtask::project;
 use xtask::setup::Browser;
 
@@ -75,9 +78,11 @@ fn play_once(
     story: &impl Fn(&Page) -> Outcome,
 ) -> Result<(), End> {
     let page = Page::start_in(folder, browser, look, Optimisation::Late).map_err(End::BrowserHangs)?;
+    let begin = Instant::now();
     let told = catch_unwind(AssertUnwindSafe(|| {
         story(&page).and_then(|()| page.expect_no_trouble()).and_then(|()| page.note_used_controls())
     }));
+    report_time(browser, begin);
     if !matches!(told, Ok(Ok(()))) && !page.connection().hangs() {
         leave_traces(&page);
     }
@@ -86,6 +91,14 @@ fn play_once(
         resume_unwind(panic)
     });
     outcome.map_err(if page.connection().hangs() { End::BrowserHangs } else { End::TestFails })
+}
+
+/// Tells `cargo xtask test` how long the test has taken, without the start of its browser.
+fn report_time(browser: Browser, begin: Instant) {
+    let seconds = begin.elapsed().as_secs_f64();
+    let line = format!("{TOOK} {seconds:.1} s {browser} {}\n", thread::current().name().unwrap_or("story"));
+    // The test program would hide the output of `eprint!`. A single write keeps the lines of two browsers apart.
+    let _ = io::stderr().write_all(line.as_bytes());
 }
 
 /// Saves what helps to understand a failure: a picture, and the reports of the browser.

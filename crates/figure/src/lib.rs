@@ -124,6 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn no_figure_of_a_puzzle_names_the_rule_that_is_off() {
         let puzzles: Vec<Entry> =
             Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Puzzles)).collect();

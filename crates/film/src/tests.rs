@@ -191,6 +191,7 @@ fn the_fingerprint_ignores_only_white_space() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_film_that_would_be_too_large_has_only_still_pictures() {
     let captions = "after 200ms say \"More.\"\n".repeat(12);
     let figure = figure(&[(

@@ -51,6 +51,7 @@ fn the_legend_replaces_its_comment_in_a_chapter() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_gallery_contains_every_scenario_and_lesson() {
     let output = chapter("<!-- recraft: gallery -->\n", SCRIPT, 0).unwrap();
     for folder in ["scenarios", "lessons"] {

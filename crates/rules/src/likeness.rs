@@ -194,6 +194,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn the_right_texts_and_each_usual_mistake_are_recognised() {
         for rule in Rule::ALL {
             assert!(matches!(likeness(rule, text_of(rule)), Likeness::Right), "{}", rule.name());

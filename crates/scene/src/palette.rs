@@ -251,6 +251,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn words_on_stage_and_hulls_can_be_read() {
         for (theme, min_contrast, _) in THEMES {
             let backgrounds: Vec<Ink> = every_cluster_ink(Tone::Tint).chain([Ink::Stage]).collect();
@@ -267,6 +268,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn marks_have_enough_contrast_with_stage_and_hulls() {
         for (theme, _, min_contrast) in THEMES {
             let backgrounds: Vec<Ink> = every_cluster_ink(Tone::Tint).chain([Ink::Stage]).collect();

@@ -261,6 +261,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_merge_with_more_data_has_a_longer_gap() {
         let gap = |means, data_bytes| {
             let measurement = Trial { data_bytes, ..trial(Change::Merge) }.play(means);

@@ -173,6 +173,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn any_number_of_workers_finds_the_same_run() {
         let search = |seed| {
             let mut request = request(Some(Mistake::VoteForStaleLog), 100);
@@ -196,6 +197,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn any_number_of_workers_finds_the_same_example_for_a_rule() {
         let rules = "function vote(me, candidate) { return me.votedFor === null && candidate.last.index >= me.last.index; }";
         let request = Request::SearchJob(SearchJob::RuleCheck(RuleCheck::new(rules, 1)));

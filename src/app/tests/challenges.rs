@@ -78,6 +78,7 @@ fn a_new_attempt_is_announced_before_and_after_its_first_press() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_switch_replays_each_winning_attack_with_the_rule_on() {
     for story in ["chapter-1", "chapter-2", "chapter-3", "chapter-4", "chapter-5", "watch-a-split"] {
         let mut lab = last_challenge(story);
@@ -103,6 +104,7 @@ fn the_switch_replays_each_winning_attack_with_the_rule_on() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_winning_cut_still_wins_with_the_rule_on() {
     for story in ["chapter-1", "chapter-4", "watch-a-split"] {
         let card = last_challenge(story).session().lesson().unwrap();

@@ -90,6 +90,7 @@ fn with_the_rule_on_each_puzzle_of_the_split_says_why_the_attack_fails() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_counter_runs_only_forward_and_the_caption_stays_while_the_picture_moves() {
     for story in ["chapter-5", "chapter-6"] {
         let mut lab = open(story, 1);

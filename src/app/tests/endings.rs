@@ -60,6 +60,7 @@ fn a_write_after_a_scenario_gets_a_response() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_write_after_a_lesson_gets_a_response() {
     let mut without_response = Vec::new();
     for lesson in english() {

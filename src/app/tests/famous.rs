@@ -44,6 +44,7 @@ fn the_search_knows_the_names_of_failures_and_the_words_of_the_field() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_failure_ends_in_the_sandbox_with_its_faults_as_pins() {
     for entry in scenarios().iter().filter(|entry| entry.shelf() == Some(Shelf::Famous)) {
         let name = entry.name();

@@ -1,8 +1,8 @@
 //! What each input does in each situation, on the whole page.
 //!
 //! In the files of `input_table`, a line `## name | URL | inputs` sets up a situation. The next line is what the page shows there.
-//! Each further line has some inputs, and what each of them changes. `RECORD=1 cargo test -p recraft-lab input_table` writes these
-//! lines, so a change of behaviour is visible in the diff.
+//! Each further line has some inputs, and what each of them changes. `RECORD=1 cargo xtask test native --name input_table`
+//! writes these lines, so a change of behaviour is visible in the diff.
 
 use std::fmt::Write;
 
@@ -151,41 +151,49 @@ fn check(name: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn free_runs() {
     check("free_runs");
 }
 
 #[test]
+#[ignore = "slow"]
 fn stories() {
     check("stories");
 }
 
 #[test]
+#[ignore = "slow"]
 fn moves() {
     check("moves");
 }
 
 #[test]
+#[ignore = "slow"]
 fn questions() {
     check("questions");
 }
 
 #[test]
+#[ignore = "slow"]
 fn levels() {
     check("levels");
 }
 
 #[test]
+#[ignore = "slow"]
 fn tasks() {
     check("tasks");
 }
 
 #[test]
+#[ignore = "slow"]
 fn lectures() {
     check("lectures");
 }
 
 #[test]
+#[ignore = "slow"]
 fn figures() {
     check("figures");
 }

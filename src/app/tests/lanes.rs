@@ -239,6 +239,7 @@ fn many_nodes_and_the_lineage_fold_into_clusters() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_long_run_scrolls_to_both_ends_and_its_load_has_no_lanes() {
     let mut lab = Lab::led("five");
     lab.command(Command::Load { clients: 1, pause_us: 200_000 });

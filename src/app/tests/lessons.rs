@@ -51,6 +51,7 @@ fn chosen_by(session: &Session, key: &str) -> Option<usize> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn next_and_back_visit_every_beat_with_the_same_states() {
     for lesson in english() {
         let script = &lesson.script;
@@ -140,6 +141,7 @@ fn a_question_is_answered_with_the_number_that_the_reader_sees() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_page_hides_what_happens_after_an_open_question() {
     let (mut questions, mut seen_again) = (0, 0);
     for lesson in english() {
@@ -494,6 +496,7 @@ fn the_answer_counts_with_which_the_reader_first_goes_on() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_key_never_contradicts_the_number_in_its_answer() {
     let keys = |choices: &[&str]| {
         let mut lesson = (*lesson_2()).clone();

@@ -111,6 +111,7 @@ fn chapter_1_has_24_steps_of_which_15_are_moves_or_decisions() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_presses_of_each_guided_move_lead_to_the_next_step_of_the_script_in_any_order() {
     let mut count = 0;
     let side_roads = [

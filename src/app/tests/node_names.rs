@@ -6,6 +6,7 @@ use recraft_scene::compose::still;
 use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View};
 use recraft_sim::command::Command;
+use recraft_soak as soak;
 
 use crate::app::panels::Panels;
 use crate::msg::Tab;
@@ -20,8 +21,9 @@ fn before_numbers(text: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn panels_and_pictures_of_the_library_have_only_names() {
-    for entry in scenarios() {
+    for entry in scenarios().iter().step_by(soak::step(5)) {
         // A load writes keys that look like nodes, and these must stay as they are.
         if entry.run().commands.iter().any(|timed| matches!(timed.command, Command::Load { .. })) {
             continue;

@@ -114,6 +114,7 @@ fn compare_own_node(node: NodeId, session: &Session) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn at_each_step_of_the_course_the_outline_says_what_the_stage_shows() {
     let mut compared = 0;
     for lesson in english() {

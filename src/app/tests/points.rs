@@ -3,6 +3,7 @@
 use recraft_history::Stop;
 use recraft_share::hand_in::Answer;
 use recraft_sim::rng::Rng;
+use recraft_soak as soak;
 
 use crate::msg::{Dialog, Msg};
 use crate::session::{Action, LessonStep, ReaderState, Selection, Travel};
@@ -77,8 +78,8 @@ fn finish_calmly(lab: &mut Lab) {
 
 /// Gives random input at random times. Afterwards, the student can still answer each question that they have not skipped.
 fn check(open: impl Fn() -> Lab, questions: usize) {
-    let seeds = std::env::var("SEEDS").map_or(12, |seeds| seeds.parse().unwrap());
-    for seed in 0..seeds {
+    for nth in 0..soak::size(3, 12) {
+        let seed = soak::seed(nth);
         let mut chance = Rng::new(seed);
         let mut lab = open();
         let mut inputs: Vec<&str> = CARELESS.split(' ').collect();
@@ -86,7 +87,7 @@ fn check(open: impl Fn() -> Lab, questions: usize) {
             inputs.retain(|input| *input != "reload");
             inputs.extend(OF_HOST.split(' '));
         }
-        if seed % 3 > 0 {
+        if nth % 3 > 0 {
             inputs.extend(DELIBERATE.split(' '));
         }
         let mut given = Vec::new();
@@ -114,11 +115,13 @@ fn check(open: impl Fn() -> Lab, questions: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_input_costs_no_point_in_a_lesson() {
     check(|| Lab::open(LESSON), 4);
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_input_costs_no_point_after_a_link_to_a_later_step() {
     let open = || {
         let mut lab = Lab::open(&format!("{LESSON}&step=8"));
@@ -139,6 +142,7 @@ fn a_question_that_a_presenter_has_passed_still_waits_for_the_student() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_input_costs_no_point_in_an_embedded_lesson() {
     check(|| Lab::open(&format!("embed{LESSON}")), 4);
 }
@@ -149,11 +153,13 @@ fn random_input_costs_no_point_in_the_lesson_of_a_teacher() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_input_costs_no_point_in_a_level() {
     check(|| Lab::open("?lesson=level-1-one-vote&seed=1"), 3);
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_input_costs_no_point_in_a_quiz() {
     check(|| Lab::open("?practice=3"), 3);
 }

@@ -328,6 +328,7 @@ fn test_of(activity: &Activity) -> Option<fn()> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_is_shared_with_its_layout_and_the_node_that_you_are() {
     let example = Opening::Example {
         title: "Found",
@@ -356,6 +357,7 @@ fn a_run_is_shared_with_its_layout_and_the_node_that_you_are() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_lesson_is_shared_at_each_step_and_in_each_edition() {
     for edition in [Edition::LATEST, Edition::RECOVERY] {
         let mut lab = Lab::of_course(LESSON, edition, 0);
@@ -373,6 +375,7 @@ fn a_lesson_is_shared_at_each_step_and_in_each_edition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_level_is_shared_as_this_game() {
     for (name, seed) in names_in(Part::Levels).iter().zip([7, u64::MAX, 3, 1 << 40, 5]) {
         let mut lab = Lab::of_course(name, Edition::LATEST, seed);
@@ -428,6 +431,7 @@ fn the_sheet_of_a_level_shows_only_what_the_node_knows() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_story_is_shared_at_each_step_and_on_a_side_road() {
     let mut lab = Lab::of(Opening::Library(scenario("figure-8").unwrap()));
     lab.shares_each_step();
@@ -462,6 +466,7 @@ fn a_flashback_is_shared_with_its_caption() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_text_is_shared_with_its_step_and_its_edition() {
     for edition in [Edition::LATEST, Edition::RECOVERY] {
         let mut lab = Lab::of(written(OWN_LESSON, edition, StartAt::Beginning));
@@ -478,6 +483,7 @@ fn a_text_is_shared_with_its_step_and_its_edition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_question_of_a_quiz_is_shared_as_this_question() {
     for template in &Entry::all_practice() {
         let (_, made) = new_question(&template.text(), 4711, &[]).unwrap();

@@ -147,6 +147,7 @@ fn a_refused_pre_vote_names_its_reason_and_the_cut_link() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_step_of_random_runs_has_a_question_with_an_answer() {
     let mut seen = BTreeSet::new();
     for nth in 0..6 {

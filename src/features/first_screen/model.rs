@@ -135,6 +135,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_apple_arrives_whenever_the_visitor_crashes_a_node() {
         for real_ms in (0..9_000).step_by(300) {
             for node in (1..=5).map(NodeId) {

@@ -96,6 +96,16 @@ fn nothing_is_published_before_all_parts_of_the_tests_have_passed() {
     }
 }
 
+#[test]
+fn a_whole_soak_run_comes_before_publishing_and_has_new_seeds_each_night() {
+    assert!(commands_of(&workflow("test.yml")).contains(&"cargo xtask test soak".to_owned()));
+    let nightly = workflow("nightly.yml");
+    assert!(nightly["on"]["schedule"][0]["cron"].as_str().is_some());
+    assert_eq!(commands_of(&nightly), ["cargo xtask test soak"]);
+    let seed = nightly["jobs"]["soak"]["env"][recraft_soak::SEED].as_str();
+    assert!(seed.is_some_and(|seed| seed.contains("github.run_id")), "{seed:?}");
+}
+
 /// The commands that a command with `${{ matrix.NAME }}` means.
 fn with_matrix(command: &str, matrix: &Yaml) -> Vec<String> {
     let Some((before, rest)) = command.split_once("${{ matrix.") else { return vec![command.to_owned()] };

@@ -14,7 +14,7 @@ fn cargo(folder: &Path) -> Command {
 }
 
 #[test]
-#[ignore = "compiles everything from nothing: `cargo xtask test crate`"]
+#[ignore = "needs a build from nothing: `cargo xtask test crate`"]
 fn the_example_of_the_protocol_runs_from_its_package() {
     let place = project::build_folder().join("tmp/protocol-crate");
     let _ = fs::remove_dir_all(&place);

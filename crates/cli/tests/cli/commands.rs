@@ -201,6 +201,7 @@ fn figure_5_prints_a_table_or_json() {
 
 /// In edition 1, a leader sends a snapshot with each heartbeat.
 #[test]
+#[ignore = "slow"]
 fn explore_compares_two_editions_and_saves_a_worse_run() {
     let folder = crate::grade::folder("against");
     let folder = folder.to_str().expect("a path");

@@ -61,6 +61,7 @@ fn each_figure_has_an_expectation_at_the_moment_that_it_shows() {
 
 /// Other systems can round a sine differently.
 #[test]
+#[ignore = "slow"]
 #[cfg(target_os = "linux")]
 fn the_pictures_in_the_repository_are_those_of_this_program() {
     for (page, folder) in [

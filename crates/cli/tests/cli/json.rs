@@ -1,60 +1,12 @@
-//! The output of `run --json` follows its schema.
+//! The output of `run --json`.
 
 use serde_json::Value;
 
-use crate::{err, file, out, recraft, scenarios_in, schema_of, strict};
+use crate::{err, out, recraft};
 
-fn schema() -> Value {
-    schema_of("run")
-}
-
-fn documents(arguments: &[&str]) -> Vec<Value> {
+pub(crate) fn documents(arguments: &[&str]) -> Vec<Value> {
     let output = recraft(arguments);
     out(&output).lines().map(|line| serde_json::from_str(line).expect("each line is JSON")).collect()
-}
-
-#[test]
-fn every_document_matches_the_schema_without_extra_fields() {
-    let mut schema = schema();
-    assert!(jsonschema::meta::is_valid(&schema));
-    strict(&mut schema);
-    let validator = jsonschema::validator_for(&schema).expect("the schema is one");
-    let files: Vec<String> =
-        scenarios_in("scenarios").iter().map(|path| path.to_string_lossy().into_owned()).collect();
-    let mut arguments = vec!["run", "--json"];
-    arguments.extend(files.iter().map(String::as_str));
-    let bad = file("bad-json", "recraft scenario 1\nnodes 3\nexpect x");
-    let failing = file(
-        "failing-json",
-        "recraft scenario 1\nnodes 3\nexpect n1 leads\nrestart n1\nsay \"a\"\nask \"b\"\nk1 sets x = 1 if it is absent\nafter 2s",
-    );
-    arguments.extend([bad.as_str(), failing.as_str()]);
-    let documents = documents(&arguments);
-    assert_eq!(documents.len(), files.len() + 2);
-    for document in &documents {
-        // Validate against one branch of the schema, so that the error names the field.
-        let branch = if document.get("errors").is_some() { "bad" } else { "run" };
-        let mut one = schema.clone();
-        let map = one.as_object_mut().expect("it is an object");
-        map.remove("oneOf");
-        map.insert("$ref".into(), Value::String(format!("#/$defs/{branch}")));
-        let validator_of_branch = jsonschema::validator_for(&one).expect("the branch is a schema");
-        let errors: Vec<String> = validator_of_branch
-            .iter_errors(document)
-            .map(|error| format!("{} {error}", error.instance_path()))
-            .collect();
-        assert!(errors.is_empty(), "{}: {:#?}", document["file"], &errors[..errors.len().min(3)]);
-        assert!(validator.is_valid(document), "{}", document["file"]);
-    }
-}
-
-#[test]
-fn the_schema_refuses_an_invalid_document() {
-    let validator = jsonschema::validator_for(&schema()).expect("the schema is one");
-    let mut document = documents(&["run", "--json", "scenarios/election.scenario"]).remove(0);
-    assert!(validator.is_valid(&document));
-    document["nodes"][0]["id"] = Value::String("c1".into());
-    assert!(!validator.is_valid(&document));
 }
 
 #[test]

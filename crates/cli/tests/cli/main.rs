@@ -19,6 +19,8 @@ mod regressions;
 mod run_file;
 mod saved;
 mod scenarios;
+#[cfg(feature = "schema-tests")]
+mod schemas;
 mod tasks;
 mod timeline;
 mod trace;
@@ -70,18 +72,4 @@ fn file(test: &str, text: &str) -> String {
 fn schema_of(format: &str) -> Value {
     let place = root().join(format!("docs/{format}.schema.json"));
     serde_json::from_str(&std::fs::read_to_string(place).expect("there is a schema")).expect("it is JSON")
-}
-
-/// Forbids fields that the schema does not name. So every field must be documented.
-fn strict(schema: &mut Value) {
-    match schema {
-        Value::Object(map) => {
-            if map.contains_key("properties") {
-                map.entry("additionalProperties").or_insert(Value::Bool(false));
-            }
-            map.values_mut().for_each(strict);
-        }
-        Value::Array(items) => items.iter_mut().for_each(strict),
-        _ => {}
-    }
 }

@@ -98,7 +98,7 @@ fn each_option_in_the_manual_exists() {
         .filter(|command| command.starts_with(char::is_alphabetic))
         .map(|command| (command, out(&recraft(&[command, "--help"]))))
         .collect();
-    let tools = ["xtask/src/options.rs", "crates/e2e/src/bin/bench/main.rs"]
+    let tools = ["xtask/src/options.rs", "xtask/src/soak.rs", "crates/e2e/src/bin/bench/main.rs"]
         .map(|file| fs::read_to_string(root().join(file)).expect("it is a text"))
         .concat()
         .replace('_', "-");

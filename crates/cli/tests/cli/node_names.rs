@@ -5,7 +5,7 @@ use recraft_script::{parse, play};
 use recraft_share::file::{RunFile, write};
 use serde_json::Value;
 
-use crate::{err, file, out, recraft, schema_of, strict};
+use crate::{err, file, out, recraft};
 
 fn scenario(names: &str) -> String {
     format!(
@@ -13,19 +13,16 @@ fn scenario(names: &str) -> String {
     )
 }
 
-fn run_file(names: &str) -> String {
+pub(crate) fn run_file(names: &str) -> String {
     let run = play(&parse(&scenario(names)).unwrap()).run;
     write(&RunFile { title: None, run, at: Moment::after(1_000_000) })
 }
 
 #[test]
-fn a_run_file_has_the_names_and_matches_its_schema() {
+fn a_run_file_has_the_names() {
     let text = run_file("n1 \"ada\"");
-    let mut schema = schema_of("run-file");
-    strict(&mut schema);
     let document: Value = serde_json::from_str(&text).unwrap();
     assert_eq!(document["setup"]["names"]["1"], "ada");
-    assert!(jsonschema::is_valid(&schema, &document));
     let picture = out(&recraft(&["render", &file("named-run-file", &text)]));
     assert!(picture.contains(">ada<") && !picture.contains(">n1<"), "{picture}");
 }

@@ -101,6 +101,7 @@ fn a_frozen_follower_makes_an_outage_unusual() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_silent_leader_needs_an_answer_and_each_fault_can_be_played() {
     let logs = logs("etcd-3");
     let asked = refusal(&logs, "--outage 2");
@@ -178,6 +179,7 @@ fn a_transfer_counts_from_its_request() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn timers_that_change_in_the_log_are_asked_for() {
     let logs = changed("other-timers", "etcd-5", r#""election-timeout":"1s""#, r#""election-timeout":"3s""#);
     assert!(refusal(&logs, "--outage 1").contains("--timers"));

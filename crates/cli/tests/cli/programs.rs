@@ -465,6 +465,7 @@ fn late_requests_show_a_cut_log() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_that_does_not_work_gets_one_sentence_and_its_error_output() {
     let missing = test("missing", &[], &["no-such-program"]);
     assert_eq!(

@@ -9,6 +9,7 @@ use recraft_script::{parse, play};
 use crate::{err, out, recraft};
 
 #[test]
+#[ignore = "slow"]
 fn all_regression_scenarios_pass() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/regressions");
     let files = fs::read_dir(folder).expect("the folder is there").map(|file| file.expect("a file").path());
@@ -110,6 +111,7 @@ fn the_faults_that_edition_3_corrects_are_still_in_edition_2() {
 
 /// `recraft check` would accept an earlier edition.
 #[test]
+#[ignore = "slow"]
 fn the_tasks_of_the_course_work_in_the_latest_edition() {
     for file in crate::scenarios_in("tasks").into_iter().chain(crate::scenarios_in("lessons")) {
         let output = recraft(&["check", file.to_str().expect("a path")]);

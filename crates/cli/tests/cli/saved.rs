@@ -131,6 +131,7 @@ fn a_hand_in_of_de5d3cd2_keeps_its_points() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lessons_levels_tasks_and_quizzes_keep_their_points() {
     for row in rows(include_str!("../saved/points.txt")) {
         assert_eq!(points(row[0], HAND_INS), row[1..], "{}", row[0]);

@@ -63,7 +63,7 @@ fn expect_forms(page: &Page, generator: &str, folder: &Path) -> Outcome {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn mkdocs_finds_each_block_with_and_without_superfences() {
     let with_tabs = SETTINGS.replace("superfences", "superfences: { preserve_tabs: true }");
     let plain = SETTINGS
@@ -80,7 +80,7 @@ fn mkdocs_finds_each_block_with_and_without_superfences() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn zensical_builds_the_same_site() {
     let settings = SETTINGS
         .replace("markdown_extensions:", blocks(recipe("Zensical"), "yaml")[0])
@@ -97,7 +97,7 @@ fn zensical_builds_the_same_site() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn mkdocs_needs_only_saved_films_and_a_simulator_of_another_origin() {
     in_each_browser(|page| {
         let folder = sources("mkdocs", "films")?;
@@ -122,7 +122,7 @@ fn vitepress(folder: &Path) -> Outcome<String> {
 const IMPORTED: &str = "#imported recraft-lab";
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn vitepress_has_imports_code_groups_and_the_ordinary_simulator() {
     const VISIBLE: &str =
         "return [...document.querySelector('.blocks').children].map((tab) => tab.offsetHeight > 0);";
@@ -155,7 +155,7 @@ const DEV_SERVER: &str = "
     process.stdin.on('end', () => process.exit()).resume();";
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn the_dev_server_of_vitepress_has_films_and_the_simulator() {
     in_each_browser(|page| {
         let folder = sources("vitepress", "dev")?;
@@ -176,7 +176,7 @@ fn the_dev_server_of_vitepress_has_films_and_the_simulator() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn vitepress_can_leave_out_the_simulator() {
     let settings = include_str!("../../sites/vitepress/.vitepress/config.mjs")
         .replace("});", "}, { simulator: false });");
@@ -208,7 +208,7 @@ fn expect_hosted_simulator(page: &Page, figure: &str, url: &str) -> Outcome {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn astro_can_use_a_hosted_simulator() {
     in_each_browser(|page| {
         let url = lab()?.url();
@@ -223,7 +223,7 @@ fn astro_can_use_a_hosted_simulator() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn docusaurus_can_use_a_hosted_simulator() {
     in_each_browser(|page| {
         let url = lab()?.url();

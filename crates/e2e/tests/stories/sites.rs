@@ -308,7 +308,7 @@ fn options_survive_a_host_that_shortens_addresses() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn a_code_block_is_a_figure_in_docusaurus() {
     in_each_browser(|page| {
         let site = built(("docusaurus", "docusaurus"), DOCUSAURUS, "build")?;
@@ -320,7 +320,7 @@ fn a_code_block_is_a_figure_in_docusaurus() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn a_code_block_is_a_figure_in_astro() {
     in_each_browser(|page| {
         let site = built(("astro", "astro"), ASTRO, "dist")?;
@@ -330,7 +330,7 @@ fn a_code_block_is_a_figure_in_astro() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn the_npm_package_works_with_next() {
     in_each_browser(|page| {
         let site = built(("next", "next"), ("next/dist/bin/next", &["build"]), "out")?;
@@ -340,7 +340,7 @@ fn the_npm_package_works_with_next() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn a_code_block_is_a_figure_in_mkdocs_with_instant_navigation() {
     const OWN: &str = "recraft-lab[title=\"Two nodes stay\"]";
     in_each_browser(|page| {
@@ -361,7 +361,7 @@ fn a_code_block_is_a_figure_in_mkdocs_with_instant_navigation() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn the_npm_package_works_in_vitepress_and_follows_a_framework() {
     in_each_browser(|page| {
         let vitepress = ("vitepress/bin/vitepress.js", &["build"][..]);
@@ -400,7 +400,7 @@ fn hugo(folder: &Path) -> Outcome<String> {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn a_code_block_is_a_figure_in_hugo() {
     if project::find_program("hugo").is_none() {
         eprintln!("SKIPPED: the recipe for Hugo needs the program hugo on the PATH");
@@ -438,7 +438,7 @@ fn a_code_block_is_a_figure_in_hugo() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn the_recipe_for_sphinx_works() {
     in_each_browser(|page| {
         let folder = sources("sphinx", "sphinx")?;
@@ -462,7 +462,7 @@ fn the_recipe_for_sphinx_works() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn the_cells_for_jupyter_work() {
     in_each_browser(|page| {
         // A notebook shows the value of the last line of a cell.
@@ -488,7 +488,7 @@ fn the_cells_for_jupyter_work() {
 }
 
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn a_code_block_is_a_figure_in_mdbook() {
     in_each_browser(|page| {
         run_aside(cargo_natively("build").args(["--bin", "mdbook-recraft"]))?;
@@ -511,7 +511,7 @@ fn a_code_block_is_a_figure_in_mdbook() {
 
 /// This builds the last commit from nothing, as a user does.
 #[test]
-#[ignore = "cargo xtask test sites"]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
 fn npm_installs_the_lab_from_a_git_address() {
     in_each_browser(|page| {
         let folder = sources("bundlers", "git")?;

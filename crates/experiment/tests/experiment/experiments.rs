@@ -54,6 +54,7 @@ pub(crate) fn error(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn crashes_in_a_split_cost_what_another_program_has_measured() {
     // A script has computed these medians from the sentences of the events, in edition 3.
     let chart = chart(&SPLIT.replace("nodes 6", "edition 3\nnodes 6"), 200);
@@ -183,6 +184,7 @@ fn a_setup_that_the_seed_chooses_differs_from_run_to_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_ready_experiment_applies_and_is_safe() {
     assert_eq!(EXPERIMENTS.len(), 10);
     for (path, text) in EXPERIMENTS {
@@ -201,6 +203,7 @@ fn ready(number: usize, seeds: u32, quantity: Option<Quantity>) -> Vec<Row> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_ready_experiments_show_what_they_say() {
     let medians = |number, seeds, quantity| -> Vec<u64> {
         let median =
@@ -235,6 +238,7 @@ fn the_ready_experiments_show_what_they_say() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_lecture_quotes_the_figures_of_its_charts() {
     let lecture = include_str!("../../../../lectures/recraft.md");
     let seconds = |row: &Row| {
@@ -283,6 +287,7 @@ fn two_crashes_stop_what_the_ready_experiments_say() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_lab_is_near_the_measured_medians_of_etcd() {
     // signal, nodes, pre_vote, trial, new_leader_ms, terms, …
     let trials: Vec<Vec<&str>> = include_str!("../../../../docs/etcd-3.4.16.csv")
@@ -374,6 +379,7 @@ const QUESTIONS: [(&str, &str); 6] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn all_offers_for_the_usual_questions_can_be_played() {
     for (recording, needed) in QUESTIONS {
         let form = Form::of(&read(&converted(recording)));

@@ -26,6 +26,7 @@ fn overlap(intervals: &[[u64; 2]]) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_gap_after_a_crash_is_the_same_for_every_leader() {
     // With longer timers, the gaps differ more, so the medians need more seeds.
     for settings in ["", "seeds 400\nset like etcd"] {
@@ -35,6 +36,7 @@ fn the_gap_after_a_crash_is_the_same_for_every_leader() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_edition_3_the_name_of_the_leader_decides() {
     assert!(!overlap(&intervals("edition 3")));
 }

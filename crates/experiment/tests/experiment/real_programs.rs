@@ -43,6 +43,7 @@ fn everything(text: &str) -> String {
 const VERDICTS: [&str; 3] = ["longer than all", r#""standing":"longer""#, "median is lower"];
 
 #[test]
+#[ignore = "slow"]
 fn only_etcd_and_texts_without_a_program_get_a_verdict() {
     let all = |line: &str| everything(&varied(&text(100, 1_000, line), "Election timeout").unwrap());
     for line in ["", r#"observed in "etcd""#] {

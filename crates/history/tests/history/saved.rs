@@ -36,6 +36,7 @@ fn restored(history: &History) -> History {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_restored_history_is_the_same_after_any_actions() {
     let mut branches = 0;
     for seed in 0..12 {

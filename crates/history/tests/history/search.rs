@@ -38,6 +38,7 @@ fn walk(history: &mut History, back: bool, stop: Stop) -> Vec<u64> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn next_and_previous_find_every_event_of_a_kind() {
     let kinds = [
         Kinds::ELECTIONS,

@@ -9,6 +9,7 @@ use recraft_sim::world::EVENTS_KEPT;
 use super::{assert_same, played, random_runs, scenario, world_without_jumps};
 
 #[test]
+#[ignore = "slow"]
 fn a_seek_gives_the_same_world_as_playing_without_jumps() {
     let mut rng = Rng::new(5);
     for (run, ended_us) in random_runs(12) {

@@ -22,6 +22,7 @@ fn content(tracks: &Tracks) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_tracks_agree_with_the_world_in_random_runs() {
     for (run, end_us) in random_runs(30) {
         let tracks = played(&run, end_us).branch().tracks().clone();
@@ -46,6 +47,7 @@ fn the_tracks_agree_with_the_world_in_random_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_forecast_an_outlook_and_an_edit_have_the_tracks_of_a_straight_run() {
     const END_US: u64 = 2_000_000;
     for ((run, _), head_us) in random_runs(24).zip([300_000, 1_200_000, END_US].into_iter().cycle()) {

@@ -60,6 +60,7 @@ fn compare(rows: &str, nodes: usize, appending: u32) -> usize {
 const BRANCHES: &str = "/ 1 / 1 1 / 1 2 / 3 / 1 4 / 1 2 5 / 1 1 6 / 1 4 7 / 1 8";
 
 #[test]
+#[ignore = "slow"]
 fn safe_entries_agree_with_a_complete_search() {
     assert!(compare(BRANCHES, 3, 2) > 0);
     assert!(compare("/ 3 / 1 2 5 / 1 4 / 1 1 6 / 1 4 7", 4, 1) > 0);
@@ -67,7 +68,7 @@ fn safe_entries_agree_with_a_complete_search() {
 }
 
 #[test]
-#[ignore = "it takes minutes: cargo test -p recraft-logs -- --ignored"]
+#[ignore = "soak"]
 fn safe_entries_of_more_clusters_agree_with_a_complete_search() {
     assert!(compare(BRANCHES, 4, 2) > 0);
     assert!(compare(BRANCHES, 5, 1) > 0);

@@ -47,6 +47,7 @@ fn answers_in(language: &str) -> Vec<Practised> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn teachers_give_the_same_points_in_every_language() {
     let english = points_in("en");
     assert!(english.len() > 1 && !english.contains(&0), "{english:?}");
@@ -56,6 +57,7 @@ fn teachers_give_the_same_points_in_every_language() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn students_hand_in_the_same_answers_in_every_language() {
     let english = answers_in("en");
     assert!(!english.is_empty());

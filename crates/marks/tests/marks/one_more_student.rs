@@ -108,6 +108,7 @@ fn outcome(named: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> O
 }
 
 #[test]
+#[ignore = "slow"]
 fn one_more_hand_in_changes_no_other_mark_without_a_question_or_a_warning() {
     let list = ClassList::read(LIST).expect("a list");
     let hand_ins = hand_ins();

@@ -232,6 +232,7 @@ fn situation(rule: Rule, random: &mut Random, ask: &mut dyn FnMut(&[Fact<'_>])) 
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_mutant_that_answers_differently_somewhere_is_refused() {
     let mut refused = 0;
     let mut missed = Vec::new();

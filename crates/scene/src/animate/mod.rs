@@ -297,6 +297,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn each_moment_of_an_animation_is_drawn_like_its_still_picture() {
         for entry in Entry::all() {
             let script = &entry.lesson().script;

@@ -170,6 +170,7 @@ fn nothing_overlaps(scene: &Scene, what: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_step_of_every_scenario_is_a_true_board_without_overlaps() {
     let mut drawn = 0;
     for entry in Entry::all() {

@@ -68,6 +68,11 @@ impl Check {
         }
     }
 
+    /// Accepts any number of cases, because a sample of the steps may have none.
+    pub(crate) fn for_sample(self) -> Self {
+        Self { least_cases: 0, ..self }
+    }
+
     /// Why it has failed, with at most so many complaints. `None` if it has passed.
     pub(crate) fn failure(&self, listed_max: usize) -> Option<String> {
         let Self { name, least_cases, cases, complaints, .. } = self;

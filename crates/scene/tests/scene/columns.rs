@@ -139,6 +139,7 @@ fn covered_by_a_title(picture: &Scene) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn titles_cover_nothing_during_a_split_and_a_merge() {
     for (name, (width, height), corner, _) in STAGES {
         let mut stage = Stage::with_leader(9);

@@ -54,6 +54,7 @@ fn a_planned_split_sorts_the_nodes_below_their_future_keys() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn votes_fill_the_circles_of_their_groups() {
     let mut stage = splitting();
     let plans = |node: &Node| matches!(node.configuration().stage, ConfigStage::SplitEntering(_));

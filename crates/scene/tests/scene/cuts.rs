@@ -157,6 +157,7 @@ fn complaints(case: &Case, world: &World) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_cut_moves_a_node_or_changes_its_size() {
     for case in cases() {
         let before = places(&case.picture(&case.world));
@@ -172,6 +173,7 @@ fn no_cut_moves_a_node_or_changes_its_size() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_mark_of_each_cut_crosses_no_node_and_keeps_each_side_together() {
     let mut found = Vec::new();
     for case in cases() {

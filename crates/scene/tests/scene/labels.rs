@@ -24,6 +24,7 @@ fn view((width, height): (f32, f32)) -> View {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_label_of_a_flying_message_does_not_come_back() {
     let mut stage = Stage::with_leader(9);
     stage.view = View { slow: true, runs: true, ..view(STAGES[1]) };

@@ -4,13 +4,14 @@
 //! which can run at the same time.
 //!
 //! - To add a check, write a function that returns a [`Check`], and list it in [`Pass::checks`].
-//! - `CHECK=NAME cargo test -p recraft-scene library::` runs only the checks with `NAME` in their path, and lists all their
-//!   complaints.
+//! - `CHECK=NAME cargo xtask test native --name library::` runs only the checks with `NAME` in their path, and lists
+//!   all their complaints.
 
 use recraft_history::lesson::Cue;
+use recraft_script::library::Entry;
 
 use crate::check::Check;
-use crate::steps::{self, STAGES};
+use crate::steps::{self, STAGES, Step};
 use crate::{ballots, board, labels, light, lines, members, names, outlines, overlaps, phones, plain, truth};
 
 /// A check lists so many complaints, unless `CHECK` names it.
@@ -85,10 +86,13 @@ impl Pass {
             checks.retain(is_chosen);
             listed_max = usize::MAX;
         }
-        if checks.is_empty() {
-            return;
+        if !checks.is_empty() {
+            self.check(steps::all(), checks, listed_max);
         }
-        for mut step in steps::all() {
+    }
+
+    fn check(self, steps: impl Iterator<Item = Step>, mut checks: Vec<Check>, listed_max: usize) {
+        for mut step in steps {
             if self == Self::AllMarks {
                 step.cue = Cue::default();
             }
@@ -103,22 +107,36 @@ impl Pass {
 }
 
 #[test]
+fn a_sample_in_english() {
+    const SAMPLE: [&str; 3] = ["chapter-2", "chapter-5", "chapter-6"];
+    let mut entries = Entry::all();
+    entries.retain(|entry| SAMPLE.contains(&entry.name()) && !entry.is_earlier());
+    assert_eq!(entries.len(), SAMPLE.len());
+    let checks = Pass::English.checks().into_iter().map(Check::for_sample).collect();
+    Pass::English.check(steps::of(entries, Vec::new()), checks, LISTED_MAX);
+}
+
+#[test]
+#[ignore = "slow"]
 fn in_english() {
     Pass::English.run();
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_all_marks() {
     Pass::AllMarks.run();
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_spanish() {
     recraft_translations::speak("es").expect("Spanish");
     Pass::Spanish.run();
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_chinese() {
     recraft_translations::speak("zh").expect("Chinese");
     Pass::Chinese.run();

@@ -16,6 +16,7 @@ use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
+use recraft_soak as soak;
 
 use crate::check::Check;
 use crate::clips::SIZES;
@@ -164,15 +165,16 @@ pub(crate) fn each_cluster_has_one_outline_around_exactly_its_members() -> Check
 
 /// Drawing is slow, so this plays few runs. Set `RUNS=400` after a change to the membership, to find rare cases.
 #[test]
+#[ignore = "slow"]
 fn the_outlines_of_random_runs_contain_exactly_the_committed_members() {
     /// Regions on a low stage, an outdated leader that adds a node, and a node that is in both clusters of a merge.
     const RARE_RUNS: [u64; 3] = [25, 126, 335];
     const STEP_US: u64 = 23_000;
-    let runs = std::env::var("RUNS").map_or(20, |runs| runs.parse().expect("a number"));
+    let runs = (0..soak::size(2, 20)).map(|nth| (soak::seed(1), nth));
     let mut seen = [0; 4];
-    for nth in (0..runs).chain(RARE_RUNS) {
+    for (seed, nth) in runs.chain(RARE_RUNS.map(|nth| (1, nth))) {
         let knobs = if nth % 10 == 9 { Knobs::of_baseline() } else { Knobs::default() };
-        let run = Campaign { seed: 1, runs: nth + 1, knobs }.explore(nth).run;
+        let run = Campaign { seed, runs: nth + 1, knobs }.explore(nth).run;
         let mut world = World::new(run.setup.clone());
         let mut done = 0;
         for (width, height) in SIZES.into_iter().cycle() {
@@ -182,7 +184,7 @@ fn the_outlines_of_random_runs_contain_exactly_the_committed_members() {
             let next_us = world.now_us() + STEP_US;
             done = run.play_on(&mut world, done, next_us);
             let scene = still(&world, &View { width, height, ..View::default() });
-            assert_eq!(faults(&world, &scene), [""; 0], "run {nth} at {next_us} µs, {width} px");
+            assert_eq!(faults(&world, &scene), [""; 0], "seed {seed}, run {nth} at {next_us} µs, {width} px");
             let mut statuses = scene.titles().filter_map(|title| title.status.as_ref());
             seen[0] += usize::from(scene.islands().any(|island| outline_of(&scene, island.node).is_some()));
             seen[1] += usize::from(scene.islands().any(|island| outline_of(&scene, island.node).is_none()));
@@ -190,8 +192,9 @@ fn the_outlines_of_random_runs_contain_exactly_the_committed_members() {
             seen[3] += usize::from(statuses.any(|status| status.text.starts_with("waits for")));
         }
     }
+    let least = if soak::has_all_usual_runs() { 5 } else { 1 };
     assert!(
-        seen.iter().all(|count| *count >= 5),
+        seen.iter().all(|count| *count >= least),
         "lagging nodes, removed nodes, unknown clusters, half merges: {seen:?}"
     );
 }

@@ -19,6 +19,7 @@ fn holds(hull: &Hull, node: &NodeMark) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_outlines_part_or_join_once_and_slowly_while_the_nodes_stand_still() {
     let expected = [
         ("split", [1, 2]),
@@ -82,6 +83,7 @@ fn gliding_nodes_pass_each_other() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn messages_pass_over_logs_and_are_pale_behind_titles() {
     let mut behind_titles = 0;
     for scene in clips::all().iter().flat_map(|clip| clip.frames(SIZES[2])) {

@@ -147,6 +147,7 @@ fn faults_at_turns() -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_text_covers_anything_at_the_turns_of_levels() {
     assert_eq!(faults_at_turns(), [""; 0]);
     for language in ["es", "zh"] {

@@ -251,6 +251,7 @@ fn labels_appear_on_the_selected_message_or_on_all() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn message_labels_stay_on_the_stage_and_do_not_overlap() {
     let mut stage = Stage::with_leader(9);
     (stage.view.width, stage.view.height, stage.view.slow) = (390.0, 390.0, true);

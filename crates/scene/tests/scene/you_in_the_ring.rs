@@ -254,6 +254,7 @@ fn the_nodes_stay_in_their_places() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_text_covers_anything_in_the_ring_of_a_level() {
     let steps = steps(&[VOTES, SPLIT, MERGE]);
     let mut wrong = Vec::new();

@@ -43,6 +43,7 @@ fn ending(challenge: &Challenge, commands: impl IntoIterator<Item = Command>) ->
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_split_with_a_wrong_rule_breaks_only_if_the_leader_is_cut_off_with_one_node_of_its_half() {
     for number in [0, 1] {
         let challenge = challenge("chapter-5", number);

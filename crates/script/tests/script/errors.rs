@@ -160,6 +160,7 @@ fn incomplete_lines_do_not_make_the_parser_panic() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn very_long_or_deeply_nested_texts_are_refused() {
     let long = |line: String| parse(&format!("recraft scenario 1\nnodes 3\n{line}"));
     assert!(long(format!("expect {}n1 leads", "not ".repeat(200_000))).is_err());

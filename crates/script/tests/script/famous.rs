@@ -14,6 +14,7 @@ fn on_shelf(shelf: Shelf) -> Vec<Entry> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_story_and_each_cure_holds_for_twenty_seeds() {
     for entry in [Shelf::Famous, Shelf::Runbooks].into_iter().flat_map(on_shelf) {
         for seed in SEEDS {
@@ -109,6 +110,7 @@ const CONTROLS: [Control; 8] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn each_harm_disappears_with_its_cause() {
     let entries = on_shelf(Shelf::Famous);
     assert!(entries.iter().map(Entry::name).eq(CONTROLS.map(|control| control.name)));

@@ -41,6 +41,7 @@ pub(crate) fn must_lead_to(text: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_small_state_is_refused_or_plays_its_history() {
     let table = include_str!("../../../logs/tests/logs/three-nodes.txt");
     for (text, verdict) in table.lines().filter_map(|line| line.split_once(" => ")) {
@@ -78,6 +79,7 @@ fn the_histories_of_known_slides_play() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_histories_of_random_slides_play() {
     let mut rng = Rng::new(3);
     let texts = std::iter::repeat_with(|| random_rows(&mut rng));
@@ -85,6 +87,7 @@ fn the_histories_of_random_slides_play() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_end_of_a_random_run_has_a_history_and_its_committed_entries_are_safe() {
     let mut rng = Rng::new(5);
     let mut with_branches = 0;

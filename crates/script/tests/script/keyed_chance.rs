@@ -40,6 +40,7 @@ fn a_write_changes_few_elections_of_its_own_cluster() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn late_or_lost_heartbeats_cause_as_many_elections_as_with_shared_chance() {
     for setting in ["heartbeat 200ms", "loss 20%"] {
         let [shared, keyed] = ["shared", "keyed"].map(|chance| {

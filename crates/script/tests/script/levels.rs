@@ -13,12 +13,12 @@ use recraft_sim::code;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::turn::{Answer, Turn};
+use recraft_soak as soak;
 use recraft_telling::facts::Facts;
 use recraft_telling::words::turn::label;
 use recraft_words::NUMBERS;
 
 const YOU: NodeId = NodeId(3);
-const SEEDS: u64 = 200;
 
 fn levels() -> Vec<Entry> {
     let mut all = Entry::all();
@@ -28,7 +28,7 @@ fn levels() -> Vec<Entry> {
 }
 
 fn games(level: &Entry) -> impl Iterator<Item = Entry> {
-    (1..=SEEDS).map(|seed| level.game(seed).unwrap())
+    (1..=soak::size(25, 200)).map(|seed| level.game(seed).unwrap())
 }
 
 /// Each turn of a game, with the run up to it.
@@ -54,6 +54,7 @@ fn answered(run: &Run, at_us: u64, turn: &Turn, answer: Answer) -> Run {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_right_answers_a_level_is_the_run_without_a_player() {
     for level in levels() {
         for game in games(&level) {
@@ -71,6 +72,7 @@ fn with_right_answers_a_level_is_the_run_without_a_player() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_game_needs_a_yes_and_a_no_and_has_the_same_number_of_turns() {
     for (level, count) in levels().iter().zip([3, 3, 5, 3, 2, 3]) {
         let (mut starts, mut orders) = (BTreeSet::new(), BTreeSet::new());
@@ -161,26 +163,31 @@ fn wrong_answers_do_harm(level: &Entry) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_votes_do_harm() {
     levels()[..2].iter().for_each(wrong_answers_do_harm);
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_answers_of_a_follower_do_harm() {
     wrong_answers_do_harm(&levels()[2]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_answers_of_a_leader_do_harm() {
     wrong_answers_do_harm(&levels()[3]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_wrong_count_in_a_split_does_harm() {
     wrong_answers_do_harm(&levels()[4]);
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_answers_in_a_merge_do_harm() {
     wrong_answers_do_harm(&levels()[5]);
 }

@@ -10,6 +10,7 @@ use recraft_script::{parse, play};
 use recraft_sim::code::{Codec, Reader};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::world::World;
+use recraft_soak as soak;
 
 const START: &str =
     "recraft scenario 1\nseed 3\nnodes 5\nspares n6\nuntil n1 leads\nuntil everything is settled\n";
@@ -148,6 +149,7 @@ fn authors_hear_of_moves_that_readers_cannot_make_or_need_not_make() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_move_of_the_library_has_a_gesture_and_each_solution_wins() {
     let entries = Entry::all();
     let with_moves: Vec<_> = entries.iter().filter(|entry| entry.scenario().has_moves()).collect();
@@ -188,6 +190,7 @@ fn apples(world: &World) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn of_the_31_cuts_of_the_split_none_wins_with_the_and_and_two_win_without_it() {
     let challenge = challenge("watch-a-split", 0);
     let mut settings = *challenge.world().settings();
@@ -224,10 +227,11 @@ fn of_the_31_cuts_of_the_split_none_wins_with_the_and_and_two_win_without_it() {
 
 /// Moments from the start to the end of the merge without faults.
 fn moments_of_merge(challenge: &Challenge) -> impl Iterator<Item = u64> {
-    (challenge.begins().at_us..challenge.play(&[]).outlook.end_us).step_by(4_000)
+    (challenge.begins().at_us..challenge.play(&[]).outlook.end_us).step_by(4_000 * soak::step(9))
 }
 
 #[test]
+#[ignore = "slow"]
 fn one_crash_never_stops_the_merge() {
     let challenge = challenge("watch-a-merge", 0);
     for at_us in moments_of_merge(&challenge) {
@@ -239,10 +243,11 @@ fn one_crash_never_stops_the_merge() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn two_early_crashes_stop_the_merge_only_in_the_same_cluster() {
     let challenge = challenge("watch-a-merge", 0);
     let solved_us = challenge.solution().unwrap()[0].at_us;
-    for at_us in (challenge.begins().at_us..=solved_us).step_by(4_000) {
+    for at_us in (challenge.begins().at_us..=solved_us).step_by(4_000 * soak::step(9)) {
         for pair in sets(6).filter(|nodes| nodes.len() == 2) {
             let is_one_cluster = pair.iter().all(|node| node.0 <= 3) || pair.iter().all(|node| node.0 > 3);
             let ending = challenge.play(&at(at_us, crashes(&pair))).outlook.ending;
@@ -252,6 +257,7 @@ fn two_early_crashes_stop_the_merge_only_in_the_same_cluster() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn three_crashes_stop_five_nodes_and_two_never_do_in_any_order_and_at_any_pace() {
     let challenge = challenge("chapter-1", 0);
     for nodes in sets(5) {
@@ -261,7 +267,7 @@ fn three_crashes_stop_five_nodes_and_two_never_do_in_any_order_and_at_any_pace()
     for first in (1..=5).map(NodeId) {
         let one = at(challenge.begins().at_us, [Command::Crash { node: first }]);
         let rest_us = challenge.play(&one).outlook.end_us;
-        for at_us in (challenge.begins().at_us..rest_us).step_by(25_000).chain([rest_us]) {
+        for at_us in (challenge.begins().at_us..rest_us).step_by(25_000 * soak::step(8)).chain([rest_us]) {
             for nodes in sets(5).filter(|nodes| nodes.len() <= 2 && !nodes.contains(first)) {
                 let actions = [one.clone(), at(at_us, crashes(&nodes))].concat();
                 let is_won = challenge.play(&actions).outlook.ending == Ending::Won;
@@ -322,6 +328,7 @@ fn an_old_apple_is_read_only_from_a_leader_that_has_missed_a_write() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn four_crashes_stop_seven_nodes_and_three_never_do() {
     let challenge = challenge("chapter-4", 0);
     for nodes in sets(7).filter(|nodes| matches!(nodes.len(), 3 | 4)) {
@@ -331,6 +338,7 @@ fn four_crashes_stop_seven_nodes_and_three_never_do() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn with_a_plain_majority_each_cut_between_three_old_members_and_the_leader_breaks_the_apple() {
     let challenge = challenge("chapter-4", 1);
     let leader = challenge.world().clusters()[0].leader.unwrap();

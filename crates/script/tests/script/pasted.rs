@@ -123,6 +123,7 @@ fn each_form_has_its_right_reading() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_each_form_a_crown_and_a_further_node_change_nothing_else() {
     for form in forms() {
         let Ok(slide) = Slide::read(form.text) else { continue };
@@ -211,6 +212,7 @@ fn no_heading_becomes_a_node_without_a_note() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn mangled_forms_are_read_or_refused_and_their_clicks_work() {
     let forms = forms();
     let signs: Vec<char> = "|&\t\n,;:=#\\\"'()[]{}<>-.←任期é₁ 0199S".chars().collect();
@@ -288,6 +290,7 @@ fn logs_that_cannot_exist_alone_get_the_fewest_further_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_history_of_each_offer_of_more_nodes_plays() {
     let mut rng = Rng::new(13);
     let mut offers = 0;

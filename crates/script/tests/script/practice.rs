@@ -8,15 +8,12 @@ use recraft_script::model::Instruction;
 use recraft_script::player::{Report, Telling};
 use recraft_script::practice::{Question, again, new_question, question, with_seed};
 use recraft_script::{parse, with_edition};
+use recraft_soak as soak;
 
 use crate::stories::{must_fail, must_pass};
 
-/// How many questions of each kind are played.
-const SEEDS: u64 = 1_000;
-/// How far the share of right guesses may be from chance.
-const TOLERANCE: f64 = 0.10;
-
 #[test]
+#[ignore = "slow"]
 fn each_kind_makes_questions_that_cannot_be_guessed() {
     assert!(PRACTICE.len() >= 16);
     std::thread::scope(|scope| {
@@ -49,8 +46,11 @@ fn strategies(question: &Question, kinds: usize) -> Vec<(String, Vec<usize>)> {
 }
 
 fn cannot_be_guessed(name: &str, template: &str) {
+    let questions = soak::size(100, 1_000);
+    // How far the share of right guesses may be from chance. In a sample, luck alone moves it further.
+    let tolerance = if soak::is_on() { 0.10 } else { 0.20 };
     let (mut chance, mut won, mut looks) = (0.0, BTreeMap::<String, f64>::new(), BTreeSet::new());
-    for seed in 0..SEEDS {
+    for seed in 0..questions {
         let Some(question) = question(template, seed) else { panic!("{name} has no question {seed}") };
         let blind = 1.0 / question.choices.len() as f64;
         chance += blind;
@@ -62,13 +62,13 @@ fn cannot_be_guessed(name: &str, template: &str) {
         }
     }
     for (strategy, won) in won {
-        let above = (won - chance) / SEEDS as f64;
+        let above = (won - chance) / questions as f64;
         assert!(
-            above <= TOLERANCE,
-            "{name}: {strategy} is right in {won:.0} of {SEEDS}, and chance in {chance:.0}"
+            above <= tolerance,
+            "{name}: {strategy} is right in {won:.0} of {questions}, and chance in {chance:.0}"
         );
         assert!(
-            above >= -TOLERANCE || !strategy.starts_with("place"),
+            above >= -tolerance || !strategy.starts_with("place"),
             "{name}: {strategy} is right in only {won:.0}"
         );
     }
@@ -77,6 +77,7 @@ fn cannot_be_guessed(name: &str, template: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_key_stays_the_same_if_the_next_events_come_later() {
     for (name, template) in PRACTICE {
         let later: String =
@@ -99,6 +100,7 @@ fn a_key_stays_the_same_if_the_next_events_come_later() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_reader_does_not_get_the_same_question_twice() {
     for (name, template) in PRACTICE {
         let mut seen = Vec::new();
@@ -203,6 +205,7 @@ fn whys(report: &Report) -> &[String] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_choice_is_explained_by_the_state_of_its_run() {
     for (name, template) in PRACTICE {
         for seed in 0..12 {

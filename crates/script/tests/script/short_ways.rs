@@ -31,6 +31,7 @@ fn one_action() -> Vec<Command> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_task_is_solved_by_waiting_or_by_one_simple_action() {
     let mut solved = Vec::new();
     for entry in tasks() {

@@ -11,6 +11,7 @@ use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_soak as soak;
 use recraft_words::NodeNames;
 
 pub(crate) const SLIDE_15: &str =
@@ -152,6 +153,7 @@ fn a_value_in_one_row_is_the_value_of_that_entry_in_all_rows() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correction_keeps_all_that_the_row_says() {
     let parts = [
         "",
@@ -371,19 +373,20 @@ pub(crate) fn under_faults(mut setup: Setup, rng: &mut Rng) -> World {
 }
 
 #[test]
-fn ten_thousand_accepted_start_states_give_no_violation_under_faults() {
-    let (mut rng, mut accepted, mut with_leader, mut with_commit) = (Rng::new(7), 0, 0, 0);
-    while accepted < 10_000 {
+fn accepted_start_states_give_no_violation_under_faults() {
+    let mut rng = Rng::new(soak::seed(7));
+    let (mut accepted, mut with_leader, mut with_commit) = (0, 0, 0);
+    while accepted < soak::size(300, 10_000) {
         let text = random_rows(&mut rng);
         let Ok(setup) = setup(&text) else { continue };
         accepted += 1;
-        with_leader += u32::from(setup.stage.values().any(|node| node.leads));
-        with_commit += u32::from(setup.stage.values().any(|node| node.commit > 0));
+        with_leader += u64::from(setup.stage.values().any(|node| node.leads));
+        with_commit += u64::from(setup.stage.values().any(|node| node.commit > 0));
         let world = under_faults(setup, &mut rng);
         assert_eq!(world.checks().first_violation(), None, "{text}");
     }
     assert!(
-        with_leader > 2_000 && with_commit > 1_000,
+        with_leader > accepted / 5 && with_commit > accepted / 10,
         "{with_leader} with a leader, {with_commit} with a commit"
     );
 }

@@ -140,6 +140,7 @@ fn every_scenario_with_steps_is_recorded() {
 /// Hand-ins store only the seed of a game, its edition, and the numbers of the choices. The hashes come from the levels of
 /// commit 9019529f. Never make them again.
 #[test]
+#[ignore = "slow"]
 fn each_game_of_a_level_keeps_its_questions_their_answers_and_their_moments() {
     let hash_of_games = |level: &Entry| {
         let mut games = Vec::new();

@@ -74,6 +74,7 @@ fn goes_wrong(start: &Setup, seed: u64) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_faults_from_each_start_state_of_the_library_are_safe() {
     assert!((0..40).any(|seed| goes_wrong(&scenario(TERM_TOO_LOW).setup, seed)), "these faults find nothing");
     let seeded = PRACTICE.iter().flat_map(|&(path, text)| {

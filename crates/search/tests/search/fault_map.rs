@@ -233,6 +233,7 @@ fn only_the_leader_matters_while_a_cluster_grows() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_crash_of_the_coordinator_is_unsafe_only_with_a_mistake() {
     let correct = row(&map_of("merge"), 0);
     assert!(correct[0] == NewLeader && !correct.contains(&Unsafe), "{correct:?}");
@@ -249,6 +250,7 @@ fn a_second_fault_stops_keys_and_leaves_a_write_unanswered() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_maps_also_hold_for_other_seeds_with_either_chance_and_a_node_down() {
     for name in ["write", "3|3", "3|2", "growing", "merge", "decide-alone"] {
         for (seed, chance) in [(1, Chance::Keyed), (2, Chance::Shared)] {

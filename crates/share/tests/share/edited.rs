@@ -12,17 +12,18 @@ use recraft_sim::chance::Chance;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::Preset;
 use recraft_sim::rng::Rng;
+use recraft_soak as soak;
 
 const END_US: u64 = 5_000_000;
 
 /// Calls `test` with runs that have all kinds of commands. Half of them have keyed chance, and some have a manager.
 fn for_random_runs(test: impl Fn(History, &mut Rng)) {
-    let runs = std::env::var("RUNS").map_or(30, |runs| runs.parse().expect("RUNS is a number"));
+    let runs = soak::size(10, 30);
     for nth in 0..runs {
         println!("run {nth}");
         let mut knobs = if nth % 5 == 4 { Knobs::of_baseline() } else { Knobs::default() };
         knobs.chance = Chance::ALL[nth as usize % 2];
-        let mut run = Campaign { knobs, ..Campaign::new(21, runs) }.explore(nth).run;
+        let mut run = Campaign { knobs, ..Campaign::new(soak::seed(21), runs) }.explore(nth).run;
         run.commands.retain(|timed| timed.at_us <= END_US);
         let mut rng = Rng::new(nth);
         let mut history = History::with_spacing(run, 512);
@@ -79,6 +80,7 @@ fn assert_each_is_explained(pins: &[Pin]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn edits_and_their_reverses_give_the_same_run_even_after_a_reload() {
     for_random_runs(|mut history, rng| {
         let mut way_back = Vec::new();
@@ -100,6 +102,7 @@ fn edits_and_their_reverses_give_the_same_run_even_after_a_reload() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_preview_equals_the_applied_edit() {
     for_random_runs(|mut history, rng| {
         for _ in 0..4 {
@@ -119,6 +122,7 @@ fn a_preview_equals_the_applied_edit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_edited_run_replays_from_a_link_a_file_and_a_scenario() {
     for_random_runs(|mut history, rng| {
         for _ in 0..4 {
@@ -142,6 +146,7 @@ fn an_edited_run_replays_from_a_link_a_file_and_a_scenario() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn edits_mix_with_commands_undo_and_time_travel() {
     for_random_runs(|mut history, rng| {
         for _ in 0..20 {

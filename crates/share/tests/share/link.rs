@@ -62,6 +62,7 @@ fn ten_actions() -> Vec<TimedCommand> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_link_of_any_preset_with_ten_actions_is_short() {
     for preset in Preset::ALL {
         let mut run = preset.run(987_654);

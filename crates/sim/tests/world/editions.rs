@@ -3,16 +3,18 @@
 use recraft_protocol::edition::Edition;
 use recraft_search::editions::{Circumstance, Circumstances, Comparison, Finding, Measure, Pair, findings};
 use recraft_sim::chance::Chance;
+use recraft_soak as soak;
 
-fn compare(earlier: Edition, later: Edition, runs: u64) -> Vec<Finding> {
-    let comparison = Comparison { earlier, later, seed: 1, chance: Chance::Shared };
+fn compare(earlier: Edition, later: Edition, seed: u64, runs: u64) -> Vec<Finding> {
+    let comparison = Comparison { earlier, later, seed, chance: Chance::Shared };
     let pairs: Vec<Pair> = (0..runs).map(|nth| comparison.play(nth)).collect();
     findings(&pairs)
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_comparison_finds_that_edition_4_harms_clients_with_dead_strangers() {
-    let found = compare(Edition::RECOVERY, Edition::PATIENCE, 800);
+    let found = compare(Edition::RECOVERY, Edition::PATIENCE, 1, 800);
     let is_it = |finding: &Finding| {
         finding.measure == Measure::LongestGap && finding.kind.has(Circumstance::DeadStrangers)
     };
@@ -21,6 +23,7 @@ fn the_comparison_finds_that_edition_4_harms_clients_with_dead_strangers() {
 
 /// To save time, this plays only the runs of the kind that the whole comparison names.
 #[test]
+#[ignore = "slow"]
 fn the_comparison_finds_that_only_edition_5_is_slow_after_lost_entries() {
     let kind = Circumstances::default()
         .with(Circumstance::LostEntries)
@@ -38,11 +41,14 @@ fn the_comparison_finds_that_only_edition_5_is_slow_after_lost_entries() {
 
 /// docs/protocol.md states the price: a leader keeps more entries for a follower that is away.
 #[test]
+#[ignore = "slow"]
 fn the_latest_edition_has_no_other_price_than_a_longer_log() {
+    let seed = soak::seed(1);
+    let runs = soak::size(80, 400);
     for earlier in Edition::LATEST.earlier().take(2) {
-        let mut found = compare(earlier, Edition::LATEST, 400);
+        let mut found = compare(earlier, Edition::LATEST, seed, runs);
         found.retain(|finding| finding.measure != Measure::LongestLog);
-        assert_eq!(found, [], "explore --against {earlier} --runs 400");
+        assert_eq!(found, [], "explore --against {earlier} --seed {seed} --runs {runs}");
     }
 }
 

@@ -57,6 +57,7 @@ fn recover(run: &Run, rng: &mut Rng) -> Option<Recovery> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_survivors_always_commit_again_and_only_the_recovery_does_harm() {
     let campaign = Campaign::new(97, 200);
     let mut harmless = 0;

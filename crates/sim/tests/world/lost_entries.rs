@@ -197,6 +197,7 @@ fn has_lost_a_configuration(world: &World) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_with_lost_entries_recover_or_show_their_harm() {
     let campaign = Campaign::new(96, 120);
     let mut stages = BTreeSet::new();

@@ -39,6 +39,7 @@ fn replay(run: &Run, until_us: u64) -> Option<Failure> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_find_every_deliberate_mistake() {
     let mut table = String::new();
     for mistake in Mistake::ALL {
@@ -54,6 +55,7 @@ fn random_runs_find_every_deliberate_mistake() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_shortened_run_fails_in_the_same_way() {
     for (mistake, most) in [(Mistake::VoteForStaleLog, 12), (Mistake::ResumeWithoutExchange, 6)] {
         let (_, outcome) = find(mistake, 2).unwrap();
@@ -79,6 +81,7 @@ fn a_run_that_fails_has_a_record_of_its_events() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_that_does_not_settle_can_be_shortened() {
     let (_, outcome) = find(Mistake::DropBoundaryEarly, 3).unwrap();
     let shrunk = shrink(&outcome, Limits { replays_max: 300, seeds: 1 }).unwrap();

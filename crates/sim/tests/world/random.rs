@@ -3,13 +3,16 @@
 use recraft_protocol::edition::Edition;
 use recraft_search::explore::summary::Summary;
 use recraft_search::explore::{Campaign, Failure, Knobs, explore, seed_of};
+use recraft_soak as soak;
 
 #[test]
 fn random_runs_are_safe_and_settle() {
     let mut summary = Summary::default();
-    for nth in 0..1_000 {
-        let outcome = explore(seed_of(2026, nth));
-        assert_eq!(outcome.failure, None, "explore --seed 2026 --only {nth} --verbose");
+    let seed = soak::seed(2026);
+    let runs = soak::size(150, 1_000);
+    for nth in 0..runs {
+        let outcome = explore(seed_of(seed, nth));
+        assert_eq!(outcome.failure, None, "explore --seed {seed} --only {nth} --verbose");
         summary.add(nth, &outcome);
     }
     let counts = summary.counts();
@@ -21,7 +24,7 @@ fn random_runs_are_safe_and_settle() {
         "merges_aborted",
         "membership_changes_completed",
     ] {
-        assert!(count(name) > 50, "{name}: {}", count(name));
+        assert!(count(name) > runs / 20, "{name}: {}", count(name));
     }
 }
 
@@ -35,6 +38,7 @@ fn the_same_seed_gives_the_same_replayable_run() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_of_the_baseline_are_safe_and_settle() {
     let campaign = Campaign { seed: 14, runs: 200, knobs: Knobs::of_baseline() };
     let mut summary = Summary::default();
@@ -62,6 +66,7 @@ fn the_checks_accept_entries_compacted_in_a_clusters_first_step() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn clusters_recover_after_merges_but_not_in_edition_2() {
     let campaign = |edition| Campaign {
         seed: 1,
@@ -88,6 +93,7 @@ fn clusters_recover_after_merges_but_not_in_edition_2() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn slow_links_and_long_timers_delay_nothing_more_than_necessary_but_they_do_in_edition_3() {
     let campaign =
         |edition| Campaign { seed: 1, runs: 60, knobs: Knobs { waits: true, edition, ..Knobs::default() } };

@@ -60,6 +60,7 @@ const fn three_nodes(entries: u64, commands: usize) -> Size {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_rule_that_needs_all_nodes_is_refuted_with_one_crash() {
     let reached = "function reached(matched) { return Math.min(...matched); }";
     stalls(reached, "no response to “put x = 1”", three_nodes(2, 4));
@@ -83,6 +84,7 @@ fn a_rule_of_recraft_that_needs_all_nodes_is_refuted_too() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_rules_for_votes_are_refuted_with_three_nodes() {
     let vote = |logs: &str| {
         format!(
@@ -103,6 +105,7 @@ fn wrong_rules_for_votes_are_refuted_with_three_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn other_wrong_rules_for_elections_are_refuted_with_three_nodes() {
     violates("function wins(votes, members) { return true; }", Property::ElectionSafety, three_nodes(2, 3));
     let survives = "function survives(field) { return field !== \"votedFor\"; }";
@@ -114,6 +117,7 @@ fn other_wrong_rules_for_elections_are_refuted_with_three_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn wrong_rules_for_commits_are_refuted_with_three_nodes() {
     let at_once = "function reached(matched) { return Math.max(...matched); }";
     violates(at_once, Property::CommittedOnQuorum, three_nodes(1, 2));
@@ -131,6 +135,7 @@ fn a_rule_that_stalls_and_is_unsafe_is_shown_as_unsafe() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_example_has_more_than_three_nodes_only_if_it_needs_them() {
     let two_votes = "function wins(votes, members) { return votes.length >= 2; }";
     violates(two_votes, Property::ElectionSafety, Size { nodes: 5, entries: 2, commands: 5 });

@@ -11,6 +11,7 @@ use recraft_sim::command::{Command, CommandError};
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_soak as soak;
 
 /// Compares the texts with the answers of the protocol. Sometimes it lets the node do something else, so that the
 /// rules also meet states that correct clusters never have.
@@ -43,7 +44,7 @@ impl Rules for Compared {
 fn compare(runs: u64, wrong_permille: u64) -> Table<Rule, u64> {
     let mut all = Table::new();
     for rule in Rule::ALL {
-        let campaign = Campaign { seed: 5, runs, knobs: knobs_for_rules(text_of(rule)) };
+        let campaign = Campaign { seed: soak::seed(5), runs, knobs: knobs_for_rules(text_of(rule)) };
         for nth in 0..runs {
             let run = campaign.explore(nth).run;
             let mut world = World::new(run.setup).without_checks();
@@ -72,12 +73,17 @@ fn compare(runs: u64, wrong_permille: u64) -> Table<Rule, u64> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_texts_have_the_same_answers_as_the_protocol() {
     for wrong_permille in [0, 2, 50] {
-        let asked = compare(12, wrong_permille);
+        let asked = compare(soak::size(4, 12), wrong_permille);
         println!("{wrong_permille}: {asked:?}");
-        for rule in Rule::ALL {
-            assert!(asked.get(&rule).is_some_and(|&times| times >= 10), "{} was hardly asked", rule.name());
+        let mut rare = Rule::ALL.to_vec();
+        rare.retain(|rule| asked.get(rule).is_none_or(|&times| times < 10));
+        if soak::has_all_usual_runs() {
+            assert_eq!(rare, [], "these rules were hardly asked");
+        } else {
+            assert!(rare.len() < Rule::ALL.len() / 2, "these rules were hardly asked: {rare:?}");
         }
     }
 }
@@ -89,6 +95,7 @@ fn find(rules: &str, runs: u64) -> Option<(u64, ExploredRun)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_right_rules_never_fail() {
     for rule in Rule::ALL {
         assert_eq!(
@@ -101,6 +108,7 @@ fn the_right_rules_never_fail() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_find_the_usual_wrong_rules() {
     let mut different = Vec::new();
     for wrong in recraft_rules::usual::ALL {

@@ -97,6 +97,7 @@ fn disturb(run: &mut Run, rng: &mut Rng) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cluster_can_commit_exactly_if_a_write_then_commits() {
     let (mut working, mut blocked, mut stuck) = (0, 0, 0);
     let mut wrong = Vec::new();

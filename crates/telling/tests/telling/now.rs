@@ -345,6 +345,7 @@ fn all_said(run: &mut Run) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_text_promises_no_commit_that_a_changed_rule_prevents() {
     let mut run = run_with_leader();
     let node = leader(&run.world, 1).unwrap();
@@ -366,6 +367,7 @@ fn the_text_promises_no_commit_that_a_changed_rule_prevents() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_text_promises_no_leader_that_a_changed_rule_prevents() {
     let mut run = run_with_leader();
     let text = "function wins(votes, members) { return votes.length === members.length; }".to_owned();

@@ -37,6 +37,7 @@ fn an_incomplete_file_is_read_as_far_as_possible() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn changed_bytes_do_not_cause_a_panic() {
     const SIGNS: &[u8] = b"09-{}[]\",: \n";
     let mut dice: u64 = 1;

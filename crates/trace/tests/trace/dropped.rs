@@ -108,6 +108,7 @@ fn only_a_dropped_event_before_a_violation_makes_it_a_suspicion() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_damaged_line_makes_a_correct_trace_break_a_rule() {
     for original in [
         include_str!("../samples/correct/election.jsonl"),

@@ -97,6 +97,7 @@ fn appending_c_new_before_c_joint_commits_loses_entries() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn adding_two_nodes_with_a_simple_majority_loses_entries() {
     finds(Mistake::AddWithoutLargerQuorum, worlds::three_become_five(), Property::LeaderCompleteness, 16);
 }
@@ -113,6 +114,7 @@ fn a_cluster_that_prepares_two_merges_joins_both() {
 
 /// The bug in single-server changes of 2015. With so many nodes, the way is always long.
 #[test]
+#[ignore = "slow"]
 fn a_membership_change_before_the_first_commit_loses_entries() {
     let mistake = Mistake::ChangeBeforeCommitInTerm;
     finds_among(700_000, mistake, worlds::two_removed(), Property::LeaderCompleteness, 13);

@@ -111,6 +111,7 @@ fn two_merge_requests_to_the_same_cluster_are_safe() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn membership_changes_by_two_leaders_are_safe() {
     let progress = search_to_depth(13, worlds::two_removed());
     assert!(progress.states > 500_000, "{progress:?}");
@@ -119,6 +120,7 @@ fn membership_changes_by_two_leaders_are_safe() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_split_with_the_leader_alone_in_a_subcluster_is_safe() {
     let progress = search_completely(worlds::one_parts_from_three());
     assert!(progress.states > 100_000, "{progress:?}");
@@ -127,6 +129,7 @@ fn a_split_with_the_leader_alone_in_a_subcluster_is_safe() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_split_with_the_leader_in_the_larger_subcluster_is_safe() {
     let progress = search_to_depth(16, worlds::three_part_from_one());
     assert!(progress.states > 100_000, "{progress:?}");

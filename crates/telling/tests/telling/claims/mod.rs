@@ -13,13 +13,13 @@ mod witness;
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
-use std::ops::Range;
 
 use recraft_protocol::config::Configuration;
 use recraft_search::explore::{Campaign, Knobs};
 use recraft_sim::rng::Rng;
 use recraft_sim::steps::{Phase, StepKind};
 use recraft_sim::world::World;
+use recraft_soak as soak;
 use recraft_telling::account::Account;
 use recraft_telling::claims::{Claim, Note};
 use recraft_telling::diagnosis::Diagnosis;
@@ -46,7 +46,7 @@ struct Audit {
 }
 
 impl Audit {
-    fn of(runs: Range<u64>) -> Self {
+    fn of(seed: u64, runs: u64) -> Self {
         let mut audit = Self::default();
         for (name, world) in detours::staged() {
             audit.origin = name.into();
@@ -56,13 +56,13 @@ impl Audit {
         for run in findings::staged() {
             audit.inquire_into(&run, &mut Rng::new(0));
         }
-        runs.for_each(|nth| audit.play(nth));
+        (0..runs).for_each(|nth| audit.play(seed, nth));
         audit
     }
 
-    fn play(&mut self, nth: u64) {
+    fn play(&mut self, seed: u64, nth: u64) {
         let knobs = if nth % 20 == 19 { Knobs::of_baseline() } else { Knobs::default() };
-        let run = Campaign { seed: 1, runs: nth + 1, knobs }.explore(nth).run;
+        let run = Campaign { seed, runs: nth + 1, knobs }.explore(nth).run;
         self.origin = format!("run {nth}");
         self.inquire_into(&run, &mut Rng::new(!nth));
         let rng = &mut Rng::new(nth);
@@ -157,9 +157,6 @@ impl Audit {
 
     fn assert_all_true(&self) {
         assert!(self.failures.is_empty(), "\n{}", self.failures.join("\n"));
-        let mut missing = all_kinds();
-        missing.retain(|kind| kind != "Claim::Note" && !self.kinds.contains_key(kind));
-        assert!(missing.is_empty(), "these kinds never occurred: {missing:?}");
     }
 }
 
@@ -240,17 +237,19 @@ fn all_kinds() -> Vec<String> {
 }
 
 #[test]
-fn every_claim_is_true_and_every_kind_occurs() {
-    Audit::of(0..100).assert_all_true();
-}
-
-/// `RUNS=120..121` chooses other runs.
-#[test]
-#[ignore = "takes many minutes"]
-fn every_claim_is_true_in_many_runs() {
-    let runs = std::env::var("RUNS").unwrap_or_else(|_| "0..5000".into());
-    let (first, end) = runs.split_once("..").expect("RUNS is a range, such as 0..100");
-    let audit = Audit::of(first.parse().unwrap()..end.parse().unwrap());
+fn every_claim_is_true_in_random_runs() {
+    let audit = Audit::of(soak::seed(1), soak::size(5, 100));
     println!("{} checks: {:?}", audit.kinds.values().sum::<u64>(), audit.kinds);
     audit.assert_all_true();
+}
+
+/// This test is not sampled, because a new kind of claim must not arrive without a run that checks it.
+#[test]
+#[ignore = "slow"]
+fn every_claim_is_true_and_every_kind_occurs() {
+    let audit = Audit::of(1, 100);
+    audit.assert_all_true();
+    let mut missing = all_kinds();
+    missing.retain(|kind| kind != "Claim::Note" && !audit.kinds.contains_key(kind));
+    assert!(missing.is_empty(), "these kinds never occurred: {missing:?}");
 }

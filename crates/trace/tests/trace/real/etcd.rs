@@ -243,14 +243,14 @@ fn run(name: &str, size: usize, options: &[&'static str], harms: &[Harm]) {
 }
 
 #[test]
-#[ignore = "it needs etcd: cargo xtask test etcd"]
+#[ignore = "needs etcd: `cargo xtask test etcd`"]
 fn three_members_with_pre_vote() {
     let harms = [Harm::Kill, Harm::Freeze, Harm::Stop, Harm::KillWithoutMajority];
     run("etcd-3", 3, &["--logger=zap", "--pre-vote=true"], &harms);
 }
 
 #[test]
-#[ignore = "it needs etcd: cargo xtask test etcd"]
+#[ignore = "needs etcd: `cargo xtask test etcd`"]
 fn five_members() {
     run(
         "etcd-5",
@@ -262,7 +262,7 @@ fn five_members() {
 
 /// Up to version 3.4, the usual log is plain text, with whole seconds for the lines about Raft.
 #[test]
-#[ignore = "it needs etcd: cargo xtask test etcd"]
+#[ignore = "needs etcd: `cargo xtask test etcd`"]
 fn three_members_with_the_usual_log_and_without_pre_vote() {
     run("etcd-3-plain", 3, &["--pre-vote=false"], &[Harm::Kill, Harm::Freeze, Harm::Stop]);
 }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use recraft_soak as soak;
 use recraft_trace::event::Term;
 use recraft_trace::read::{Hint, Notice};
 use recraft_trace::rules::{broken, check, suspected};
@@ -89,6 +90,11 @@ fn all_real_logs() -> impl Iterator<Item = (&'static str, Vec<Log>)> {
     )
 }
 
+/// A sample of the real logs, or all of them in a soak run.
+fn some_real_logs() -> impl Iterator<Item = (&'static str, Vec<Log>)> {
+    all_real_logs().step_by(soak::step(4))
+}
+
 /// What a reader takes from a log. Each list is by the time of the line that shows the new leader.
 #[derive(Debug, PartialEq)]
 struct Story {
@@ -158,8 +164,9 @@ fn assert_same(place: &str, plain: &Trace, logs: &[Log]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_prefix_or_json_around_each_line_changes_nothing() {
-    for (name, logs) in all_real_logs() {
+    for (name, logs) in some_real_logs() {
         let plain = read(&logs);
         for (tool, wrapper) in WRAPPERS {
             let wrapped: Vec<Log> = logs.iter().map(|log| written(&log.name, &lines(log), wrapper)).collect();
@@ -169,23 +176,26 @@ fn a_prefix_or_json_around_each_line_changes_nothing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn rotation_changes_nothing() {
-    for (name, logs) in all_real_logs() {
+    for (name, logs) in some_real_logs() {
         assert_same(name, &read(&logs), &logs.iter().flat_map(rotated).collect::<Vec<_>>());
     }
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_file_that_is_there_twice_changes_nothing() {
-    for (name, logs) in all_real_logs() {
+    for (name, logs) in some_real_logs() {
         let copies = logs.iter().map(|log| Log { name: format!("{}.1", log.name), text: log.text.clone() });
         assert_same(name, &read(&logs), &logs.iter().cloned().chain(copies).collect::<Vec<_>>());
     }
 }
 
 #[test]
+#[ignore = "slow"]
 fn merging_changes_nothing_if_each_line_names_its_machine() {
-    for (name, logs) in all_real_logs() {
+    for (name, logs) in some_real_logs() {
         let plain = read(&logs);
         for (tool, wrapper) in &WRAPPERS[..3] {
             assert_same(&format!("{name} with {tool}"), &plain, &[merged(&logs, *wrapper)]);
@@ -194,14 +204,16 @@ fn merging_changes_nothing_if_each_line_names_its_machine() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn logs_one_after_the_other_in_one_file_change_nothing() {
-    for (name, logs) in all_real_logs() {
+    for (name, logs) in some_real_logs() {
         let text = logs.iter().map(|log| log.text.trim_end()).collect::<Vec<_>>().join("\n");
         assert_same(name, &read(&logs), &[Log { name: "all.log".to_owned(), text }]);
     }
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_merged_file_without_machines_gives_a_vaguer_story_or_asks_for_separate_files() {
     let (mut refused, mut vaguer) = (Vec::new(), Vec::new());
     for (name, logs) in all_real_logs() {

@@ -57,6 +57,7 @@ fn a_silence_ends_when_the_member_names_its_leader() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_majority_is_counted_among_the_voters_of_that_moment() {
     assert_eq!(seconds_without_majority(&since("etcd-rolling", "02:24:14")), [0; 0]);
     assert_eq!(seconds_without_majority(&open("etcd-rejoin")), [0; 0]);
@@ -70,6 +71,7 @@ fn a_majority_is_counted_among_the_voters_of_that_moment() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_new_history_is_named_and_breaks_no_rule() {
     for (name, end, history) in [
         ("etcd-restore", "The leader is m3", "m1, m2 and m3 were restored from a snapshot."),

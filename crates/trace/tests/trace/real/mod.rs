@@ -46,6 +46,7 @@ fn folder(name: &str) -> (Vec<Log>, Vec<Fault>) {
 const FOLDERS: [&str; 6] = ["etcd-3", "etcd-5", "etcd-3-plain", "nats", "nats-debug", "rabbitmq"];
 
 #[test]
+#[ignore = "slow"]
 fn each_outage_is_told_with_its_length_and_no_other() {
     for name in FOLDERS {
         let (mut logs, faults) = folder(name);
@@ -70,6 +71,7 @@ fn a_server_whose_lines_do_not_name_it_is_one_node() {
 
 /// [`crate::story::open`] checks each story.
 #[test]
+#[ignore = "slow"]
 fn any_part_of_the_logs_has_a_story_without_contradictions() {
     for name in FOLDERS {
         let (logs, faults) = folder(name);
@@ -88,6 +90,7 @@ fn any_part_of_the_logs_has_a_story_without_contradictions() {
 
 /// Logs are rotated, and people copy only the last minutes.
 #[test]
+#[ignore = "slow"]
 fn logs_that_begin_at_any_moment_show_no_other_outage() {
     let time = |line: &str| Some(line.split_once("\"ts\":\"")?.1.split_once('"')?.0.to_owned());
     for name in ["etcd-3", "etcd-5"] {
@@ -120,6 +123,7 @@ fn leaders(trace: &Trace) -> Vec<(String, u64)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_clock_that_is_really_wrong_is_corrected() {
     let (logs, _) = folder("etcd-3");
     let right = leaders(&read(&logs));

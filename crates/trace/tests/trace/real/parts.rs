@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use recraft_soak as soak;
 use recraft_trace::event::Node;
 use recraft_trace::rules::{broken, check};
 use recraft_trace::timeline::{Bar, Span, Status, Timeline};
@@ -14,9 +15,6 @@ use crate::story;
 
 /// Others reach a server only a moment after its start.
 const SLACK_US: u64 = 1_500_000;
-
-/// At how many moments each run is cut. The variable `CUTS` sets another number.
-const CUTS: usize = 4;
 
 /// The lines whose time of day is kept. A line without a time belongs to the line before it.
 pub(super) fn cut(log: &Log, is_kept: &dyn Fn(&str) -> bool) -> Log {
@@ -34,7 +32,7 @@ pub(super) fn cut(log: &Log, is_kept: &dyn Fn(&str) -> bool) -> Log {
 
 /// Evenly spread seconds in which a server has written something.
 fn moments(logs: &[Log]) -> Vec<&str> {
-    let count = std::env::var("CUTS").map_or(CUTS, |count| count.parse().expect("CUTS is a number"));
+    let count = soak::size(2, 4) as usize;
     let times = logs.iter().flat_map(|log| log.text.lines().filter_map(clock));
     let seconds: BTreeSet<&str> = times.map(|time| &time[..8]).collect();
     let step = seconds.len().div_ceil(count + 1);
@@ -131,14 +129,18 @@ impl Audit {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_part_of_the_logs_accuses_no_healthy_member() {
     let mut audit = Audit::default();
     for kind in ["logs", "timelines"] {
-        for folder in std::fs::read_dir(path(kind, "")).unwrap() {
-            let name = folder.unwrap().file_name().into_string().unwrap();
-            audit.run(&name, &logs_in(kind, &name));
+        let folders = std::fs::read_dir(path(kind, "")).unwrap();
+        let names: BTreeSet<String> =
+            folders.map(|it| it.unwrap().file_name().into_string().unwrap()).collect();
+        for name in names.iter().step_by(soak::step(4)) {
+            audit.run(name, &logs_in(kind, name));
         }
     }
     assert!(audit.faults.is_empty(), "{}", audit.faults.join("\n"));
-    assert!(audit.compared > 1_000, "only {} accusations were compared", audit.compared);
+    let least = if soak::is_on() { 1_000 } else { 100 };
+    assert!(audit.compared > least, "only {} accusations were compared", audit.compared);
 }

@@ -188,6 +188,7 @@ pub(super) fn open(name: &str) -> Trace {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_bars_fit_what_was_done_to_the_servers() {
     for name in FOLDERS {
         let (trace, truth) = (open(name), Truth::of(name));
@@ -201,6 +202,7 @@ fn the_bars_fit_what_was_done_to_the_servers() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_time_without_a_leader_is_marked() {
     for name in FOLDERS {
         let (trace, truth) = (open(name), Truth::of(name));
@@ -217,6 +219,7 @@ fn each_time_without_a_leader_is_marked() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn some_of_the_logs_say_only_what_these_members_knew() {
     for name in FOLDERS {
         let (logs, truth) = (logs_in("timelines", name), Truth::of(name));
@@ -237,6 +240,7 @@ pub(super) fn said(trace: &Trace) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_story_names_the_members_that_were_missing_for_a_majority() {
     for (name, cause) in [
         ("etcd-two-down", "m1 and m3 were down, so there was no majority."),
