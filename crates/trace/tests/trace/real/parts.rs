@@ -144,3 +144,15 @@ fn a_part_of_the_logs_accuses_no_healthy_member() {
     let least = if soak::is_on() { 1_000 } else { 100 };
     assert!(audit.compared > least, "only {} accusations were compared", audit.compared);
 }
+
+/// A rare case that the sample above leaves out. The member without a log can have led the quiet ones.
+#[test]
+fn quiet_members_are_not_accused_after_the_log_of_another_has_ended() {
+    let mut logs = logs_in("timelines", "nomad-1.11");
+    let whole = read(&logs);
+    let log = logs.iter_mut().find(|log| log.name == "m2.log").unwrap();
+    *log = cut(log, &|time| time < "14:18:15");
+    let mut audit = Audit::default();
+    audit.part("m2.log until 14:18:15", &whole, &logs);
+    assert_eq!(audit.faults, [""; 0]);
+}
