@@ -9,6 +9,7 @@ mod cue;
 mod endings;
 mod famous;
 mod input_table;
+mod keeping;
 mod lab;
 mod lanes;
 mod lessons;
@@ -23,6 +24,7 @@ mod sharing;
 mod step_questions;
 mod tasks;
 mod time_travel;
+mod walks;
 mod you;
 
 use crate::app::panels::Panels;

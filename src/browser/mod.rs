@@ -51,7 +51,6 @@ pub use dom::{
     height_below, is_hovered, mark_ready, mount, overflow, part_of_width, press_focused_button, print,
     scroll_by, scroll_page, scroll_to_end, scroll_to_start, set_theme, set_title, set_variable, show,
     show_choice, show_within, take_choice, take_place_of_film, take_time_of_film, text_of_field, title,
-    value_of,
 };
 pub use double_click::guard_double_clicks;
 pub use files::{Given, on_drop, take_files};
@@ -75,12 +74,13 @@ pub use text_area::{put_before_caret, replace_text, select_in, text_and_caret};
 pub use words::{
     english_files, languages, lessons, load_words, missing_language, reload, reload_with, scenarios,
 };
-pub use worker::{WorkFailure, cores, opened_at_us, read_log_here, today};
+pub use worker::{WorkFailure, cores, read_log_here, today};
 
 #[cfg(not(test))]
 pub use {
     address::{entry, place, push_entry, query, replace_entry},
     compression::pack,
+    dom::value_of,
     fetch::fetch,
     frame::FrameLoop,
     gloo_timers::callback::Timeout,
@@ -89,13 +89,13 @@ pub use {
     media::Media,
     pointer::click_count,
     random::fresh_seed,
-    worker::{Worker, now_ms},
+    worker::{Worker, now_ms, opened_at_us},
 };
 
 #[cfg(test)]
 pub use simulated::{
     FrameLoop, MarkdownParser, Media, Timeout, Worker, click_count, entry, fetch, fresh_seed, is_embedded,
-    now_ms, pack, place, push_entry, query, replace_entry,
+    now_ms, opened_at_us, pack, place, push_entry, query, replace_entry, value_of,
 };
 
 /// The page's window. Native tests have none, so most adapters do nothing there.

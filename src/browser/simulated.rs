@@ -29,6 +29,10 @@ pub struct Browser {
     pub is_embedded: bool,
     pub reduces_motion: bool,
     pub now_ms: f64,
+    /// When the page was loaded. It tells two visits apart.
+    pub opened_at_us: u64,
+    /// The text of the field into which a test has typed last.
+    pub typed: String,
     /// The responses of the network and of workers that have not arrived yet.
     pub responses: Vec<Box<dyn FnOnce()>>,
 }
@@ -70,6 +74,12 @@ pub fn push_entry(name: &str, place: &str) {
     replace_entry(Some(name), place);
 }
 
+/// Adds the entry for a URL that the user has typed. It has no name yet.
+pub fn navigate(place: &str) {
+    push_entry("", place);
+    replace_entry(None, place);
+}
+
 fn current_entry() -> HistoryEntry {
     HistoryEntry { name: entry(), place: place() }
 }
@@ -99,17 +109,25 @@ pub fn now_ms() -> f64 {
     BROWSER.with_borrow(|browser| browser.now_ms)
 }
 
+pub fn opened_at_us() -> u64 {
+    BROWSER.with_borrow(|browser| browser.opened_at_us)
+}
+
 pub const fn fresh_seed() -> u64 {
     7
 }
 
-/// An event for a listener. Only [`click_count`] can read it.
-pub fn click() -> Event {
+/// An event for a listener. Only [`click_count`] and [`value_of`] can read it.
+pub fn event() -> Event {
     JsValue::NULL.unchecked_into()
 }
 
 pub const fn click_count(_: &MouseEvent) -> i32 {
     1
+}
+
+pub fn value_of(_: &Event) -> String {
+    BROWSER.with_borrow(|browser| browser.typed.clone())
 }
 
 fn respond_later(response: impl FnOnce() + 'static) {
@@ -150,7 +168,15 @@ impl Worker {
     }
 
     pub fn ask(&self, request: Vec<u8>, hear: impl Fn(Result<Vec<u8>, WorkFailure>) + 'static) {
-        respond_later(move || recraft_worker::serve(&request, &mut |answer| hear(Ok(answer.to_vec()))));
+        let program = self.program;
+        respond_later(move || {
+            let answer = &mut |answer: &[u8]| hear(Ok(answer.to_vec()));
+            match program {
+                Program::Page => recraft_worker::serve(&request, answer),
+                Program::Logs => recraft_worker::serve_logs(&request, answer),
+                Program::ManyRuns => recraft_worker::serve_many_runs(&request, &now_ms, answer),
+            }
+        });
     }
 
     pub const fn withdraw(&self) -> bool {

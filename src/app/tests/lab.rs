@@ -14,7 +14,7 @@ use crate::app::{App, keys, start};
 use crate::browser::simulated::{self, BROWSER, Browser};
 use crate::browser::{FIELDS, Field, KeyPress, Peer, now_ms};
 use crate::keep;
-use crate::msg::{LectureMsg, Msg, PresentationMsg};
+use crate::msg::{Dialog, LectureMsg, Msg, PresentationMsg};
 use crate::session::Session;
 use crate::ui::element::controls::{self, Controls};
 
@@ -54,6 +54,7 @@ impl Lab {
     }
 
     fn start() -> Self {
+        BROWSER.with_borrow_mut(|browser| browser.opened_at_us += 1_000_000);
         let messages = Rc::new(RefCell::new(VecDeque::new()));
         let queue = messages.clone();
         let app = start::app(&Callback::from(move |msg| queue.borrow_mut().push_back(msg)));
@@ -93,6 +94,53 @@ impl Lab {
     /// The text of the element with this id. Empty if there is none.
     pub fn text(&self, id: &str) -> String {
         self.controls().remove(id).map(|control| control.text).unwrap_or_default()
+    }
+
+    /// The text of the whole page.
+    pub fn page_text(&self) -> String {
+        controls::text(&self.app.html())
+    }
+
+    #[track_caller]
+    pub fn assert_says(&self, words: &str) {
+        let text = self.page_text();
+        assert!(text.contains(words), "“{words}” is not on the page: {text}");
+    }
+
+    /// The text in the field with this id. Empty if there is none.
+    pub fn value(&self, id: &str) -> String {
+        self.controls().remove(id).map(|control| control.value).unwrap_or_default()
+    }
+
+    /// Replaces the text in a field, leaves the field, and waits.
+    #[track_caller]
+    pub fn fill(&mut self, id: &str, text: &str) {
+        let listeners = self.controls().remove(id).map(|control| control.on_typing).unwrap_or_default();
+        assert!(!listeners.is_empty(), "the page has no field {id}");
+        BROWSER.with_borrow_mut(|browser| browser.typed = text.to_owned());
+        for listener in listeners {
+            listener.handle(simulated::event());
+            self.handle_messages();
+        }
+        self.wait();
+    }
+
+    /// Opens a dialog, whichever menu leads to it.
+    pub fn open_dialog(&mut self, dialog: Dialog) {
+        self.send(Msg::Open(Some(dialog)));
+        self.wait();
+    }
+
+    /// Loads another URL in this tab, and returns with Back. Each of these starts the page again.
+    pub fn visit_and_return(&mut self, url: &str) {
+        self.send(Msg::Leave);
+        simulated::navigate(url);
+        *self = Self::start();
+        self.wait();
+        self.send(Msg::Leave);
+        simulated::go(true);
+        *self = Self::start();
+        self.wait();
     }
 
     /// Gives these inputs, and waits after each one that does not end with `!`.
@@ -140,7 +188,7 @@ impl Lab {
         let Some(listener) = self.controls().remove(id).and_then(|control| control.on_click) else {
             return false;
         };
-        listener.handle(simulated::click());
+        listener.handle(simulated::event());
         self.handle_messages();
         true
     }

@@ -10,18 +10,13 @@ use super::lab::Lab;
 const SANDBOX: &str = "?preset=three";
 const HOMEWORK: &str = "?lesson=02-leader-election";
 
-fn open_dialog(lab: &mut Lab) {
-    lab.send(Msg::Open(Some(Dialog::Lecture)));
-    lab.wait();
-}
-
 fn type_text(lab: &mut Lab, text: &str) {
     lab.send(Msg::Lecture(LectureMsg::Type(text.into())));
 }
 
 fn writing(text: &str) -> Lab {
     let mut lab = Lab::open(SANDBOX);
-    open_dialog(&mut lab);
+    lab.open_dialog(Dialog::Lecture);
     type_text(&mut lab, text);
     lab
 }
@@ -32,7 +27,7 @@ fn titles(lab: &Lab) -> String {
 
 /// The titles of the slides of each lecture that this tab lists.
 fn lectures_of(lab: &mut Lab) -> Vec<String> {
-    open_dialog(lab);
+    lab.open_dialog(Dialog::Lecture);
     lab.run("#lecture-of-raft");
     let mut lectures = Vec::new();
     while lab.give(&format!("#lecture-own-{}", lectures.len())) {
@@ -87,7 +82,7 @@ fn each_removal_can_be_undone_also_in_a_later_visit() {
     assert_eq!(titles(&lab), "A, B, C");
     lab.run(removals);
     let mut lab = Lab::in_tab(1, SANDBOX);
-    open_dialog(&mut lab);
+    lab.open_dialog(Dialog::Lecture);
     lab.run("#lecture-restore-0 #lecture-restore-0 #lecture-restore-0");
     assert_eq!(titles(&lab), "A, B, C");
 }
@@ -106,7 +101,7 @@ fn removed_slides_are_deleted_only_after_a_confirmation() {
 fn the_undo_key_ignores_the_removals_of_an_earlier_visit() {
     let mut lab = writing("# A\n# B");
     lab.run("#moment-remove-0 reload");
-    open_dialog(&mut lab);
+    lab.open_dialog(Dialog::Lecture);
     lab.run("Undo");
     assert_eq!(titles(&lab), "B");
 }
@@ -129,7 +124,7 @@ fn two_tabs_add_to_one_lecture() {
 fn a_tab_follows_the_other_one_or_keeps_both_versions() {
     let mut first = writing("# A");
     let mut second = Lab::in_tab(1, SANDBOX);
-    open_dialog(&mut second);
+    second.open_dialog(Dialog::Lecture);
     type_text(&mut second, "# AB");
     first.send(Msg::OtherTab);
     assert_eq!(titles(&first), "AB");
@@ -162,7 +157,7 @@ fn the_texts_of_the_earlier_editor_become_lectures_once() {
     assert_eq!(stored_lectures(), ["Earlier", "Latest"]);
     keep::make_full(false);
     keep::use_tab(0);
-    open_dialog(&mut lab);
+    lab.open_dialog(Dialog::Lecture);
     type_text(&mut lab, "# Latest!");
     lab.run("reload");
     assert_eq!(lectures_of(&mut lab), ["Earlier", "Latest!"]);
@@ -336,7 +331,7 @@ fn the_title_of_a_lecture_appears_without_its_markdown() {
 fn a_change_of_a_lecture_that_another_tab_has_removed_makes_a_new_one() {
     let mut first = writing("# A");
     let mut second = Lab::in_tab(1, SANDBOX);
-    open_dialog(&mut second);
+    second.open_dialog(Dialog::Lecture);
     second.run("#lecture-remove");
     type_text(&mut first, "# AB");
     assert!(first.text("lecture-note").contains("“A” was removed in another tab"));
