@@ -2,7 +2,7 @@
 //!
 //! A control is *used* when a test clicks, changes, points at or presses it. A control is *met* when it is on
 //! the page during an accessibility check. Both lists are stored in `target/e2e`. After a run of all tests,
-//! `cargo xtask test e2e` lists the controls that no test has used.
+//! `cargo xtask test soak e2e` lists the controls that no test has used.
 
 use std::fs::OpenOptions;
 use std::io::Write as _;

@@ -28,11 +28,10 @@
 //! - A browser serves many tests, one after the other. Each test has its own server and its own profile.
 //! - A test that fails leaves a picture in `target/e2e`.
 //! - The tests also record there which controls are on the checked pages ([`Page::expect_accessible`]), and
-//!   which ones they use. After a run of all tests, `cargo xtask test e2e` lists the controls that no test
-//!   has used.
+//!   which ones they use. `cargo xtask test soak e2e` lists the controls that no test has used.
 //!
-//! `cargo xtask test stories` runs the main tests, and `cargo xtask test e2e` all. `--browser firefox` and `--name TEST`
-//! select some of them. After the first run, `cargo test -p recraft-e2e` works, too, and `RECRAFT_BROWSERS=firefox`
+//! `cargo xtask test stories` runs the main tests, `cargo xtask test e2e` the short ones, and `cargo xtask test soak e2e` all.
+//! `--browser firefox` and `--name TEST` select some of them. After the first run, `cargo test -p recraft-e2e` works, too, and `RECRAFT_BROWSERS=firefox`
 //! selects a browser.
 
 mod audit;

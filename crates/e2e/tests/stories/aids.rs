@@ -22,6 +22,7 @@ fn begin_split(page: &Page) -> Outcome {
 const RUN: &str = "preset=five&seed=3&chance=keyed&speed=1&play=1&panels=0";
 
 #[test]
+#[ignore = "soak"]
 fn all_aids_work_by_keyboard_in_the_single_file() {
     // Another test writes the usual file at the same time.
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("aids.html");
@@ -56,6 +57,7 @@ fn all_aids_work_by_keyboard_in_the_single_file() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn six_clicks_make_a_link_with_two_captions() {
     in_each_browser(|page| {
         page.open_as_is(RUN)?;

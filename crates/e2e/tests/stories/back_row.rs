@@ -71,11 +71,13 @@ fn runs_with_one_key(name: &str, kind: &str) {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_lecture_on_raft_is_legible_and_runs_with_one_key_and_nothing_counts() {
     runs_with_one_key("raft", "logs");
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_lecture_on_recraft_is_legible_and_runs_with_one_key_and_nothing_counts() {
     runs_with_one_key("recraft", "chart");
 }

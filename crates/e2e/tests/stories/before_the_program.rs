@@ -101,6 +101,7 @@ fn start_allows_the_first_move_in_each_language_and_the_chapter_counts() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn nothing_jumps_when_the_program_takes_over() {
     // No film is drawn for the last window.
     for (width, height, scheme, step) in

@@ -27,6 +27,7 @@ fn at([left, top, width, height]: [f64; 4], x: f64, y: f64) -> At {
 type Drag = fn(&Page, At, At) -> Outcome;
 
 #[test]
+#[ignore = "soak"]
 fn a_dragged_title_merges_two_clusters() {
     in_each_browser(|page| {
         let ways: [(Size, Drag); 2] = [(Size::DESKTOP, Page::drag), (Size::PHONE, Page::drag_by_touch)];
@@ -101,6 +102,7 @@ fn overlap(page: &Page, one: &str, other: &str) -> Outcome<bool> {
 }
 
 #[test]
+#[ignore = "soak"]
 fn with_the_keyboard_the_editor_shows_its_plan_beside_the_stage() {
     in_each_browser(|page| {
         for (size, panel) in [(Size::DESKTOP, "#side"), (Size::PHONE, ".dock")] {

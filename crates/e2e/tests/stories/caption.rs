@@ -17,6 +17,7 @@ fn stage_height(page: &Page) -> Outcome<f64> {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_picture_has_the_same_size_at_each_step_of_a_stop() {
     in_each_browser(|page| {
         for size in [Size::PHONE, LAPTOP] {
@@ -41,6 +42,7 @@ fn the_picture_has_the_same_size_at_each_step_of_a_stop() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn every_kind_of_card_is_below_the_picture_and_in_sight() {
     const FAULTS: &str = "
         const stage = document.querySelector('#stage').getBoundingClientRect();
@@ -101,6 +103,7 @@ fn the_picture_keeps_its_size_while_the_run_plays_onto_a_side_road() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_name_points_at_its_thing_with_the_mouse_and_the_keyboard() {
     for scheme in Scheme::ALL {
         in_each_browser_as(&Look { scheme, ..Look::default() }, |page| {

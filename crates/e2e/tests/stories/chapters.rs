@@ -55,6 +55,7 @@ fn go_to_ending(page: &Page) -> Outcome<String> {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_main_button_leads_from_the_first_screen_to_the_finale_on_a_phone() {
     in_each_browser_as(&without_motion(Size::PHONE), |page| {
         first_visit(page, "")?;
@@ -118,10 +119,13 @@ const SKIP_REACTION_TIME: &str = "
         skippedMs += 500;
     }).observe(root, { attributeFilter: ['data-just-arrived'] });";
 
+const SHORT_PHONE: (u32, u32) = (375, 553);
+const NARROW_PHONE: (u32, u32) = (320, 568);
+
 /// `crates/scene/tests/scene/phones.rs` checks what the pictures show on a stage of this height.
-fn walk_the_path_on_short_phones(language: &str) {
+fn walk_the_path_on_short_phones(language: &str, sizes: &[(u32, u32)]) {
     in_each_browser_as(&without_motion(Size::PHONE), |page| {
-        for (width, height) in [(375, 553), (320, 568)] {
+        for &(width, height) in sizes {
             page.resize(Size { name: "short phone", width, height })?;
             first_visit(page, &format!("scenario=chapter-1&lang={language}"))?;
             page.script::<()>(WATCH_LAYOUT)?;
@@ -144,21 +148,30 @@ fn walk_the_path_on_short_phones(language: &str) {
 }
 
 #[test]
-fn the_whole_path_fits_short_phones_in_english() {
-    walk_the_path_on_short_phones("en");
+fn the_whole_path_fits_a_short_phone_in_english() {
+    walk_the_path_on_short_phones("en", &[SHORT_PHONE]);
 }
 
 #[test]
+#[ignore = "soak"]
+fn the_whole_path_fits_a_narrow_phone_in_english() {
+    walk_the_path_on_short_phones("en", &[NARROW_PHONE]);
+}
+
+#[test]
+#[ignore = "soak"]
 fn the_whole_path_fits_short_phones_in_spanish() {
-    walk_the_path_on_short_phones("es");
+    walk_the_path_on_short_phones("es", &[SHORT_PHONE, NARROW_PHONE]);
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_whole_path_fits_short_phones_in_chinese() {
-    walk_the_path_on_short_phones("zh");
+    walk_the_path_on_short_phones("zh", &[SHORT_PHONE, NARROW_PHONE]);
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_ending_and_the_map_keep_the_apple_that_the_reader_has_broken() {
     in_each_browser_as(&without_motion(Size::DESKTOP), |page| {
         first_visit(page, "scenario=chapter-1&step=24")?;

@@ -12,6 +12,7 @@ fn corner(page: &Page) -> Outcome<[u8; 3]> {
 }
 
 #[test]
+#[ignore = "soak"]
 fn texts_have_high_contrast_in_light_and_dark_colours() {
     for (scheme, stage) in [(Scheme::Light, [255; 3]), (Scheme::Dark, [0; 3])] {
         in_each_browser_as(&Look { scheme, ..Look::default() }, |page| {

@@ -246,6 +246,7 @@ fn a_figure_that_a_script_controls_does_not_step_twice() {
 
 /// Between them, these have guided moves, challenges, side roads, questions, and turns of a reader who is a node.
 #[test]
+#[ignore = "soak"]
 fn each_position_is_the_same_on_the_way_forward_and_back() {
     const WALK: &str = "const lab = document.querySelector('recraft-lab');
         const go = (to) => lab.ask({ type: 'position', to });

@@ -19,6 +19,7 @@ const FIVE: &str = "
     <recraft-lab id=e preset=seven controls=none autoplay></recraft-lab>";
 
 #[test]
+#[ignore = "soak"]
 fn five_labs_share_one_program_and_follow_their_attributes() {
     in_each_browser(|page| {
         open(page, "five", FIVE)?;

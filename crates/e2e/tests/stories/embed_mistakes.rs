@@ -87,6 +87,7 @@ fn a_wrong_option_or_time_is_said_below_a_figure_that_works() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_blocked_frame_leaves_the_authors_content() {
     in_each_browser(|page| {
         let body = format!("<recraft-lab id=a preset=three src='http://127.0.0.1:9/'>{OWN}</recraft-lab>");

@@ -52,6 +52,7 @@ fn press(page: &Page, number: usize, moves: &[&str]) -> Outcome {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_first_screen_of_the_essay_has_a_whole_figure_in_which_the_reader_writes() {
     for size in [Size { name: "laptop", width: 1280, height: 720 }, Size::PHONE] {
         in_each_browser_as(&Look { size, ..Look::default() }, |page| {
@@ -70,6 +71,7 @@ fn the_first_screen_of_the_essay_has_a_whole_figure_in_which_the_reader_writes()
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_same_cut_breaks_the_apple_only_without_the_and() {
     in_each_browser(|page| {
         open_essay(page)?;

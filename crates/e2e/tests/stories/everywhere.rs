@@ -204,18 +204,25 @@ fn check_embedded_lab(page: &Page) -> Outcome {
 }
 
 #[test]
-fn every_view_is_accessible_in_light_colours() {
-    check_every_view(Scheme::Light);
+fn every_view_is_accessible_on_a_desktop() {
+    check_every_view(Scheme::Light, &[Size::DESKTOP]);
 }
 
 #[test]
-fn every_view_has_enough_contrast_in_dark_colours() {
-    check_every_view(Scheme::Dark);
+#[ignore = "soak"]
+fn every_view_is_accessible_on_a_phone() {
+    check_every_view(Scheme::Light, &[Size::PHONE]);
 }
 
-fn check_every_view(scheme: Scheme) {
+#[test]
+#[ignore = "soak"]
+fn every_view_has_enough_contrast_in_dark_colours() {
+    check_every_view(Scheme::Dark, &[Size::DESKTOP, Size::PHONE]);
+}
+
+fn check_every_view(scheme: Scheme, sizes: &[Size]) {
     in_each_browser_as(&Look { scheme, ..Look::default() }, |page| {
-        for size in [Size::DESKTOP, Size::PHONE] {
+        for &size in sizes {
             page.resize(size)?;
             page.open("")?;
             page.script::<()>("localStorage.clear();")?;

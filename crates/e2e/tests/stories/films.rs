@@ -264,6 +264,7 @@ fn a_reader_who_wants_to_change_the_run_can_crash_a_node() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_question_loads_the_program_and_the_film_stays_usable_if_that_fails() {
     in_each_browser(|page| {
         let site = Site { headers: vec!["Cache-Control: no-store".into()], ..Site::new(tested_page()) };
@@ -404,6 +405,7 @@ fn a_press_that_leads_into_a_side_road_is_not_lost_while_the_program_loads() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_film_that_is_missing_outdated_or_changed_is_not_shown() {
     let changed = |from: &str, to: &str| {
         let mut figure = figure(CRASH);

@@ -27,6 +27,7 @@ fn first_visit(page: &Page) -> Outcome {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_first_screen_has_six_controls_also_after_the_panels() {
     in_each_browser(|page| {
         first_visit(page)?;

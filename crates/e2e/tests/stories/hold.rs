@@ -13,6 +13,7 @@ fn write(page: &Page) -> Outcome {
 }
 
 #[test]
+#[ignore = "soak"]
 fn writes_get_a_response_after_a_scenario_that_holds_everything() {
     in_each_browser(|page| {
         page.open("story=figure-8&speed=5")?;

@@ -71,6 +71,7 @@ fn hurry_to(page: &Page, words: &str) -> Outcome {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_stories_of_raft_and_of_a_split_can_be_read_to_their_ends() {
     in_each_browser(|page| {
         for size in [Size::DESKTOP, Size::PHONE] {
@@ -115,6 +116,7 @@ fn the_map_opens_the_split() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
     in_each_browser(|page| {
         page.open_as_is("scenario=watch-a-split")?;
@@ -142,6 +144,7 @@ fn the_reader_fails_at_the_and_and_then_gets_two_apples() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_merge_outlasts_one_crash_and_a_manager_does_not() {
     in_each_browser(|page| {
         page.open_as_is("scenario=watch-a-merge&step=2")?;

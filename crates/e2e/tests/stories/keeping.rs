@@ -214,6 +214,7 @@ fn a_full_storage_gives_one_warning() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_language_changes_and_the_run_stays_if_the_storage_is_full() {
     for is_full in ["this === localStorage", "true"] {
         in_each_browser(|page| {
@@ -306,6 +307,7 @@ fn begin_as_next_student(page: &Page) -> Outcome {
 const SLEEPS: &str = "() => addEventListener('storage', (event) => event.stopImmediatePropagation(), true)";
 
 #[test]
+#[ignore = "soak"]
 fn an_older_tab_changes_no_answer_of_a_finished_quiz() {
     in_each_browser(|page| {
         page.before_documents(SLEEPS)?;
@@ -397,6 +399,7 @@ fn a_figure_stays_when_the_next_student_begins_and_stores_nothing_more() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn undo_leads_to_the_experiment_of_another_tab_and_loses_none() {
     let type_into_experiment = |page: &Page, comment: &str| {
         page.open("preset=three&seed=3")?;
@@ -443,6 +446,7 @@ fn the_lesson_of_a_closed_tab_can_be_brought_back_in_an_older_one() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_map_leads_to_the_same_game_of_a_level_with_its_score() {
     let answer_turn = |page: &Page, choice: usize| {
         page.press("n")?;

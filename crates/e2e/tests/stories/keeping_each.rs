@@ -1,7 +1,9 @@
 //! Each activity and each editor against each way to lose work: a reload, a second one, Back, and the same work in a second tab.
 //!
-//! A row of the table has two functions. One does some work, and the other one waits until the page shows it. Both get a
+//! Each test has two functions. One does some work, and the other one waits until the page shows it. Both get a
 //! number, so that the second tab can do other work than the first one.
+//!
+//! The soak tests here have a native twin in `src/app/tests/keeping.rs`.
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
 
@@ -48,36 +50,107 @@ fn try_to_lose(work: Step, expect: Step) {
     });
 }
 
-macro_rules! table {
-    ($($test:ident: $work:expr, $expect:expr;)*) => {
-        $(
-            #[test]
-            fn $test() {
-                try_to_lose($work, $expect);
-            }
-        )*
-    };
+#[test]
+fn a_free_run_is_never_lost() {
+    try_to_lose(|page, tab| crash_in(page, "preset=five&seed=7", "#outline-n1", tab), expect_crash);
 }
 
-table! {
-    a_free_run: |page, tab| crash_in(page, "preset=five&seed=7", "#outline-n1", tab), expect_crash;
-    a_story: |page, tab| crash_in(page, "scenario=figure-8", "#lesson", tab), expect_crash;
-    a_task: attempt_task, expect_attempt;
-    an_attempt_at_a_challenge: attempt_challenge, expect_challenge;
-    a_lesson: choose_in_lesson, expect_choice;
-    a_practice_question: |page, tab| choose_in(page, "practice=03-winner-7", tab), expect_choice;
-    a_question_of_a_quiz: |page, tab| choose_in(page, "practice=2:1,3", tab), expect_choice;
-    the_verdict_in_a_level: answer_wrongly, expect_verdict;
-    the_name_in_a_hand_in: type_name, expect_name;
-    a_written_lesson: write_lesson, expect_lesson;
-    a_written_lesson_on_the_stage: play_lesson, expect_played_lesson;
-    a_rule: write_rule, expect_rule;
-    a_lecture: write_lecture, expect_lecture;
-    typed_logs: type_logs, expect_logs;
-    an_experiment_that_was_not_played_yet: type_experiment, expect_experiment;
-    the_experiment_of_an_outage: change_outage, expect_outage;
-    a_log_with_its_timers: type_timers, expect_timers;
-    a_pasted_log_with_its_phrases: type_phrases, expect_phrases;
+#[test]
+#[ignore = "soak"]
+fn a_story_is_never_lost() {
+    try_to_lose(|page, tab| crash_in(page, "scenario=figure-8", "#lesson", tab), expect_crash);
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_task_is_never_lost() {
+    try_to_lose(attempt_task, expect_attempt);
+}
+
+#[test]
+#[ignore = "soak"]
+fn an_attempt_at_a_challenge_is_never_lost() {
+    try_to_lose(attempt_challenge, expect_challenge);
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_lesson_is_never_lost() {
+    try_to_lose(choose_in_lesson, expect_choice);
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_practice_question_is_never_lost() {
+    try_to_lose(|page, tab| choose_in(page, "practice=03-winner-7", tab), expect_choice);
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_question_of_a_quiz_is_never_lost() {
+    try_to_lose(|page, tab| choose_in(page, "practice=2:1,3", tab), expect_choice);
+}
+
+#[test]
+#[ignore = "soak"]
+fn the_verdict_in_a_level_is_never_lost() {
+    try_to_lose(answer_wrongly, expect_verdict);
+}
+
+#[test]
+#[ignore = "soak"]
+fn the_name_in_a_hand_in_is_never_lost() {
+    try_to_lose(type_name, expect_name);
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_written_lesson_is_never_lost() {
+    try_to_lose(write_lesson, expect_lesson);
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_written_lesson_on_the_stage_is_never_lost() {
+    try_to_lose(play_lesson, expect_played_lesson);
+}
+
+#[test]
+fn a_rule_is_never_lost() {
+    try_to_lose(write_rule, expect_rule);
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_lecture_is_never_lost() {
+    try_to_lose(write_lecture, expect_lecture);
+}
+
+#[test]
+#[ignore = "soak"]
+fn typed_logs_is_never_lost() {
+    try_to_lose(type_logs, expect_logs);
+}
+
+#[test]
+fn an_experiment_that_was_not_played_yet_is_never_lost() {
+    try_to_lose(type_experiment, expect_experiment);
+}
+
+#[test]
+fn the_experiment_of_an_outage_is_never_lost() {
+    try_to_lose(change_outage, expect_outage);
+}
+
+#[test]
+fn a_log_with_its_timers_is_never_lost() {
+    try_to_lose(type_timers, expect_timers);
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_pasted_log_with_its_phrases_is_never_lost() {
+    try_to_lose(type_phrases, expect_phrases);
 }
 
 /// Closes the dialog or the editor of logs, if one is open.

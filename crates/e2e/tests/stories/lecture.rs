@@ -78,6 +78,7 @@ pub(crate) fn walk_and_check(page: &Page, mut check: impl FnMut() -> Outcome) ->
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_key_makes_moves_and_answers_in_a_story_a_level_and_a_run() {
     in_each_browser(|page| {
         present(
@@ -90,6 +91,7 @@ fn the_key_makes_moves_and_answers_in_a_story_a_level_and_a_run() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn one_press_adds_anything_on_the_stage() {
     in_each_browser(|page| {
         page.open_as_is("lesson=05-repairing-logs&step=2")?;

@@ -53,6 +53,7 @@ fn caption(page: &Page) -> Outcome<String> {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_lesson_can_be_completed_with_the_keyboard() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;

@@ -37,6 +37,7 @@ fn hurry_past(page: &Page, step: usize) -> Outcome {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_finger_makes_each_move_of_chapter_1() {
     let moves: [(usize, &[&str]); 12] = [
         (1, &["n1"]),
@@ -145,6 +146,7 @@ const MOVED: &str = "return Object.entries(seen)
     .map(([name, values]) => `${name}: ${[...values].slice(0, 4).join(' ')}`);";
 
 #[test]
+#[ignore = "soak"]
 fn in_no_language_does_a_node_or_the_main_button_move_during_a_move() {
     let attempts: [(&str, &[&str], &str); 4] = [
         ("scenario=watch-a-split&step=4", &["n4", "n6", "n5", "n3"], "#move-result > *"),

@@ -92,6 +92,7 @@ fn a_rule_that_never_ends_hangs_nothing() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_task_asks_for_a_rule_and_explains_a_wrong_one() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;

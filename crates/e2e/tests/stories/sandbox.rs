@@ -26,6 +26,7 @@ fn return_and_play(page: &Page) -> Outcome<[f64; 4]> {
 }
 
 #[test]
+#[ignore = "soak"]
 fn with_open_lanes_the_offers_and_a_branch_never_move_the_stage() {
     in_each_browser(|page| {
         let before = return_and_play(page)?;
@@ -176,6 +177,7 @@ fn the_legend_explains_only_symbols_on_the_stage() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn in_the_first_run_a_client_writes_and_a_split_does_not_move_the_stage() {
     in_each_browser(|page| {
         let before = return_and_play(page)?;

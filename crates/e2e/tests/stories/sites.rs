@@ -237,6 +237,7 @@ fn the_npm_package_works_with_vite() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_npm_package_works_with_webpack() {
     in_each_browser(|page| {
         // The new script replaces its source, so the same page loads it.
@@ -253,6 +254,7 @@ pub(super) const LOADED: &str = "
     return Promise.all(files.filter((file) => file.startsWith('http')).map(weigh)).then((sizes) => sizes.reduce((sum, size) => sum + size));";
 
 #[test]
+#[ignore = "soak"]
 fn three_figures_of_the_npm_package_are_light_and_do_not_jump() {
     const HEIGHT: &str = "return document.querySelector('recraft-lab').offsetHeight;";
     in_each_browser(|page| {

@@ -101,6 +101,7 @@ fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_lesson_leads_to_its_task_and_scripts_hear_of_both() {
     in_each_browser(|page| {
         page.open("lesson=01-what-consensus-is-for")?;
@@ -132,6 +133,7 @@ fn a_lesson_leads_to_its_task_and_scripts_hear_of_both() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn an_author_writes_a_task_and_shares_it_without_its_solution() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;

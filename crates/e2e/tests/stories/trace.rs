@@ -144,6 +144,7 @@ fn a_log_is_read_on_a_page_without_workers() {
 
 /// The page is the one that `recraft open` writes.
 #[test]
+#[ignore = "soak"]
 fn a_recording_opens_from_the_disk_with_its_late_message() {
     in_each_browser(|page| {
         let folder = bundle::folder().join(page.browser().to_string());

@@ -58,6 +58,7 @@ fn a_region_fails_in_hundreds_of_runs_and_the_worst_one_opens() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
@@ -90,6 +91,7 @@ fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_reload_keeps_the_experiment_and_the_way_back_to_it() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;

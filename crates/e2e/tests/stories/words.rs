@@ -389,6 +389,7 @@ const OUTSIDE_WINDOW: &str = "
     return shown.filter((one) => one.getBoundingClientRect().right > innerWidth + 0.5).map((one) => one.id || one.className);";
 
 #[test]
+#[ignore = "soak"]
 fn header_and_controls_fit_into_every_width_in_each_language() {
     in_each_browser(|page| {
         for lang in ["en", "es", "zh"] {

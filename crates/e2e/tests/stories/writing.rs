@@ -18,6 +18,7 @@ fn wait_for_verdict(page: &Page, says: &str) -> Outcome {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_editor_locates_errors_and_suggests_the_next_word() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
@@ -49,6 +50,7 @@ fn the_editor_locates_errors_and_suggests_the_next_word() {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_scenario_can_be_played_and_then_edited_again() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;

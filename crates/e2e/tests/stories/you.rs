@@ -7,6 +7,7 @@ fn shows(page: &Page, what: &str) -> Outcome {
 }
 
 #[test]
+#[ignore = "soak"]
 fn a_wrong_answer_shows_its_harm_and_the_keyboard_is_enough() {
     in_each_browser(|page| {
         page.resize(Size::PHONE)?;
