@@ -6,6 +6,7 @@ use std::process::Command;
 use clap::Args;
 use serde_json::Value;
 
+use crate::compile::PACKAGE;
 use crate::failure::{Failure, Outcome};
 use crate::page_sources::{items, metadata};
 use crate::process::{BROWSER_TESTS, COMPARISONS};
@@ -15,7 +16,6 @@ use crate::test::Part;
 /// The parts of a whole soak run: all that run tests, except those whose tools you must install yourself. `native` includes the
 /// slow tests here, and `e2e` includes those of `stories`.
 const WHOLE: [Part; 9] = [
-    Part::EndToEnd,
     Part::Tidy,
     Part::Native,
     Part::Schemas,
@@ -24,29 +24,26 @@ const WHOLE: [Part; 9] = [
     Part::Comparisons,
     Part::Crate,
     Part::Writers,
+    Part::EndToEnd,
 ];
 
 /// What a soak run tests, and with which random runs.
 #[derive(Debug, Args)]
 pub struct Soak {
-    /// Test only these crates, such as `sim trace`. `lab` is the page in src, and `e2e` has the browser tests
+    /// Run only the native tests of these crates, such as `sim trace`. `lab` is the page, and `e2e` selects the browser tests
     crates: Vec<String>,
     /// Play other random runs. The same number gives the same runs
-    #[arg(long, env = recraft_soak::SEED, default_value_t = 0)]
+    #[arg(long, env = recraft_soak::SEED, default_value_t = 0, value_parser = whole_number)]
     seed: u64,
-    /// Play this many times the full number of random runs
-    #[arg(long, env = recraft_soak::SWITCH, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
+    /// Play this many times the full number of random runs (at least once)
+    #[arg(long, env = recraft_soak::SWITCH, default_value_t = 1, value_parser = whole_number)]
     times: u64,
 }
 
 impl Soak {
-    pub fn is_whole(&self) -> bool {
-        self.crates.is_empty()
-    }
-
     /// The parts that have the tests of the chosen crates.
     pub fn parts(&self) -> Outcome<Vec<Part>> {
-        if self.is_whole() {
+        if self.crates.is_empty() {
             return Ok(WHOLE.to_vec());
         }
         let packages = self.packages()?;
@@ -64,19 +61,32 @@ impl Soak {
 
     /// Tells the tests that this command starts about their size and seed.
     pub fn switch_on(&self, command: &mut Command) {
-        command.env(recraft_soak::SWITCH, self.times.to_string());
+        command.env(recraft_soak::SWITCH, self.times.max(1).to_string());
         command.env(recraft_soak::SEED, self.seed.to_string());
     }
 
-    /// The command that repeats a failed test with the same runs.
-    pub fn repetition(&self) -> String {
-        format!("cargo xtask test soak CRATE --name TEST --seed {} --times {}", self.seed, self.times)
+    /// Says how to repeat a failed test with the same runs.
+    pub fn advice(&self) -> String {
+        format!(
+            "see above why. To repeat a native test, run `cargo xtask test soak CRATE --name TEST --seed {} --times {}`. \
+             For a browser test, run `cargo xtask test e2e --name TEST --release --browser BROWSER`. \
+             The other parts run alone: `cargo xtask test PART`",
+            self.seed, self.times
+        )
     }
 
     fn packages(&self) -> Outcome<Vec<String>> {
         let metadata = metadata()?;
         self.crates.iter().map(|given| package_called(given, &metadata)).collect()
     }
+}
+
+/// Reads the value of an option or of its variable. As in the tests, an empty variable means 0.
+fn whole_number(text: &str) -> Result<u64, &'static str> {
+    if text.is_empty() {
+        return Ok(0);
+    }
+    text.parse().map_err(|_| "use a whole number, here or in the variables SOAK and SOAK_SEED")
 }
 
 fn part_of(package: &str) -> Part {
@@ -90,6 +100,9 @@ fn part_of(package: &str) -> Part {
 
 /// Finds a package by its name, with or without `recraft-`, or by its folder.
 fn package_called(given: &str, metadata: &Value) -> Outcome<String> {
+    if given.trim_end_matches('/') == "src" {
+        return Ok(PACKAGE.to_owned());
+    }
     let mut known = Vec::new();
     for package in items(&metadata["packages"]) {
         let name = package["name"].as_str().unwrap_or_default();
@@ -120,7 +133,8 @@ mod tests {
             chosen.native_packages().unwrap(),
             ["recraft-sim", "recraft-trace", "recraft-script", "recraft-lab"]
         );
-        assert_eq!(chosen.parts().unwrap(), [Part::EndToEnd, Part::Native]);
+        assert_eq!(chosen.parts().unwrap(), [Part::Native, Part::EndToEnd]);
+        assert_eq!(soak("src/").native_packages().unwrap(), ["recraft-lab"]);
         assert_eq!(soak("bench").parts().unwrap(), [Part::Comparisons]);
     }
 

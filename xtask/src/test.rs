@@ -72,7 +72,7 @@ impl Part {
     }
 
     /// Whether `--name` chooses among its tests.
-    const fn takes_name(self) -> bool {
+    pub const fn takes_name(self) -> bool {
         matches!(
             self,
             Self::Native | Self::Slow | Self::Programs | Self::Stories | Self::EndToEnd | Self::Sites
@@ -119,8 +119,7 @@ pub fn test(options: &Tests) -> Outcome {
     if let Some(soak) = options.soak()
         && results.iter().any(|result| result.verdict.is_none())
     {
-        let advice = format!("see above why, and repeat a test with `{}`", soak.repetition());
-        return outcome.map_err(|failure| failure.advice(advice));
+        return outcome.map_err(|failure| failure.advice(soak.advice()));
     }
     outcome
 }

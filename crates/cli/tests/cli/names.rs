@@ -109,7 +109,9 @@ fn each_option_in_the_manual_exists() {
     let (mut checked, mut wrong) = (0, Vec::new());
     for (name, page) in pages() {
         for piece in code(&page) {
-            let words: Vec<&str> = piece.split('#').next().unwrap_or_default().split_whitespace().collect();
+            let command = piece.split('#').next().unwrap_or_default();
+            let is_variable = |word: &&str| word.starts_with(char::is_uppercase) && word.contains('=');
+            let words: Vec<&str> = command.split_whitespace().skip_while(is_variable).collect();
             let options =
                 words.iter().filter(|word| word.len() > 2 && word.starts_with("--") && **word != "--help");
             for option in options

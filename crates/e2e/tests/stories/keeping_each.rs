@@ -128,7 +128,7 @@ fn a_lecture_is_never_lost() {
 
 #[test]
 #[ignore = "soak"]
-fn typed_logs_is_never_lost() {
+fn typed_logs_are_never_lost() {
     try_to_lose(type_logs, expect_logs);
 }
 

@@ -163,7 +163,8 @@ pub(crate) fn each_cluster_has_one_outline_around_exactly_its_members() -> Check
     })
 }
 
-/// Drawing is slow, so this plays few runs. Set `RUNS=400` after a change to the membership, to find rare cases.
+/// Drawing is slow, so this plays few runs. To find rare cases after a change to the membership, run
+/// `cargo xtask test soak scene --name members:: --times 20`.
 #[test]
 #[ignore = "slow"]
 fn the_outlines_of_random_runs_contain_exactly_the_committed_members() {

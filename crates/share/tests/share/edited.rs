@@ -1,4 +1,4 @@
-//! Random edits of random runs, and how they are saved. `RUNS=1000` tries more runs.
+//! Random edits of random runs, and how they are saved.
 
 use recraft_history::edit::{Edit, EditError, Editor, Pin, PinId};
 use recraft_history::{History, Restoring};
