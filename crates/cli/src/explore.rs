@@ -323,6 +323,7 @@ fn failure_words(failure: &Failure) -> String {
         Failure::Lost(what) => format!("lost or duplicated: {what}"),
         Failure::Stuck(what) => format!("not settled: {what}"),
         Failure::Late(what) => format!("too late: {what}"),
+        Failure::Flood(what) => format!("too many messages: {what}"),
     }
 }
 

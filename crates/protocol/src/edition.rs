@@ -61,6 +61,8 @@ corrections! {
     5 NeverJoinAncestor              "A node that has joined a cluster, or has seen its end, ignores late snapshots of its ancestors."
     6 RefusalIsAnswer                "A refusal is a sign of life, even if it may be old. The leader believes a follower that keeps refusing."
     6 SnapshotAfterAnswer            "A snapshot begins only if the follower has answered since its entries were compacted."
+    7 ProbeIgnoresOldAcknowledgement "With pipelining, an old acknowledgement does not end probing, and causes no message."
+    7 FullWindowGetsNoEntries        "Reads and heartbeats carry no entries to a follower whose window is full."
 }
 
 /// An edition of the protocol. The default is the latest one.
@@ -81,8 +83,10 @@ impl Edition {
     pub const FOLLOWER_STATES: Self = Self(5);
     /// Edition 6: a leader judges its followers by their answers.
     pub const ANSWERS: Self = Self(6);
+    /// Edition 7: with pipelining, the number of messages in flight does not grow with a follower's backlog.
+    pub const FLOW_CONTROL: Self = Self(7);
     /// The edition with all corrections.
-    pub const LATEST: Self = Self::ANSWERS;
+    pub const LATEST: Self = Self::FLOW_CONTROL;
 
     /// The editions before this one, the latest first.
     pub fn earlier(self) -> impl Iterator<Item = Self> {

@@ -2,7 +2,7 @@
 //!
 //! | State | What the leader sends | What ends the state |
 //! | --- | --- | --- |
-//! | probing | one message with entries at a time | a success, if the window is larger than 1 (pipelining) |
+//! | probing | one message with entries at a time | a success that is not old, if the window is larger than 1 (pipelining) |
 //! | streaming | up to `window` messages, without waiting for answers | a refusal, or no answer since the last heartbeat |
 //! | installing | a snapshot, and heartbeats until it arrives | the follower has the snapshot (`send_snapshot`) |
 //!
@@ -130,6 +130,21 @@ impl Progress {
             FollowerState::Streaming | FollowerState::Probing => self.outstanding == 0,
             FollowerState::Installing(_) => false,
         }
+    }
+
+    /// Whether the leader streams, and must wait for an answer before it sends more entries. A probe never fills the window,
+    /// because to repeat it sends no further entries.
+    pub(super) const fn has_full_window(&self, window: u32) -> bool {
+        self.is_streaming() && !self.has_room(window)
+    }
+
+    /// Whether the leader probes, and already knows of more entries than this acknowledgement names.
+    ///
+    /// Such an answer must not end the probing. Messages of one window overtake each other, so refusals and acknowledgements
+    /// arrive in turn. If each pair of them refilled the window, the messages would multiply until the node had caught up.
+    /// An acknowledgement of the same entries is not old: an idle node has no other answer.
+    pub(super) fn is_older_than_probe(&self, matched: Index) -> bool {
+        self.state == FollowerState::Probing && matched < self.acknowledged()
     }
 
     /// The leader has sent a message with this number of entries.
@@ -287,6 +302,17 @@ mod tests {
         assert_eq!((peer.next, peer.streaming), (9, false));
         peer.accepted(10, 4);
         assert!(peer.streaming);
+    }
+
+    #[test]
+    fn only_an_acknowledgement_of_fewer_entries_is_older_than_a_probe() {
+        let mut peer = Progress::new(8);
+        peer.accepted(8, 4);
+        assert!(!peer.is_older_than_probe(7), "the leader streams");
+        peer.probe();
+        assert!(peer.is_older_than_probe(7) && !peer.is_older_than_probe(8));
+        peer.mismatched(8, 0, 20);
+        assert!(!peer.is_older_than_probe(1), "the disk is lost, so this is news");
     }
 
     #[test]

@@ -111,12 +111,19 @@ impl Node {
         }
     }
 
-    /// Sends the next entries to `peer`. If it already has all entries, the message is an empty heartbeat.
+    /// Sends the next entries to `peer`. If it already has all entries, or its window is full, the message is an empty
+    /// heartbeat.
     pub(super) fn send_append(&mut self, peer: NodeId, out: &mut Output) {
         if self.lacks(Correction::FollowerStates) {
             return self.earlier_send_append(peer, out);
         }
-        self.send_entries(peer, self.settings.extensions.batch.max(1), out);
+        let extensions = self.settings.extensions;
+        let is_full = self.progress(peer).is_some_and(|progress| progress.has_full_window(extensions.window));
+        if is_full && !self.lacks(Correction::FullWindowGetsNoEntries) {
+            self.send_entries(peer, 0, out);
+        } else {
+            self.send_entries(peer, extensions.batch.max(1), out);
+        }
     }
 
     /// Sends at most this number of entries, from `nextIndex` on. If they are compacted, `peer` needs a snapshot.
@@ -152,9 +159,15 @@ impl Node {
         }
         let matched = matched.min(self.durable.log.last().index);
         let window = self.settings.extensions.window;
+        let is_old = self.is_old_acknowledgement(from, matched);
         self.end_installing_if_done(from, matched);
         self.note_answered_round(from, echo.round);
         let Some(progress) = self.progress_mut(from) else { return };
+        if is_old {
+            // It only shows that the follower is alive, and still follows this leader.
+            progress.answered();
+            return self.confirm_reads(out);
+        }
         progress.accepted(matched, window);
         if matched > self.volatile.commit {
             self.advance_commit_index(out);
@@ -163,6 +176,17 @@ impl Node {
         self.confirm_reads(out);
         self.send_timeout_now_if_ready(from, out);
         self.send_more(from, out);
+    }
+
+    /// Whether a leader with pipelining ignores this acknowledgement, because it is [older than its
+    /// probe](Progress::is_older_than_probe). A follower that needs a snapshot gets no probe, and each of its answers counts.
+    fn is_old_acknowledgement(&self, from: NodeId, matched: Index) -> bool {
+        let base = self.durable.log.base().index;
+        self.settings.extensions.window > 1
+            && !self.lacks(Correction::ProbeIgnoresOldAcknowledgement)
+            && self
+                .progress(from)
+                .is_some_and(|progress| progress.next > base && progress.is_older_than_probe(matched))
     }
 
     /// An answer from before the node left the cluster and returned does not count ([`Progress::membership`]).

@@ -16,6 +16,8 @@ pub enum Failure {
     Stuck(String),
     /// A client or a node has waited too long, although a majority of each cluster was up and connected.
     Late(String),
+    /// Far more messages are in flight than the window of pipelining explains.
+    Flood(String),
 }
 
 /// The kind of a failure. It must stay the same while a run is made shorter.
@@ -30,6 +32,8 @@ pub enum Kind {
     Stuck,
     /// A client or a node waited too long.
     Late,
+    /// Too many messages were in flight.
+    Flood,
 }
 
 impl Failure {
@@ -40,6 +44,7 @@ impl Failure {
             Self::Lost(_) => Kind::Lost,
             Self::Stuck(_) => Kind::Stuck,
             Self::Late(_) => Kind::Late,
+            Self::Flood(_) => Kind::Flood,
         }
     }
 }
@@ -51,6 +56,7 @@ impl fmt::Display for Kind {
             Self::Lost => f.write_str("lost"),
             Self::Stuck => f.write_str("stuck"),
             Self::Late => f.write_str("late"),
+            Self::Flood => f.write_str("flood"),
         }
     }
 }

@@ -131,7 +131,7 @@ impl From<Failure> for Found {
         match failure {
             Failure::Unsafe(violation) => Self::Violated(violation.property),
             Failure::Lost(what) => Self::Lost(what),
-            Failure::Stuck(what) | Failure::Late(what) => Self::Stuck(what),
+            Failure::Stuck(what) | Failure::Late(what) | Failure::Flood(what) => Self::Stuck(what),
         }
     }
 }

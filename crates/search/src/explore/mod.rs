@@ -4,14 +4,15 @@
 //! restart, or are paused, links fail, and clusters split, merge and change their members, while clients
 //! write and read. The safety checks look at every step. In the *quiet* phase, all faults end. The run must
 //! then settle in a limited time: see [`settle`]. In some runs, a third phase checks that the clusters keep going while
-//! nodes are away or gone: see `progress`. On request, a phase with merges takes its place: see `recovery`. Or one
-//! with slow snapshots and long timers: see `waits`.
+//! nodes are away or gone: see `progress`. With pipelining, a long catch-up follows it: see `backlog`. On request, a phase
+//! with merges takes their place: see `recovery`. Or one with slow snapshots and long timers: see `waits`.
 //!
 //! Each run switches a random part of the faults on (swarm testing), because some faults can hide the effects
 //! of a mistake. The explorer only uses [commands](recraft_sim::command::Command). So a failing run is a
 //! [`Run`] that you can replay.
 
 mod admin;
+mod backlog;
 mod campaign;
 mod failure;
 pub mod goals;
@@ -269,7 +270,11 @@ impl Explorer {
             None if self.keeps_going => self.keep_going(),
             None => return None,
         };
-        progress.err().or_else(|| self.settle())
+        let failure = progress.err().or_else(|| self.settle());
+        if failure.is_some() || self.last_phase.is_some() || !self.can_check_backlog() {
+            return failure;
+        }
+        self.work_off_backlog().err().or_else(|| self.settle())
     }
 
     fn settle(&mut self) -> Option<Failure> {

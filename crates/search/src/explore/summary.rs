@@ -27,7 +27,7 @@ pub struct Summary {
     pub violated: Table<Property, u64>,
     /// How many runs lost or duplicated a write without a violation.
     pub losses: u64,
-    /// How many runs did not settle, or kept a client or a node waiting.
+    /// How many runs did not settle, kept a client or a node waiting, or had too many messages in flight.
     pub liveness_failures: u64,
     /// How often the check of a key's history stopped, because there were too many possible orders.
     pub histories_given_up: u64,
@@ -63,7 +63,7 @@ impl Summary {
             match failure {
                 Failure::Unsafe(violation) => drop(one.violated.insert(violation.property, 1)),
                 Failure::Lost(_) => one.losses = 1,
-                Failure::Stuck(_) | Failure::Late(_) => one.liveness_failures = 1,
+                Failure::Stuck(_) | Failure::Late(_) | Failure::Flood(_) => one.liveness_failures = 1,
             }
         }
         self.merge(&one);

@@ -15,6 +15,7 @@ mod managed;
 mod membership;
 mod merges;
 mod mistakes;
+mod pipelining;
 mod predictions;
 mod random;
 mod record;

@@ -69,7 +69,7 @@ pub(super) struct Aim {
 impl Aim {
     /// Whether the aim is visible during the run, and not only after the run has settled.
     const fn shows_at_once(self) -> bool {
-        !matches!(self.kind, Some(Kind::Lost | Kind::Stuck | Kind::Late))
+        !matches!(self.kind, Some(Kind::Lost | Kind::Stuck | Kind::Late | Kind::Flood))
     }
 }
 
@@ -225,7 +225,7 @@ impl Shrinker<'_> {
 fn judge(run: &Run, aim: Aim, until_us: u64) -> Option<Reproduction> {
     run.setup.check().ok()?;
     let mut explorer = Explorer::replaying(run.setup.clone(), aim.goal);
-    explorer.keeps_going = aim.kind == Some(Kind::Late);
+    explorer.keeps_going = matches!(aim.kind, Some(Kind::Late | Kind::Flood));
     explorer.last_phase = aim.last_phase;
     explorer.replay(&run.commands);
     let stormy = explorer.run.commands.len();
