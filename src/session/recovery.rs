@@ -52,6 +52,9 @@ impl Session {
         let source = world.recovery_source(cluster, survivors).map_err(|error| complaint(&error, names))?;
         let cost = world.checks().recovery_cost(cluster, source.log());
         let mut warnings = cost.as_ref().map(unconfirmed).unwrap_or_default();
+        if world.recovery_drops_plan(cluster) {
+            warnings.push(t!("The unfinished split or merge of this cluster will be dropped.").into());
+        }
         if Phase::of(world, cluster).working_leader().is_some() {
             warnings
                 .push(t!("This cluster still has a quorum, so a normal membership change is safer.").into());

@@ -540,7 +540,32 @@ pub enum CommandError {
     },
     /// A forced recovery names a cluster that has split or merged.
     ClusterEnded(ClusterId),
-    RecoveryDuringSplitOrMerge(ClusterId),
+    /// A split or a merge is in the way of a forced recovery.
+    RecoveryBlocked {
+        cluster: ClusterId,
+        by: Obstacle,
+    },
     /// A split or a merge has ended, but this survivor has missed its end.
     SurvivorInSplitOrMerge(NodeId),
+}
+
+/// Why a split or a merge does not allow a forced recovery.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Obstacle {
+    /// The cluster is only planned.
+    NotStarted,
+    /// The cluster has committed `C_joint`, so a subcluster can start without the others.
+    CommittedSplit,
+    /// Another cluster coordinates a merge with this one, and has not decided it.
+    OpenMerge { coordinator: ClusterId },
+    /// The cluster coordinates a merge, and this participant depends on its decision.
+    WaitingParticipant(ClusterId),
+    /// A merge is decided, and this old cluster has not committed its `C_new`.
+    DecidedMerge { unfinished: ClusterId },
+    /// This node is running and is not a survivor, so it can still carry out its plan.
+    RunningNode(NodeId),
+    /// The manager of the baseline is changing the cluster.
+    Manager,
+    /// Before edition 7, every plan was an obstacle.
+    Edition,
 }

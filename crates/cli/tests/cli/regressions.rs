@@ -35,6 +35,26 @@ fn assert_fails_in_edition(name: &str, edition: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
+fn edition_7_corrects_its_faults_with_each_seed() {
+    for name in [
+        "a-cancelled-merge-blocks-a-recovery",
+        "a-flood-after-ten-seconds",
+        "a-lost-plan-blocks-a-recovery",
+        "a-read-carries-entries",
+        "an-old-answer-ends-the-probe",
+    ] {
+        let file = format!("{}/tests/regressions/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
+        let mut scenario = parse(&fs::read_to_string(file).expect("it can be read")).expect("it is valid");
+        for seed in 1..=20 {
+            scenario.setup.seed = seed;
+            assert!(play(&scenario).passed(), "{name}, seed {seed}");
+        }
+        assert_fails_in_edition(name, "6");
+    }
+}
+
+#[test]
 fn edition_6_corrects_its_faults_with_each_seed() {
     for name in [
         "a-snapshot-for-a-node-that-is-down",

@@ -113,23 +113,74 @@ fn the_return_of_the_old_majority_is_a_split_brain_that_the_recovery_has_caused(
 fn an_impossible_recovery_is_refused_with_its_reason() {
     let split = "split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m\n";
     let halves = format!("{split}until the new clusters serve\n");
+    let promised = format!("{halves}merge c2 with c3\nuntil c3 stage merge-prepared\n");
     for (before, command, reason) in [
         ("", "c1 to n3", "n3 is running"),
         ("", "c1 to nobody", "at least one survivor"),
         ("", "c1 to n9", "there is no n9"),
         ("n3 loses its disk", "c1 to n3", "n3 is not a survivor of c1"),
-        (&format!("{split}crash n1 n3"), "c1 to n3", "c1 is in a split or a merge"),
-        (&format!("{split}crash n3"), "c2 to n3", "c2 is in a split or a merge"),
-        (&format!("crash n3\nstop and {split}"), "c1 to n3", "c1 is in a split or a merge"),
+        (&format!("{split}crash n3"), "c1 to n3", "n1 is running, and can still carry out"),
+        (
+            &format!("{split}until c1 stage split-leaving\ncrash n1 to n6"),
+            "c1 to n3",
+            "c1 has committed the plan",
+        ),
+        (&format!("{split}crash n3"), "c2 to n3", "c2 does not exist yet"),
+        (&format!("crash n3\nstop and {split}"), "c1 to n3", "the manager is changing c1"),
         (&format!("{halves}crash n3"), "c1 to n3", "c1 has split or merged"),
         (&format!("{halves}crash n3"), "c3 to n3", "n3 is not a survivor of c3"),
         (&format!("crash n3\n{halves}"), "c2 to n3", "n3 has missed the end"),
-        (&format!("{halves}merge c2 with c3\ncrash n4"), "c3 to n4", "c3 is in a split or a merge"),
+        (&format!("{halves}merge c2 with c3\ncrash n4"), "c3 to n4", "c2 is coordinating a merge with c3"),
+        (&format!("{promised}crash n1 to n6"), "c2 to n1", "only c2 can decide"),
+        (
+            &format!("{promised}until c2 stage merge-leaving\ncrash n1 to n6"),
+            "c3 to n4",
+            "c2 has not committed it",
+        ),
+        (&format!("{promised}until c2 has ended\ncrash n1 to n6"), "c3 to n4", "c3 has not committed it"),
+        (&format!("{promised}until c2 has ended\ncrash n1 to n6"), "c4 to n1", "c3 has not committed it"),
     ] {
         let report = play(&parse(&text(6, &format!("{before}\nforce members of {command}"))).unwrap());
         let failure = report.told.iter().find_map(|told| told.failure()).unwrap_or_default();
         assert!(failure.contains(reason), "{before}: {failure}");
     }
+}
+
+const TWO_CLUSTERS: &str = "recraft scenario 1\ncluster c1 of n1 n2 n3 with keys up to m
+    cluster c2 of n4 n5 n6 with keys from m\nn1 times out\nn4 times out\nuntil everything is settled\n";
+
+fn first_failure(text: &str) -> Option<String> {
+    let report = play(&parse(text).unwrap());
+    report.told.iter().find_map(|told| told.failure()).map(|failure| failure.to_string())
+}
+
+#[test]
+fn a_survivor_with_an_uncommitted_split_continues_without_it_but_not_in_edition_6() {
+    let lines =
+        "cut off n1\nsplit c1 into n1 with keys up to m | n2 n3 with keys from m\ncrash n1 n2 n3\nheal
+        force members of c1 to n1 n2\nrestart n1 n2\nuntil everything is settled
+        k1 puts z = 1\nuntil k1 is answered\nexpect c1 stage stable and key z = 1 in c1 and no violation";
+    assert_eq!(world(3, lines).lineage().iter().count(), 1);
+    let failure = first_failure(&text(3, lines).replace("nodes 3", "edition 6\nnodes 3")).unwrap();
+    assert!(failure.contains("use edition 7"), "{failure}");
+}
+
+#[test]
+fn a_recovered_coordinator_knows_the_abort_that_its_survivor_has_missed() {
+    let lines = "crash n3\nmerge c1 with c2\nuntil c2 stage merge-prepared\npartition n1 n2 n3
+        cancel merge tx1 of c1\nuntil merge tx1 aborted in c1\ncrash n1 n2\nafter 100ms\nheal\nafter 1s\nexpect c2 stage merge-prepared
+        force members of c1 to n3\nrestart n3\nuntil merge tx1 aborted in c2\nuntil everything is settled
+        merge c2 with c1\nuntil the new clusters serve\nexpect no violation";
+    assert_eq!(first_failure(&format!("{TWO_CLUSTERS}{lines}")), None);
+}
+
+#[test]
+fn a_merge_that_only_its_coordinator_knows_is_dropped() {
+    let lines =
+        "partition n1 n2 n3\nmerge c1 with c2\nafter 1s\nexpect c1 stage merge-prepared\ncrash n1 n2 n3\nheal
+        force members of c1 to n3\nrestart n3\nuntil everything is settled
+        expect c1 stage stable and c2 stage stable and merge tx1 aborted in c1 and no violation";
+    assert_eq!(first_failure(&format!("{TWO_CLUSTERS}{lines}")), None);
 }
 
 #[test]

@@ -25,6 +25,7 @@ mod pause;
 mod preconditions;
 mod reach;
 mod recovery;
+mod recovery_plans;
 mod right_step;
 mod traffic;
 mod turns;

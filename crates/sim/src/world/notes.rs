@@ -14,6 +14,8 @@ use crate::world::World;
 pub(super) struct Counted {
     aborted: SmallSet<TxId>,
     merged: SmallSet<TxId>,
+    /// The clusters that a committed plan of a split or a merge creates.
+    planned: SmallSet<ClusterId>,
     changed: SmallSet<(ClusterId, LogId)>,
     /// The nodes that have deleted entries.
     truncated: SmallSet<NodeId>,
@@ -60,6 +62,11 @@ impl World {
     #[must_use]
     pub fn is_aborted(&self, txid: TxId) -> bool {
         self.counted.aborted.contains(&txid)
+    }
+
+    /// Whether a cluster has committed the `C_joint` or the `C_TX` that plans this new cluster.
+    pub(super) fn has_committed_plan_for(&self, new: ClusterId) -> bool {
+        self.counted.planned.contains(&new)
     }
 
     /// Whether the disk of a node has ever lost its last entries. Then the node may lack entries that it has acknowledged.
@@ -132,6 +139,10 @@ impl World {
             {
                 self.statistics.membership_changes_completed += 1;
             }
+            ConfigEntry::SplitJoint(plan) => {
+                self.counted.planned.extend(plan.subs.iter().map(|sub| sub.cluster))
+            }
+            ConfigEntry::MergePrepare(plan) => _ = self.counted.planned.insert(plan.into),
             ConfigEntry::MergeAbort { txid, .. } if self.counted.aborted.insert(*txid) => {
                 self.statistics.merges_aborted += 1;
             }

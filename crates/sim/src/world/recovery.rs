@@ -5,11 +5,13 @@
 //!
 //! Unlike there, all survivors get the snapshot of the most up-to-date one. Our followers never replace committed entries, so
 //! survivors with conflicting snapshots would not agree again.
+//!
+//! `recovery_plans` decides what becomes of a split or a merge that is in progress.
 
 use std::sync::Arc;
 
 use recraft_checks::NodeView;
-use recraft_protocol::config::{Configuration, Stage};
+use recraft_protocol::config::{AbortReason, Configuration};
 use recraft_protocol::durable::Durable;
 use recraft_protocol::log::Log;
 use recraft_protocol::node::Node;
@@ -18,10 +20,11 @@ use recraft_protocol::snapshot::Snapshot;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
 use crate::baseline::with_whole_log_applied;
-use crate::command::CommandError;
+use crate::command::{CommandError, Obstacle};
 use crate::event::What;
 use crate::flight::{Cargo, Flight, FlightId, Loss};
 use crate::world::World;
+use crate::world::recovery_plans::splits_or_merges;
 
 impl World {
     pub(super) fn force_members(
@@ -39,10 +42,18 @@ impl World {
         let Some(base) = &source.durable().base else {
             return Err(CommandError::NoDataOf { node: source.id(), cluster });
         };
+        let mut machine = source.machine().clone();
+        for plan in self.merges_to_abort(cluster) {
+            if !machine.outcomes.contains_key(&plan.txid) {
+                let txid = plan.txid;
+                let own_plan = if plan.coordinator == cluster { Some(plan) } else { None };
+                machine.abort(txid, AbortReason::Cancelled, own_plan);
+            }
+        }
         let snapshot = Arc::new(Snapshot {
             last: source.log().last(),
             config: Configuration::stable(members.clone(), base.config.ranges.clone()),
-            machine: Arc::new(source.machine().clone()),
+            machine: Arc::new(machine),
             ..Snapshot::clone(base)
         });
         for node in members.iter() {
@@ -92,7 +103,17 @@ impl World {
         self.check_nodes(cluster, members, &NodeSet::new())?;
         let latest = survivors.into_iter().rev().max_by_key(|survivor| survivor.log().last());
         let source = latest.ok_or(CommandError::NoSurvivors)?;
-        if splits_or_merges(&source.configuration().stage, cluster) {
+        let obstacle = if self.drops_plans() {
+            self.running_node_with_plan(cluster, members)
+        } else if splits_or_merges(&source.configuration().stage, cluster) {
+            Some(Obstacle::Edition)
+        } else {
+            None
+        };
+        if let Some(by) = obstacle {
+            return Err(CommandError::RecoveryBlocked { cluster, by });
+        }
+        if source.configuration().is_leaving() {
             return Err(CommandError::SurvivorInSplitOrMerge(source.id()));
         }
         Ok(source)
@@ -101,21 +122,15 @@ impl World {
     /// Checks that a cluster can be recovered, whichever its survivors are.
     ///
     /// # Errors
-    /// A split or a merge is in progress: its plan names the old members, and other clusters rely on it.
+    /// The cluster does not exist, or another cluster can depend on its split or merge.
     pub fn check_recovery(&self, cluster: ClusterId) -> Result<(), CommandError> {
         if self.lineage.has_ended(cluster) {
             return Err(CommandError::ClusterEnded(cluster));
         }
-        let record = self.lineage.get(cluster);
-        let is_unfinished =
-            record.is_some_and(|record| record.parents.iter().any(|parent| !self.lineage.has_ended(*parent)));
-        let is_planned =
-            self.clusters().iter().any(|view| !view.ended && splits_or_merges(view.stage(), cluster));
-        let is_managed = self.cluster(cluster).is_some_and(|view| self.is_managed(&view.configuration));
-        if is_unfinished || is_planned || is_managed {
-            return Err(CommandError::RecoveryDuringSplitOrMerge(cluster));
+        if let Some(by) = self.obstacle_to_recovery(cluster) {
+            return Err(CommandError::RecoveryBlocked { cluster, by });
         }
-        if record.is_none() {
+        if self.lineage.get(cluster).is_none() {
             return Err(CommandError::UnknownCluster(cluster));
         }
         Ok(())
@@ -173,18 +188,6 @@ impl World {
         if self.lineage.live().any(|record| self.checker.members().of(record).contains(node)) {
             self.checker.note_damaged_disk(node);
         }
-    }
-}
-
-/// Whether this stage belongs to a split or a merge that ends or creates `cluster`.
-fn splits_or_merges(stage: &Stage, cluster: ClusterId) -> bool {
-    match stage {
-        Stage::Stable | Stage::Changing { .. } | Stage::Joint { .. } => false,
-        Stage::SplitEntering(plan) | Stage::SplitLeaving(plan) => {
-            plan.parent == cluster || plan.subs.iter().any(|sub| sub.cluster == cluster)
-        }
-        Stage::MergePrepared(plan) => plan.into == cluster || plan.participant(cluster).is_some(),
-        Stage::MergeLeaving(decision) => decision.into == cluster || decision.participant(cluster).is_some(),
     }
 }
 

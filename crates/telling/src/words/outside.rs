@@ -391,10 +391,7 @@ pub fn command_error(error: &CommandError, names: &NodeNames) -> String {
         CommandError::ClusterEnded(cluster) => {
             t!("{cluster} has split or merged; recover a cluster that has come from it", cluster)
         }
-        CommandError::RecoveryDuringSplitOrMerge(cluster) => t!(
-            "{cluster} is in a split or a merge, whose plan names the old members; the lab cannot force a recovery until that has finished",
-            cluster
-        ),
+        CommandError::RecoveryBlocked { cluster, by } => super::recovery::obstacle(*cluster, *by, names),
         CommandError::SurvivorInSplitOrMerge(node) => t!(
             "{node} has missed the end of a split or a merge; the lab cannot recover a cluster from its disk",
             node = names.of(node)

@@ -1,8 +1,10 @@
-//! Texts about the cost of a forced recovery.
+//! Texts about the cost of a forced recovery, and about what is in its way.
 
 use recraft_checks::RecoveryCost;
 use recraft_protocol::machine::Command;
-use recraft_words::{t, tn};
+use recraft_protocol::types::ClusterId;
+use recraft_sim::command::Obstacle;
+use recraft_words::{NodeNames, t, tn};
 
 use super::lists::all_of;
 use super::violations::operation_words;
@@ -48,6 +50,45 @@ pub fn unconfirmed(cost: &RecoveryCost) -> Vec<String> {
         ));
     }
     sentences
+}
+
+/// Says why a cluster cannot be recovered now, and what to do instead.
+pub(super) fn obstacle(cluster: ClusterId, obstacle: Obstacle, names: &NodeNames) -> String {
+    match obstacle {
+        Obstacle::NotStarted => {
+            t!("{cluster} does not exist yet; recover the cluster that plans it", cluster)
+        }
+        Obstacle::CommittedSplit => t!(
+            "{cluster} has committed the plan of its split, so a new cluster can start without the others; bring back a majority of each new cluster to finish the split, or go back to before it",
+            cluster
+        ),
+        Obstacle::OpenMerge { coordinator } => t!(
+            "{coordinator} is coordinating a merge with {cluster}; cancel that merge first, which needs a quorum of {coordinator}",
+            coordinator,
+            cluster
+        ),
+        Obstacle::WaitingParticipant(participant) => t!(
+            "{participant} has the plan of a merge that only {cluster} can decide; bring back a quorum of {cluster} to finish or cancel the merge, or go back to before it",
+            participant,
+            cluster
+        ),
+        Obstacle::DecidedMerge { unfinished } => t!(
+            "the decision to merge is made, but {unfinished} has not committed it; bring back a quorum of {unfinished} to finish the merge, or go back to before it",
+            unfinished
+        ),
+        Obstacle::RunningNode(node) => t!(
+            "{node} is running, and can still carry out the split or merge in its log; crash it first, or choose it as a survivor",
+            node = names.of(node)
+        ),
+        Obstacle::Manager => t!(
+            "the manager is changing {cluster}; restart the manager or the nodes that it waits for, or go back to before the change",
+            cluster
+        ),
+        Obstacle::Edition => t!(
+            "a split or a merge of {cluster} is unfinished, and this run's edition of the protocol cannot drop its plan; use edition 7 or later, or go back to before the plan",
+            cluster
+        ),
+    }
 }
 
 pub(super) fn writes(writes: &[Command]) -> String {
