@@ -42,7 +42,7 @@ pub(super) const ACTS: [Entry<ClusterId>; 7] = [
     entry("open-recovery", None, |session, cluster| {
         living(session, cluster)?;
         let about = t!(
-            "Disaster recovery after a lost quorum: force new members on the survivors, as with peers.json or --force-new-cluster. This can lose confirmed writes."
+            "Disaster recovery after a lost quorum: force new members on the survivors, as with peers.json. This can lose confirmed writes. Unlike etcd's --force-new-cluster, it commits uncommitted entries."
         );
         let title = t!("Force a recovery of {cluster}…", cluster);
         let why_not =
