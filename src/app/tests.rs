@@ -17,6 +17,7 @@ mod moves;
 mod node_names;
 mod outline;
 mod own_lectures;
+mod placement;
 mod points;
 mod recovery;
 mod sandbox;

@@ -5,6 +5,7 @@ use recraft_history::edit::{Edit, PinId};
 use recraft_history::{BranchId, Stop};
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
+use recraft_sim::placement::Clients;
 
 use super::draft::{Draft, Redraft};
 use super::moves::MoveStep;
@@ -169,6 +170,11 @@ pub enum Action {
     Do(Command),
     /// Cut both directions of a link, or restore them.
     ToggleLink(NodeId, NodeId),
+    /// Partition the network, and place each of these clients beside a node on its side.
+    DrawCut {
+        groups: Vec<NodeSet>,
+        placements: Vec<(Clients, NodeId)>,
+    },
     /// Stop these survivors, make them the only members of their cluster, and restart them.
     Recover(ClusterId, NodeSet),
     Pin(PinAction),

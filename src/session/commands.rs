@@ -7,6 +7,7 @@ use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_script::task::ActionKind;
+use recraft_sim::client::is_of_load;
 use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
@@ -18,9 +19,9 @@ use recraft_words::punctuation::with_full_stop;
 use recraft_words::{NodeNames, t};
 
 use super::pins::words::edit_error;
-use super::{Action, Editor, Session};
+use super::{Action, Editor, Selection, Session};
 
-/// The page's own clients. Each request goes to the first client that is not waiting for a response.
+/// The page's own clients.
 pub(super) const OWN_CLIENTS: std::ops::RangeInclusive<u32> = 1..=8;
 
 impl Session {
@@ -58,7 +59,7 @@ impl Session {
     }
 
     /// Adds commands at the present time, so that one undo takes all of them back.
-    fn add_as_one_edit(&mut self, commands: Vec<Command>) {
+    pub(super) fn add_as_one_edit(&mut self, commands: Vec<Command>) {
         let at_us = self.world().now_us();
         let edits = commands.into_iter().map(|command| Edit::Add(TimedCommand { at_us, command }));
         self.complaint = self.edit_run(&Edit::All(edits.collect()), None).err().map(edit_error);
@@ -127,8 +128,7 @@ impl Session {
             self.complaint = Some(t!("Enter a key first, for example k.").into());
             return;
         }
-        let busy = |client| self.world().client(client).is_some_and(|view| view.outstanding.is_some());
-        let Some(client) = OWN_CLIENTS.map(ClientId).find(|&client| !busy(client)) else {
+        let Some(client) = self.client_for_request(at) else {
             let limit = OWN_CLIENTS.end();
             self.complaint = Some(t!(
                 "{limit} requests from this page are still waiting for a response. Let the run continue until one gets a response. If none does, check that the cluster has a leader and a quorum.",
@@ -137,10 +137,27 @@ impl Session {
             return;
         };
         self.requests.latest = Some((client, self.selected.item));
-        self.give(match at {
+        self.give_on_a_side(match at {
             Some(node) => Command::RequestAt { client, node, operation },
             None => Command::Request { client, operation },
         });
+    }
+
+    /// The selected client, or else the first own client that is not waiting. If the user has chosen a node, it is one that
+    /// reaches this node, if possible.
+    fn client_for_request(&self, at: Option<NodeId>) -> Option<ClientId> {
+        let world = self.world();
+        let is_free = |client: &ClientId| world.client(*client).is_none_or(|view| view.outstanding.is_none());
+        if let Some(Selection::Client(client)) = self.selected.item
+            && at.is_none()
+            && !is_of_load(client)
+            && is_free(&client)
+        {
+            return Some(client);
+        }
+        let free = || OWN_CLIENTS.map(ClientId).filter(is_free);
+        let reaches = |client: &ClientId| at.is_none_or(|node| world.client_reaches(*client, node));
+        free().find(reaches).or_else(|| free().next())
     }
 
     /// Why an action is not possible now: the task on the stage does not allow it, or the run cannot carry it out.

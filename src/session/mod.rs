@@ -26,6 +26,7 @@ mod node_state;
 pub mod notes;
 pub mod past;
 pub mod pins;
+mod placement;
 mod playback;
 pub mod preset;
 mod queries;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use recraft_history::{History, Note};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
-use recraft_protocol::types::{ClientId, ClusterId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeSet};
 use recraft_sim::chance::Chance;
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
@@ -75,6 +75,8 @@ pub struct Origin {
 pub struct Requests {
     /// The client of the latest request, and what was selected at that moment.
     pub(super) latest: Option<(ClientId, Option<Selection>)>,
+    /// The sides of the latest cut that the user has drawn. While it lasts, new clients get a side, too.
+    pub(super) drawn_cut: Option<Vec<NodeSet>>,
 }
 
 impl Session {
@@ -203,7 +205,8 @@ impl Session {
                 self.draft = Some(draft);
             }
             Action::Redraft(change) => self.change_draft(change),
-            Action::Do(command) => self.give(command),
+            Action::Do(command) => self.give_on_a_side(command),
+            Action::DrawCut { groups, placements } => self.draw_cut(groups, placements),
             Action::ToggleLink(one, other) => self.toggle_link(one, other),
             Action::ToggleSurvivor(node) => self.toggle_survivor(node),
             Action::Recover(cluster, survivors) => self.recover(cluster, &survivors),

@@ -8,7 +8,7 @@ use recraft_words::{NodeNames, t};
 
 use super::Session;
 use super::action::Travel;
-use super::pins::twins::are_twins;
+use super::pins::twins::are_one_step;
 
 /// How far a skip goes if no important event happens.
 const SKIP_US_MAX: u64 = 1_000_000;
@@ -231,7 +231,7 @@ impl Session {
         } else {
             self.playback.pause();
             let mut done = self.history.undo();
-            if !undoes_edit && !self.history.undoes_edit() && self.is_between_twins() {
+            while done == Ok(true) && !undoes_edit && !self.history.undoes_edit() && self.is_within_step() {
                 done = self.history.undo();
             }
             self.explain(done.map(drop));
@@ -241,7 +241,7 @@ impl Session {
     fn redo(&mut self) {
         self.playback.pause();
         let mut done = self.history.redo();
-        if self.is_between_twins() {
+        while done == Ok(true) && self.is_within_step() {
             done = self.history.redo();
         }
         match done {
@@ -250,9 +250,9 @@ impl Session {
         }
     }
 
-    fn is_between_twins(&self) -> bool {
+    fn is_within_step(&self) -> bool {
         let both = self.history.last_command().zip(self.history.redone());
-        self.has_pins() && both.is_some_and(|(last, next)| are_twins(last, next))
+        self.has_pins() && both.is_some_and(|(last, next)| are_one_step(last, next))
     }
 
     /// With pins, Undo takes the latest command back, also from the past. Otherwise, the pins after the cursor would vanish.

@@ -64,6 +64,7 @@ const fn is_by_hand(command: &Command) -> bool {
         | Command::Request { .. }
         | Command::RequestAt { .. }
         | Command::Load { .. }
+        | Command::PlaceClients { .. }
         | Command::AddSpare { .. }
         | Command::ChangeMembers { .. }
         | Command::Split { .. }
@@ -112,6 +113,14 @@ pub fn from_run(run: &Run) -> String {
         && let Some(cluster) = run.setup.clusters.first()
     {
         writer.lines.push(format!("crash the leader of {}", cluster.cluster));
+    }
+    // Clients are placed when the first fault comes, because only then do the nodes have their roles.
+    if !after.is_empty() {
+        let placements: Vec<_> = writer.world.placements().iter().collect();
+        for (clients, node) in placements {
+            let node = writer.victim(node, false);
+            writer.lines.push(format!("place {clients} beside {node}"));
+        }
     }
     for (place, timed) in after.iter().enumerate() {
         writer.wait_until(timed.at_us);

@@ -72,9 +72,13 @@ fn divided(sides: &[NodeSet], stands: &[Stand], line: (Point, Point)) -> Option<
     parted(sides, &beyond(stands, line))
 }
 
-fn beyond(stands: &[Stand], (from, to): (Point, Point)) -> NodeSet {
-    let across = to.minus(from).left();
-    stands.iter().filter(|(_, at)| at.minus(from).dot(across) > 0.0).map(|&(node, _)| node).collect()
+fn beyond(stands: &[Stand], line: (Point, Point)) -> NodeSet {
+    stands.iter().filter(|(_, at)| is_beyond(*at, line)).map(|&(node, _)| node).collect()
+}
+
+/// Whether a point is on the left side of the line through two points.
+pub(crate) fn is_beyond(at: Point, (from, to): (Point, Point)) -> bool {
+    at.minus(from).dot(to.minus(from).left()) > 0.0
 }
 
 /// The sides after these nodes have been separated from all others. `None` if nothing changes.

@@ -10,12 +10,13 @@
 //! | press twice | on a cluster, zoom in on it; on the background, show everything |
 //! | drag the background | move the camera; with the scissors (or Shift), cut the stage in two |
 //! | drag a node | move it to another side of the partition; with the scissors, cut or restore the link to the node at the end |
+//! | drag a client | place it beside the nearest node |
 //! | drag the title of a cluster onto another | plan to merge them |
 //! | drag a letter on the key line | move the border of a planned split |
 //! | drag a message | back: delay it; to its end: deliver it now; away from its path: drop it |
 //! | two fingers | move and zoom |
 
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::flight::FlightId;
 
 use crate::camera::Camera;
@@ -89,6 +90,8 @@ pub enum Gesture {
     Divide(Point, Point),
     /// Drop a node here.
     Put(NodeId, Point),
+    /// Drop a client here.
+    PutClient(ClientId, Point),
     /// Cut the link from the first node to the second, or restore it.
     Link(NodeId, NodeId),
     /// Merge the first cluster with the second.
@@ -105,6 +108,8 @@ struct Press {
     from: Point,
     target: Option<Target>,
     handle: Option<Handle>,
+    /// Whether the target is a client that can be dragged.
+    moves_client: bool,
     cutting: bool,
     dragging: bool,
 }
@@ -198,7 +203,17 @@ impl Hand {
             Handle::Border(_) => true,
             Handle::Title(_) => is_free && !cutting,
         });
-        self.presses.push(Press { pointer, from: at, target, handle, cutting, dragging: false });
+        let moves_client =
+            scene.clients().any(|client| client.is_movable && target == Some(Target::Client(client.id)));
+        self.presses.push(Press {
+            pointer,
+            from: at,
+            target,
+            handle,
+            moves_client,
+            cutting,
+            dragging: false,
+        });
         self.pinched = self.presses.len() > 1;
         // With the second finger, the gesture moves the camera. This cancels the first finger's gesture.
         if self.pinched { self.leave() } else { None }
@@ -246,6 +261,7 @@ impl Hand {
             Some(Target::Node(node)) if press.cutting => Grip::Link(node, at),
             _ if press.cutting => Grip::Line(press.from, at),
             Some(Target::Node(node)) => Grip::Node(node, at),
+            Some(Target::Client(client)) if press.moves_client => Grip::Client(client, at),
             Some(Target::Flight(flight)) => Grip::Flight(flight, at),
             _ => Grip::Camera,
         }
@@ -278,6 +294,7 @@ impl Hand {
         }
         Some(match grip {
             Grip::Node(node, at) => Gesture::Put(node, at),
+            Grip::Client(client, at) => Gesture::PutClient(client, at),
             Grip::Line(from, to) => Gesture::Divide(from, to),
             Grip::Link(from, at) => match hit(scene, at.x, at.y) {
                 Some(Target::Node(to)) if to != from => Gesture::Link(from, to),

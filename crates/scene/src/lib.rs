@@ -76,6 +76,7 @@ pub mod name_look;
 mod order;
 pub mod paint;
 pub mod palette;
+mod placing;
 pub mod proposal;
 mod sample;
 pub mod scene;

@@ -15,6 +15,7 @@ mod islands;
 use recraft_history::lesson::{Cue, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId};
+use recraft_sim::client::is_of_load;
 use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
 use recraft_telling::membership::Membership;
@@ -456,6 +457,16 @@ impl Motion {
         &self.seen
     }
 
+    /// The node beside which a client or the load is placed.
+    pub(crate) fn node_beside(&self, guest: Guest) -> Option<NodeId> {
+        self.plan.node_beside(guest)
+    }
+
+    /// Whether the stage shows a load.
+    pub(crate) const fn has_load(&self) -> bool {
+        self.plan.has_load()
+    }
+
     /// The groups of nodes that stand together.
     pub(crate) fn groups(&self) -> &[NodeGroup] {
         &self.plan.groups
@@ -520,7 +531,8 @@ impl Motion {
 
     /// Where a client stands that talks with this node. In a crowd, it stands at the door of the node's cluster.
     pub(crate) fn client_at(&self, client: ClientId, node: Option<NodeId>) -> Option<Point> {
-        self.guest_at(Guest::One(client)).or_else(|| {
+        let load = if is_of_load(client) { self.guest_at(Guest::Load) } else { None };
+        self.guest_at(Guest::One(client)).or(load).or_else(|| {
             let is_there = |group: &NodeGroup| group.nodes().any(|other| Some(other) == node);
             let door = self.plan.groups.iter().position(is_there);
             let crowds = self.seen.seats.iter().filter(|seat| matches!(seat.guest, Guest::Crowd(_)));

@@ -89,6 +89,8 @@ impl Sampler {
                 voice: Voice::Calm,
                 why: String::new(),
                 room: 0.0,
+                speaks_to_left: false,
+                is_movable: false,
                 selected: false,
                 hovered: false,
             }),

@@ -376,6 +376,10 @@ pub struct ClientMark {
     pub why: String,
     /// The width for the symbol and for everything that it says.
     pub room: f32,
+    /// Whether its name and its bubble are on the left of its symbol.
+    pub speaks_to_left: bool,
+    /// Whether you can drag it to a node.
+    pub is_movable: bool,
     pub selected: bool,
     pub hovered: bool,
     /// Whether even its values have the size of words: see [`View::large`](crate::view::View::large).

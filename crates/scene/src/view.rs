@@ -1,7 +1,7 @@
 //! The settings of the picture: its size, the selection, and the number of labels.
 
 use recraft_history::lesson::{Layout, Shown};
-use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
 pub use recraft_telling::harm::Told;
@@ -34,6 +34,8 @@ pub enum Grip {
     Camera,
     /// The user drags a node to this point, to another side of a partition.
     Node(NodeId, Point),
+    /// The user drags a client to this point, to place it beside a node.
+    Client(ClientId, Point),
     /// The user draws a cut between these points.
     Line(Point, Point),
     /// The user draws a line from a node to this point, to cut or restore the link.
@@ -67,6 +69,8 @@ pub struct View {
     pub captions: bool,
     /// Whether the headline is above the picture. Then the trays show the quorum that it counts.
     pub has_headline: bool,
+    /// Whether the user can place any client by dragging it. One that is placed already can always be dragged.
+    pub places_clients: bool,
     /// Whether the reader must answer a question about the picture. Then it does not show which nodes can elect a leader.
     pub asks: bool,
     /// Whether all nodes and log cells show their terms, even in the place of their data.

@@ -82,7 +82,7 @@ impl Shelf {
 }
 
 /// The shelf for each scenario. The first entry that matches the beginning of its name decides.
-const SHELVES: [(&str, Shelf); 23] = [
+const SHELVES: [(&str, Shelf); 24] = [
     ("chapter", Shelf::Start),
     ("raft-in-five-minutes", Shelf::Start),
     ("watch-a-split", Shelf::Start),
@@ -99,6 +99,7 @@ const SHELVES: [(&str, Shelf); 23] = [
     ("election", Shelf::Raft),
     ("split-vote", Shelf::Raft),
     ("log-repair", Shelf::Raft),
+    ("a-client-on-each-side", Shelf::Raft),
     ("figure-7", Shelf::Raft),
     ("figure-8", Shelf::Raft),
     ("figure-1", Shelf::Members),

@@ -2,8 +2,8 @@
 //!
 //! A client has one session and at most one open request. It sends the request to the node that it believes
 //! to be the leader of the key's cluster. It follows hints (*not the leader*, *wrong shard*). If it gets no
-//! response, it sends the request with the same number to another node. All clients share their knowledge
-//! about the clusters in a [`Directory`], like the client library of an application. A node may say *wrong
+//! response, it sends the request with the same number to another node. Clients share their knowledge
+//! about the clusters in a [`Directory`], like the client library of an application. Placed clients have their own. A node may say *wrong
 //! shard* without knowing the right cluster. Then clients look up the present clusters, as in a name service.
 //! The module `leader_search` says in which order a client asks the nodes.
 
@@ -16,6 +16,7 @@ use recraft_protocol::types::{ClientId, ClusterId, Epoch, LogId, NodeId, NodeSet
 use serde::Serialize;
 
 use crate::leader_search::LeaderSearch;
+use crate::placement::Clients;
 use crate::queue::Ticket;
 use crate::rng::Rng;
 use crate::servers::Servers;
@@ -27,6 +28,13 @@ pub const RETRY_PAUSE_US: u64 = 60_000;
 /// The first client of a load. The ids of the others follow.
 pub const FIRST_LOAD_CLIENT: ClientId = ClientId(101);
 pub const MAX_CLIENTS: u32 = 64;
+pub(crate) const MAX_LOAD_CLIENTS: u32 = MAX_CLIENTS / 2;
+
+/// Whether a load uses this id.
+#[must_use]
+pub fn is_of_load(client: ClientId) -> bool {
+    (FIRST_LOAD_CLIENT.0..FIRST_LOAD_CLIENT.0 + MAX_LOAD_CLIENTS).contains(&client.0)
+}
 
 /// The visible part of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
@@ -97,6 +105,38 @@ struct Route {
     leader: Option<NodeId>,
 }
 
+/// The directories of all clients. Placed clients do not share theirs, because what they learn must not cross a cut.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Directories {
+    shared: Directory,
+    own: Table<Clients, Directory>,
+}
+
+impl Directories {
+    pub(crate) fn new(lineage: &Lineage) -> Self {
+        Self { shared: Directory::new(lineage), own: Table::new() }
+    }
+
+    pub(crate) fn of(&mut self, clients: Clients) -> &mut Directory {
+        self.own.get_mut(&clients).unwrap_or(&mut self.shared)
+    }
+
+    /// Gives these clients a directory of their own, which starts with what they know. Or lets them share again.
+    pub(crate) fn set_apart(&mut self, clients: Clients, is_apart: bool) {
+        if is_apart {
+            self.own.or_insert_with(clients, || self.shared.clone());
+        } else {
+            self.own.remove(&clients);
+        }
+    }
+
+    /// Tells all clients about a cluster, as a name service would.
+    pub(crate) fn announce(&mut self, record: &ClusterRecord) {
+        self.shared.learn(record);
+        self.own.values_mut().for_each(|directory| directory.learn(record));
+    }
+}
+
 /// What clients know about all clusters. They start with the clusters of the setup, and learn more from hints
 /// and responses.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -105,7 +145,7 @@ pub(crate) struct Directory {
 }
 
 impl Directory {
-    pub(crate) fn new(lineage: &Lineage) -> Self {
+    fn new(lineage: &Lineage) -> Self {
         let mut directory = Self::default();
         lineage.iter().for_each(|record| directory.learn(record));
         directory

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::environment::Change;
 use crate::flight::FlightId;
+use crate::placement::Clients;
 use crate::setup::{NetworkSetup, TimeSetting};
 use crate::turn::Answer;
 
@@ -254,6 +255,12 @@ pub enum Command {
         cluster: ClusterId,
         members: NodeSet,
     },
+    /// Put clients beside a node, so that they reach only what its links reach: see [`crate::placement`].
+    PlaceClients {
+        clients: Clients,
+        /// With `None`, they reach every node again.
+        beside: Option<NodeId>,
+    },
 }
 
 /// What a command is for.
@@ -309,6 +316,7 @@ impl Command {
             | Self::Promote { .. }
             | Self::ChangeLearners { .. } => CommandKind::AdminRequest,
             Self::Load { .. }
+            | Self::PlaceClients { .. }
             | Self::AddSpare { .. }
             | Self::ForceMembers { .. }
             | Self::ManagedSplit { .. }
@@ -369,6 +377,7 @@ impl Command {
         match self {
             Self::CutLink { from, to } | Self::MendLink { from, to } => vec![*from, *to],
             Self::TransferLeadership { to, .. } => vec![*to],
+            Self::PlaceClients { beside, .. } => beside.iter().copied().collect(),
             Self::SetEnvironment { change } => change.nodes(),
             Self::Promote { learners, .. } => learners.iter().collect(),
             Self::ForceMembers { members, .. } => members.iter().collect(),
@@ -425,7 +434,16 @@ impl Command {
         }
     }
 
-    /// The client that the command names, if it names one.
+    /// The single client that the command places, if it places one.
+    #[must_use]
+    pub const fn placed_client(&self) -> Option<ClientId> {
+        match self {
+            Self::PlaceClients { clients: Clients::One(client), .. } => Some(*client),
+            _ => None,
+        }
+    }
+
+    /// The client of a request. `None` for other commands.
     #[must_use]
     pub const fn client(&self) -> Option<ClientId> {
         match self {

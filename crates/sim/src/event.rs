@@ -153,7 +153,10 @@ impl Event {
             | What::ClientAnswered { client, .. }
             | What::MessageLost { from: Endpoint::Client(client), .. }
             | What::MessageLost { to: Endpoint::Client(client), .. } => Some(*client),
-            What::Commanded { command } | What::CommandFailed { command, .. } => command.client(),
+            What::Commanded { command } | What::CommandFailed { command, .. } => match command.client() {
+                Some(client) => Some(client),
+                None => command.placed_client(),
+            },
             _ => None,
         }
     }

@@ -45,7 +45,8 @@
 //! - An administrator's request reaches the leader at once and is never lost. The [`World`](world::World)
 //!   knows the leader, and chooses the ids of new clusters and transactions. (A client's request travels like
 //!   any other message.)
-//! - Clients reach every node that is up. Partitions separate only nodes.
+//! - A client reaches every node that is up, unless you [place](placement) it beside one. Even then, it can look up the
+//!   present clusters.
 
 pub mod ballot;
 pub mod baseline;
@@ -60,6 +61,7 @@ pub mod hash;
 mod leader_search;
 pub mod like;
 mod network;
+pub mod placement;
 pub mod presets;
 pub mod progress;
 mod queue;

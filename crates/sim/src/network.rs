@@ -3,7 +3,8 @@
 //! Two directed links connect every pair of nodes. A cut is in the *middle* of a link. A message is lost if
 //! its link is cut when it reaches the middle. If it is already past the middle, it arrives. So a partition
 //! also stops messages that are already on their way. After you heal the network, messages before the middle
-//! can pass. The picture can show where a message was lost. Clients always reach every node that is up.
+//! can pass. The picture can show where a message was lost. A client reaches every node that is up, unless it is
+//! [placed](crate::placement).
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -12,6 +13,7 @@ use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{NodeId, NodeSet};
 
 use crate::flight::{Cargo, Endpoint, Fate, Flight, FlightId};
+use crate::placement::Placements;
 use crate::queue::Ticket;
 use crate::setup::NetworkSetup;
 
@@ -21,11 +23,12 @@ pub(crate) struct Network {
     pub(crate) behaviour: NetworkSetup,
     groups: Option<Vec<NodeSet>>,
     cuts: SmallSet<(NodeId, NodeId)>,
+    pub(crate) placements: Placements,
 }
 
 impl Network {
     pub(crate) const fn new(behaviour: NetworkSetup) -> Self {
-        Self { behaviour, groups: None, cuts: SmallSet::new() }
+        Self { behaviour, groups: None, cuts: SmallSet::new(), placements: Placements::new() }
     }
 
     /// Whether a message from one node can reach the other.
@@ -37,7 +40,7 @@ impl Network {
 
     /// Whether the link between these two is not cut.
     pub(crate) fn is_open(&self, from: Endpoint, to: Endpoint) -> bool {
-        match (from, to) {
+        match (self.placements.end_of_link(from), self.placements.end_of_link(to)) {
             (Endpoint::Node(from), Endpoint::Node(to)) => self.can_reach(from, to),
             _ => true,
         }

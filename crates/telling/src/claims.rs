@@ -17,6 +17,7 @@ use recraft_protocol::machine::Operation;
 use recraft_protocol::observation::StepDown;
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, TxId};
+use recraft_sim::placement::Clients;
 use recraft_sim::steps::Answer;
 
 use crate::diagnosis::Fault;
@@ -113,6 +114,11 @@ pub enum Topic {
     Retry {
         client: ClientId,
         node: NodeId,
+    },
+    /// These clients have an open request, and are placed where they cannot exchange messages with the working leader.
+    CutOffClients {
+        clients: Clients,
+        leader: NodeId,
     },
     /// This is the latest configuration entry of the leader.
     Reconfigures {
@@ -367,6 +373,17 @@ pub enum Claim {
     /// The leader has a quorum without the nodes that were just named.
     Enough {
         leader: NodeId,
+    },
+    Beside {
+        clients: Clients,
+        node: NodeId,
+    },
+    /// These clients get their responses if they are placed beside the leader. With `healing_helps`, they also do if the
+    /// network heals.
+    ClientAdvice {
+        clients: Clients,
+        leader: NodeId,
+        healing_helps: bool,
     },
     /// This fault exists, and the advice repairs it.
     Cause(Fault),

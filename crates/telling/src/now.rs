@@ -65,7 +65,12 @@ pub fn headline(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId
         return Some(Account::diagnosed(world, cluster, diagnosis));
     }
     let is_calm = !diagnosis.is_stuck(worst) && matches!(Phase::of(world, worst), Phase::Leading { .. });
-    let mut account = match latest_step(world, diagnosis, is_calm) {
+    let mut latest = latest_step(world, diagnosis, is_calm);
+    // The small side of a partition tries to elect a leader all the time. This must not hide why a request waits.
+    if is_calm && latest.as_ref().is_none_or(|account| is_challenge(&account.topic)) {
+        latest = cut_off_clients(world, diagnosis, &live).or(latest);
+    }
+    let mut account = match latest {
         Some(account) => account,
         None if is_calm && live.len() > 1 => {
             let mut accounts = live.iter().map(|&cluster| Account::diagnosed(world, cluster, diagnosis));
@@ -87,6 +92,19 @@ pub fn headline(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId
         account.claims.push(Claim::StuckClusters(stuck));
     }
     Some(account)
+}
+
+const fn is_challenge(topic: &Topic) -> bool {
+    matches!(topic, Topic::Election { .. } | Topic::PreVote { .. } | Topic::RefusedPreVote { .. })
+}
+
+/// The account of a cluster whose leader is out of reach for a waiting client.
+fn cut_off_clients(world: &World, diagnosis: &Diagnosis, live: &[ClusterId]) -> Option<Account> {
+    if world.placements().is_empty() {
+        return None;
+    }
+    let mut accounts = live.iter().map(|&cluster| Account::diagnosed(world, cluster, diagnosis));
+    accounts.find(|account| matches!(account.topic, Topic::CutOffClients { .. }))
 }
 
 /// The first violation, because the others usually follow from it. But if the old majority returns after a forced recovery,

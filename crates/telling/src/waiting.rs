@@ -46,7 +46,8 @@ pub fn waiting_for(world: &World, cluster: ClusterId) -> Option<Waiting> {
     if matches!(account.topic, Topic::Beginning { .. }) {
         account.topic = Topic::NoLeader;
     }
-    if matches!(account.phase, Phase::Leading { .. }) && !matches!(account.topic, Topic::TwoLeaders { .. }) {
+    let is_unusual = matches!(account.topic, Topic::TwoLeaders { .. } | Topic::CutOffClients { .. });
+    if matches!(account.phase, Phase::Leading { .. }) && !is_unusual {
         return None;
     }
     let mut waiting =

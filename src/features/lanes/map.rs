@@ -152,6 +152,9 @@ fn look(outcome: Outcome) -> Look {
         Outcome::Unanswered => {
             (Shade::Purple, t!("no answer: it may still take effect"), t!(in "outcome": "no answer"))
         }
+        Outcome::ClientCutOff => {
+            (Shade::Purple, t!("no answer: the client cannot reach the leader"), t!("client cut off"))
+        }
         Outcome::SomeKeysStop => (Shade::Lilac, t!("some keys cannot be written"), t!("some keys stop")),
         Outcome::AllKeysStop => (Shade::Purple, t!("no key can be written"), t!("all keys stop")),
         Outcome::Lost => (Shade::Red, t!("confirmed, and then lost"), t!(in "outcome": "lost")),

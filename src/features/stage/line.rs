@@ -38,9 +38,14 @@ impl Stage {
                 "That line does not separate any nodes. Draw it between nodes that can reach each other."
             ));
         };
+        let action = if page.session.places_clients() {
+            Action::DrawCut { groups, placements: self.motion.placements(world.partition(), ends) }
+        } else {
+            Action::Do(Command::Partition { groups })
+        };
         // The scissors draw only one line. The next drag moves the stage again.
         self.hand.cutting = false;
         self.motion.keep_line(ends, world.partition().is_none());
-        page.on.emit(Msg::Act(Action::Do(Command::Partition { groups })));
+        page.on.emit(Msg::Act(action));
     }
 }

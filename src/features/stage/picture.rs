@@ -119,6 +119,7 @@ impl Stage {
             has_headline: !page.session.guide().has_card()
                 && !page.is_first_screen()
                 && page.embedded.as_ref().is_none_or(|embed| embed.shows("caption")),
+            places_clients: page.session.places_clients(),
             large: magnification > 1.0,
             you: page.session.you_in_picture(),
             told: page.session.told_violation(),

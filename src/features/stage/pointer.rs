@@ -1,7 +1,7 @@
 //! Turns the gestures of a mouse or a finger on the stage into actions of the session.
 
 use recraft_history::lesson::Spot;
-use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_scene::cutting::Landing;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::{Gesture, Phase, Pointer, Pull};
@@ -118,6 +118,7 @@ impl Stage {
             Gesture::Let(flight, pull) => self.let_go(flight, pull, page),
             Gesture::Divide(from, to) => self.divide((from, to), page),
             Gesture::Put(node, at) => self.put_node(node, at, page),
+            Gesture::PutClient(client, at) => self.put_client(client, at, page),
             Gesture::Link(from, to) => self.toggle_link(from, to, page),
         }
         Change::Run
@@ -194,6 +195,15 @@ impl Stage {
         let partition = page.session.world().partition();
         if let (_, Some(groups)) = self.motion.dropped(partition, node, at) {
             give(page, Command::Partition { groups });
+        }
+    }
+
+    /// The user has dragged a client towards a node.
+    fn put_client(&self, client: ClientId, at: Point, page: &Page) {
+        let placements = page.session.world().placements();
+        let beside = self.motion.dropped_client(client, at);
+        if beside.is_some() && beside != placements.beside(client) {
+            give(page, Command::PlaceClients { clients: placements.group_of(client), beside });
         }
     }
 

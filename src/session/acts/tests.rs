@@ -52,6 +52,7 @@ places! {
     Request => Form("read or write a key"),
     RequestAt => Form("read or write a key at a node"),
     Load => ById("load"),
+    PlaceClients => Form("the location of a client"),
     AddSpare => ById("new-node"),
     ChangeMembers => ById("open-members"),
     Promote => ById("open-members"),

@@ -12,7 +12,7 @@ use recraft_sim::command::{Command, CommandKind, TimedCommand};
 use recraft_sim::tracks::{NodeState, Status, Tracks};
 
 use crate::session::Session;
-use crate::session::pins::twins::{twin_of, with_repairs};
+use crate::session::pins::twins::{companions_of, with_repairs};
 
 /// How far a map reaches before and after a fault that comes long after the request.
 const BEFORE_FAULT_US: u64 = 2_000_000;
@@ -241,10 +241,17 @@ fn plan(choice: MapChoice, pins: &[Pin], left_out: &[PinId], tracks: &Tracks) ->
         }
     };
     let request = request.map_or_else(|| nearest_request(fault, pins, tracks), find)?;
-    let moved: Vec<&Pin> = twin_of(fault.id, pins).and_then(find).into_iter().chain([fault]).collect();
+    let moved: Vec<&Pin> = companions_of(fault.id, pins)
+        .into_iter()
+        .filter_map(find)
+        .filter(|pin| pin.is_on || pin.is_on == fault.is_on)
+        .chain([fault])
+        .collect();
     let faults = match fault.command {
         Command::Crash { .. } => faults(FaultKind::Crash, request, fault.node(), tracks),
-        _ if fault.node().is_some() => faults(FaultKind::CutOff, request, fault.node(), tracks),
+        _ if fault.node().is_some() && moved.len() == 1 => {
+            faults(FaultKind::CutOff, request, fault.node(), tracks)
+        }
         _ => vec![Fault::Cut(moved.iter().map(|pin| pin.command.clone()).collect())],
     };
     let start_us = request.at_us.max(fault.at_us.saturating_sub(BEFORE_FAULT_US));

@@ -11,7 +11,7 @@ use recraft_telling::now::Now;
 use recraft_telling::words::steps::beginning;
 use recraft_words::NodeNames;
 
-use super::twins::with_twin;
+use super::twins::with_companions;
 use super::words::{edit_error, named};
 use crate::session::Session;
 
@@ -67,7 +67,7 @@ impl Session {
         if held.trial.as_ref().is_some_and(|trial| trial.edit == edit) {
             return;
         }
-        if let Ok(outlook) = held.editor.outlook(&with_twin(&edit, held.editor.pins()), held.until_us) {
+        if let Ok(outlook) = held.editor.outlook(&with_companions(&edit, held.editor.pins()), held.until_us) {
             let pins = named(&outlook.pins, outlook.world.names());
             let headline = Now::of(&outlook.world);
             held.trial = Some(Trial { edit, world: outlook.world, headline, tracks: outlook.tracks, pins });
@@ -100,8 +100,9 @@ pub(super) fn snap_targets(
     time: &Range<u64>,
     names: &NodeNames,
 ) -> Result<Vec<SnapTarget>, EditError> {
-    let tracks =
-        editor.outlook(&with_twin(&Edit::Switch { pin: id, on: false }, editor.pins()), time.end)?.tracks;
+    let tracks = editor
+        .outlook(&with_companions(&Edit::Switch { pin: id, on: false }, editor.pins()), time.end)?
+        .tracks;
     let time = time.start..time.end.min(tracks.end_us());
     let mut targets = Vec::new();
     for record in tracks.lineage().iter() {

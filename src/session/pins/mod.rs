@@ -91,7 +91,7 @@ impl Session {
     /// Several edits in a row with the same `nudged` pin become one.
     pub(super) fn edit_run(&mut self, edit: &Edit, nudged: Option<PinId>) -> Result<(), EditError> {
         let branch = self.history.branch().id();
-        let whole = twins::with_twin(edit, self.history.editor()?.pins());
+        let whole = twins::with_companions(edit, self.history.editor()?.pins());
         if nudged.is_some_and(|pin| self.record.pins.nudged == Some((pin, branch))) {
             self.history.amend(&whole)?;
         } else {

@@ -70,6 +70,18 @@ fn a_line_cuts_the_network_at_once_and_can_begin_in_the_text_above_the_stage() {
 }
 
 #[test]
+fn a_line_in_the_sandbox_places_the_client_on_its_side() {
+    in_each_browser(|page| {
+        let place = open(page, Size::DESKTOP)?;
+        page.find("#offer-write")?.click()?;
+        page.wait_for_text("Answer after")?;
+        page.find("#scissors")?.click()?;
+        page.drag(at(place, 0.45, 0.1), at(place, 0.45, 0.9))?;
+        page.wait_for_text("k1 is beside")
+    });
+}
+
+#[test]
 fn the_handle_of_a_planned_split_moves_the_keys() {
     in_each_browser(|page| {
         open(page, Size::DESKTOP)?;

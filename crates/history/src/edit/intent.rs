@@ -129,6 +129,7 @@ impl Intent {
             | Command::SetClock { node, .. }
             | Command::SetElectionTimeout { node, .. }
             | Command::SetEnvironment { change: Change::Disk { node: Some(node), .. } }
+            | Command::PlaceClients { beside: Some(node), .. }
             | Command::TransferLeadership { to: node, .. } => Some(node),
             _ => None,
         }

@@ -1,11 +1,12 @@
-//! Draws clients at the door of the cluster that they ask, with what they want and what they got.
+//! Draws clients at the door of the cluster that they ask, or beside their nodes, with what they want and what they got.
 
 use recraft_history::lesson::{Kind, Shown};
-use recraft_protocol::types::ClientId;
+use recraft_protocol::types::{ClientId, NodeId};
+use recraft_sim::client::is_of_load;
 use recraft_telling::data::LONG_US;
 use recraft_words::{t, tn};
 
-use crate::geometry::Bow;
+use crate::geometry::{Bow, Point};
 use crate::layout::{Guest, LEAST_LETTERS, Places};
 use crate::motion::Motion;
 use crate::order::Order;
@@ -44,7 +45,7 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
             Guest::One(id) => {
                 subject.clients.iter().find(|client| client.id == id).and_then(|it| one(it, view, has_times))
             }
-            Guest::Crowd(_) => crowd(subject, group, places),
+            Guest::Crowd(_) | Guest::Load => crowd(subject, group, seat.guest, places),
         };
         let Some(Speaker { id, name, says, voice }) = speaker else { continue };
         let Some(rank) = rank(subject, id, voice) else { continue };
@@ -55,8 +56,14 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
             name,
             says,
             voice,
-            why: if voice == Voice::Waits { reason(subject, group) } else { String::new() },
+            why: if voice == Voice::Waits && node_beside(subject, id).is_none() {
+                reason(subject, group)
+            } else {
+                String::new()
+            },
             room: seat.room,
+            speaks_to_left: seat.speaks_to_left,
+            is_movable: view.places_clients || node_beside(subject, id).is_some(),
             is_large: view.large,
             selected: view.selection == Some(Target::Client(id)),
             hovered: view.hover == Some(Target::Client(id)),
@@ -71,10 +78,18 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
     }
 }
 
+/// The node beside which a client is placed, alone or with its load.
+fn node_beside(subject: &Subject, id: ClientId) -> Option<NodeId> {
+    let own = subject.clients.iter().find(|client| client.id == id).and_then(|client| client.beside);
+    own.or_else(|| subject.all_clients.iter().find(|client| client.id == id)?.load_beside)
+}
+
 /// `None` if the client is not shown. A wrong answer is harm, so it always is.
 fn rank(subject: &Subject, client: ClientId, voice: Voice) -> Option<Rank> {
     if voice == Voice::Wrong {
         Some(Rank::Harm)
+    } else if subject.cue.shows(Kind::Clients) && node_beside(subject, client).is_some() {
+        Some(Rank::PlacedClient)
     } else if subject.cue.names(Shown::Client(client)) {
         Some(Rank::Named)
     } else if subject.cue.shows(Kind::Clients) {
@@ -107,12 +122,11 @@ fn fitted(mut client: ClientMark, has_time: bool) -> ClientMark {
     client
 }
 
-/// The lines between clients and the nodes that were chosen for them.
+/// The lines between clients and their nodes: the one beside which they are placed, or else the one that was chosen for them.
 pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     let places = motion.seen();
-    let line = |client: &Client| {
-        let (node, radius) = motion.at(client.partner?)?;
-        let client = motion.guest_at(Guest::One(client.id))?;
+    let line = |client: Point, node: NodeId| {
+        let (node, radius) = motion.at(node)?;
         let bow = clear_bow(node, client, 0.0, &places.spots);
         Some(Mark::Trace(Trace::Answer(Bow::between(node, client, 1.1 * radius, 1.4 * places.voice(), bow))))
     };
@@ -123,7 +137,19 @@ pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     let mut clients: Vec<&Client> = subject.clients.iter().filter(is_shown).collect();
     // In this order, a new request does not change which line is on top.
     clients.order_by_key(|client| client.id);
-    scene.marks.extend(clients.into_iter().filter_map(line));
+    for client in clients {
+        if let Some(at) = motion.guest_at(Guest::One(client.id))
+            && let Some(node) = client.beside.or(client.partner)
+        {
+            scene.marks.extend(line(at, node));
+        }
+    }
+    if subject.cue.shows(Kind::Clients)
+        && let Some((client, node)) = subject.all_clients.iter().find_map(|it| Some((it.id, it.load_beside?)))
+        && let Some(at) = motion.client_at(client, Some(node))
+    {
+        scene.marks.extend(line(at, node));
+    }
 }
 
 /// What a client says: its request, the answer, and how long it waited or what is wrong.
@@ -132,6 +158,8 @@ fn one(client: &Client, view: &View, has_times: bool) -> Option<Speaker> {
     let mut says = speech.parts.clone();
     if let Some(fault) = speech.fault {
         says.push(Part::Word(fault.to_owned()));
+    } else if speech.is_cut_off {
+        says.push(Part::Word(t!(in "client": "cut off").to_owned()));
     } else if has_times && let Some(us) = speech.waited_us {
         let step = if view.reduced_motion && speech.is_late { CALM_STEP_MS } else { 1 };
         says.push(Part::Word(t!("{count} ms", count = us / 1_000 / step * step)));
@@ -140,7 +168,7 @@ fn one(client: &Client, view: &View, has_times: bool) -> Option<Speaker> {
     }
     let voice = if speech.is_wrong {
         Voice::Wrong
-    } else if speech.is_late {
+    } else if speech.is_late || speech.is_cut_off {
         Voice::Waits
     } else {
         Voice::Calm
@@ -149,19 +177,36 @@ fn one(client: &Client, view: &View, has_times: bool) -> Option<Speaker> {
 }
 
 /// What the clients say for whom there is no room. The one that has waited longest for this group speaks for them.
-fn crowd(subject: &Subject, group: &Group, places: &Places) -> Option<Speaker> {
-    let has_seat = |client: &AnyClient| places.seats.iter().any(|seat| seat.guest == Guest::One(client.id));
-    let silent: Vec<&AnyClient> = subject.all_clients.iter().filter(|client| !has_seat(client)).collect();
+/// A placed load waits for all its keys at one seat.
+fn crowd(subject: &Subject, group: &Group, guest: Guest, places: &Places) -> Option<Speaker> {
+    let is_seated = |guest: Guest| places.seats.iter().any(|seat| seat.guest == guest);
+    let is_here = |client: &&AnyClient| match client.load_beside {
+        Some(_) if is_seated(Guest::Load) => guest == Guest::Load,
+        _ => guest != Guest::Load && !is_seated(Guest::One(client.id)),
+    };
+    let silent: Vec<&AnyClient> = subject.all_clients.iter().filter(is_here).collect();
     let waits_long = |client: &&AnyClient| {
         let request = client.open_request?;
         let is_long = request.since_us + LONG_US < subject.now_us;
-        (is_long && group.keys.as_ref()?.contains(request.key)).then_some((client.id, request.since_us))
+        let is_for_group = client.load_beside.is_some() || group.keys.as_ref()?.contains(request.key);
+        (is_long && is_for_group).then_some((client.id, request.since_us))
     };
     let waiting: Vec<(ClientId, u64)> = silent.iter().filter_map(waits_long).collect();
     let speaker = |id, text, voice| Speaker { id, name: String::new(), says: vec![Part::Word(text)], voice };
+    let cut_off: Vec<ClientId> =
+        silent.iter().filter(|client| client.is_cut_off).map(|client| client.id).collect();
+    if let Some(&first) = cut_off.first() {
+        return Some(speaker(
+            first,
+            tn!(cut_off.len(), "{count} is cut off", "{count} are cut off"),
+            Voice::Waits,
+        ));
+    }
     let Some(&(longest, since_us)) = waiting.iter().min_by_key(|(_, since_us)| *since_us) else {
         let text = if silent.len() < subject.all_clients.len() { t!("more clients") } else { t!("clients") };
-        return Some(speaker(silent.first()?.id, text.to_owned(), Voice::Calm));
+        // A press on the crowd of a load must select a client of the load.
+        let client = silent.iter().find(|client| is_of_load(client.id)).or(silent.first())?;
+        return Some(speaker(client.id, text.to_owned(), Voice::Calm));
     };
     let text = if subject.cue.is_sparing {
         tn!(waiting.len(), "{count} is waiting", "{count} are waiting")

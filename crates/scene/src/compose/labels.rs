@@ -25,6 +25,8 @@ pub(super) enum Rank {
     Harm,
     /// The caption names it.
     Named,
+    /// Where it stands says what it reaches.
+    PlacedClient,
     /// Nothing else names a cluster.
     Title,
     Status,
@@ -36,7 +38,7 @@ pub(super) enum Rank {
 impl Rank {
     /// Whether the label stays if no choice is free. Then it takes the one that covers least.
     const fn is_never_dropped(self) -> bool {
-        matches!(self, Self::Reserved | Self::Harm | Self::Title | Self::Setting)
+        matches!(self, Self::Reserved | Self::Harm | Self::PlacedClient | Self::Title | Self::Setting)
     }
 }
 

@@ -1,7 +1,10 @@
-//! Draws the gesture of the user: a cut, a link to cut, or a dragged node or message. A text says what will
+//! Draws the gesture of the user: a cut, a link to cut, or a dragged node, client or message. A text says what will
 //! happen when they release it.
 
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_sim::client::is_of_load;
+use recraft_sim::placement::Clients;
+use recraft_telling::words::placement;
 use recraft_words::t;
 
 use crate::cutting::Landing;
@@ -20,6 +23,7 @@ pub(super) fn traces(subject: &Subject, view: &View, motion: &Motion, scene: &mu
         Grip::Free | Grip::Camera | Grip::Border(..) => return,
         Grip::Title(cluster, at) => (merge(cluster, at, scene), at),
         Grip::Node(node, at) => (node_text(subject, motion, node, at, scene), at),
+        Grip::Client(client, at) => (client_text(subject, motion, client, at, scene), at),
         Grip::Line(from, to)
             if view.has_headline
                 && let Some(ends) = snipped(scene, from, to) =>
@@ -83,6 +87,15 @@ fn node_text(subject: &Subject, motion: &Motion, node: NodeId, at: Point, scene:
         (Landing::Alone, None) => t!("{node} is already isolated", node = subject.names.of(node)),
         (Landing::Back, _) => String::new(),
     }
+}
+
+fn client_text(subject: &Subject, motion: &Motion, client: ClientId, at: Point, scene: &mut Scene) -> String {
+    if let Some(from) = motion.client_at(client, None) {
+        scene.marks.push(Mark::Trace(Trace::Link { from, to: at }));
+    }
+    let Some(node) = motion.dropped_client(client, at) else { return String::new() };
+    let is_alone = !is_of_load(client) || subject.clients.iter().any(|own| own.id == client);
+    placement::command(if is_alone { Clients::One(client) } else { Clients::Load }, Some(node), subject.names)
 }
 
 fn line(subject: &Subject, motion: &Motion, from: Point, to: Point, scene: &mut Scene) -> String {

@@ -93,8 +93,7 @@ impl Part<'_> {
             rows.push(self.row_of_steps());
             rows.extend(tracks.nodes().map(|node| self.lane_of_node(node)));
         }
-        let clients: SmallSet<ClientId> =
-            pins.iter().filter_map(|named| named.pin.command.client()).collect();
+        let clients: SmallSet<ClientId> = pins.iter().filter_map(|named| client_of(&named.pin)).collect();
         rows.extend(clients.iter().map(|&client| self.lane_of_client(client)));
 
         let mut network = Row::new(Lane::Network, t!("Network").into());
@@ -252,7 +251,7 @@ impl Part<'_> {
 
     /// A request to a cluster is on the lane of its leader.
     fn lane_of(&self, pin: &Pin) -> Option<Lane> {
-        if let Some(client) = pin.command.client() {
+        if let Some(client) = client_of(pin) {
             return Some(Lane::Client(client));
         }
         let tracks = self.source.tracks;
@@ -280,6 +279,11 @@ impl Part<'_> {
             Some(Lane::Node(node))
         }
     }
+}
+
+/// The client on whose lane a pin is.
+fn client_of(pin: &Pin) -> Option<ClientId> {
+    pin.command.client().or(pin.command.placed_client())
 }
 
 fn mark_of(NamedPin { pin, label, title }: &NamedPin, lane: Lane) -> PinMark {

@@ -8,12 +8,14 @@ use crate::order::Order;
 
 use super::{Home, Places, Plan};
 
-/// Who stands at a door.
+/// Who stands at a door, or beside a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Guest {
     One(ClientId),
     /// All clients at this door for whom there is no room. The number is that of the group of nodes.
     Crowd(usize),
+    /// All clients of a load that stands beside its node.
+    Load,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,19 +27,22 @@ pub struct Seat {
     pub at: Point,
     /// The width for the client and for what it says.
     pub room: f32,
+    /// Whether this width is on the left of the symbol. At a door, it is on the right.
+    pub speaks_to_left: bool,
 }
 
 /// The width that a client needs, relative to its text size.
 const SPEECH: f32 = 12.9;
 /// Two clients manage with this width each. Many captions are about both, and a narrow phone has no more.
-const BRIEF_SPEECH: f32 = 11.2;
+pub(super) const BRIEF_SPEECH: f32 = 11.2;
 /// The width that it uses if there is room.
 const LONG_SPEECH: f32 = 18.0;
 /// The clients that speak at one door.
 const SPEAKERS_MAX: usize = 3;
 
-/// The places of all clients. If there are too many, those with the latest requests speak.
-pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
+/// The places of all clients that are not `seated` yet. If there are too many, those with the latest requests speak.
+pub(super) fn seats(plan: &Plan, places: &Places, seated: &[Guest]) -> Vec<Seat> {
+    let is_seated = |guest: Guest| seated.contains(&guest);
     let head = places.head;
     let voice = places.voice();
     let mut seats = Vec::new();
@@ -45,19 +50,27 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
         let row = home.cell;
         let mut here: Vec<ClientId> =
             plan.clients.iter().filter(|(_, door)| *door == group).map(|(client, _)| *client).collect();
+        here.retain(|&client| !is_seated(Guest::One(client)));
+        let has_load = match plan.node_beside(Guest::Load) {
+            Some(node) => plan.group_of(node) == group && !is_seated(Guest::Load),
+            None => plan.loaded,
+        };
         let is_oval = home.is_oval;
         let fewest = if row.w >= 2.0 * BRIEF_SPEECH * voice { 2 } else { 1 };
         let most =
             ((row.w / (SPEECH * voice)) as usize).clamp(fewest, if is_oval { 2 } else { SPEAKERS_MAX });
         // Clients that have their answer just leave if there is no room for them.
-        let is_crowded = plan.loaded || here.iter().skip(most).any(|client| plan.waiting.contains(client));
+        let is_crowded = has_load || here.iter().skip(most).any(|client| plan.waiting.contains(client));
         // A crowd needs a place in the row, too, except below the corner of an oval.
         let below = is_oval && has_free_corners(places);
         here.truncate(if is_crowded && !below { (most - 1).max(1) } else { most });
         let corners =
             (is_oval && most == 2 && (below || !is_crowded)).then(|| corners(&here, plan, home, places));
         if corners.is_none() {
-            here.sort_unstable();
+            // Placed clients stand in the order of their nodes, so that their lines do not cross.
+            let node_x =
+                |client: ClientId| Some(places.spot(plan.node_beside(Guest::One(client))?)?.at.x as i32);
+            here.order_by_key(|&client| (node_x(client), client));
         }
         let count = here.len() + usize::from(is_crowded && !below);
         let slot = row.w / count.max(1) as f32;
@@ -67,7 +80,8 @@ pub(super) fn seats(plan: &Plan, places: &Places) -> Vec<Seat> {
             // The second client of an oval is at its right corner.
             if is_oval && place == 1 { row.right() - room } else { row.x + place as f32 * slot }
         };
-        let seat = |guest, x: f32, y, room| Seat { guest, group, at: pt(x + voice, y), room };
+        let seat =
+            |guest, x: f32, y, room| Seat { guest, group, at: pt(x + voice, y), room, speaks_to_left: false };
         let mut spoken: Vec<_> = here.iter().enumerate().collect();
         spoken.order_by_key(|(_, client)| **client);
         seats.extend(spoken.into_iter().map(|(place, &client)| {

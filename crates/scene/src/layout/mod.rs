@@ -4,12 +4,13 @@
 //! All sizes are relative to the stage, so a phone and a projector show the same picture. The unit is the
 //! radius of a node's ring. A plain Raft cluster has its nodes on an ellipse ([`ring`]). Several clusters are columns
 //! in the order of their keys ([`columns`]), and each has one of the [`outlines`]. Above them is a line that shows who
-//! owns which keys, and the clients that ask for them ([`doors`]). Below them are the ballots. The room for these is there
+//! owns which keys, and the clients that ask for them ([`doors`]). A placed client stands [`beside`] its node. Below them are the ballots. The room for these is there
 //! from the start, so that nothing moves when they appear, unless a story never shows them.
 //!
 //! The same structure always has the same places. Nothing moves because of a partition, a crash, a new leader or a message.
 //! The one exception is a removed node that does not know it: it gets more room while it is running.
 
+mod beside;
 mod clearance;
 mod columns;
 mod doors;
@@ -297,6 +298,8 @@ pub struct Plan {
     waiting: Vec<ClientId>,
     /// Those of them for which the user has chosen a node.
     named: Vec<(ClientId, NodeId)>,
+    /// The clients and the load that are placed, each with its node.
+    placed: Vec<(Guest, NodeId)>,
     /// The number of lines at the bottom that name rules which are off or changed.
     notes: usize,
     /// Whether there are clients that send requests all the time.
@@ -365,6 +368,16 @@ impl Plan {
     pub(crate) fn is_ring(&self) -> bool {
         self.regions.is_empty() && (!self.titled || self.is_reunited) && self.groups.len() == 1
     }
+
+    /// The number of the group that has this node. A spare node counts to the first one.
+    fn group_of(&self, node: NodeId) -> usize {
+        self.groups.iter().position(|group| group.nodes().any(|own| own == node)).unwrap_or(0)
+    }
+
+    /// The node beside which a client or the load is placed.
+    pub(crate) fn node_beside(&self, guest: Guest) -> Option<NodeId> {
+        self.placed.iter().find(|(own, _)| *own == guest).map(|(_, node)| *node)
+    }
 }
 
 /// Everything that needs a place.
@@ -389,7 +402,10 @@ pub(crate) fn plan(subject: &Subject, view: &View) -> Plan {
         regions,
         clients: by_importance.map(|client| (client.id, door(client, shown))).collect(),
         waiting: clients().filter(|client| client.is_waiting).map(|client| client.id).collect(),
-        named: clients().filter_map(|client| Some((client.id, client.chosen_node?))).collect(),
+        named: clients()
+            .filter_map(|client| Some((client.id, client.beside.or(client.chosen_node)?)))
+            .collect(),
+        placed: placed(subject),
         notes: subject.rule_notes(),
         loaded: subject.is_under_load,
         has_manager: subject.manager.is_some(),
@@ -403,8 +419,21 @@ pub(crate) fn plan(subject: &Subject, view: &View) -> Plan {
     }
 }
 
-/// The number of the group that owns the key of a client. If this is unknown, the client stands at the first one.
+/// In a fixed order, so that a new request moves nobody.
+fn placed(subject: &Subject) -> Vec<(Guest, NodeId)> {
+    let mut placed: Vec<(Guest, NodeId)> =
+        subject.clients.iter().filter_map(|client| Some((Guest::One(client.id), client.beside?))).collect();
+    placed.order_by_key(|(guest, _)| *guest);
+    placed.extend(subject.all_clients.iter().find_map(|client| Some((Guest::Load, client.load_beside?))));
+    placed
+}
+
+/// The number of the group that has the node of a placed client, or else owns its key. If this is unknown, the client stands
+/// at the first one.
 fn door(client: &Client, groups: &[Group]) -> usize {
+    if let Some(node) = client.beside {
+        return groups.iter().position(|group| group.nodes.nodes().any(|own| own == node)).unwrap_or(0);
+    }
     let Some(key) = client.key else { return 0 };
     groups.iter().position(|group| group.keys.as_ref().is_some_and(|keys| keys.contains(key))).unwrap_or(0)
 }
@@ -496,7 +525,7 @@ fn arrange(plan: &Plan, view: &View) -> Places {
     }
     add_spares(plan, beside, &scale, &mut places);
     places.spots.order_by_key(|spot| spot.node);
-    places.seats = doors::seats(plan, &places);
+    places.seats = beside::all_seats(plan, &places, Rect { h: area.h - below, ..area });
     Places { ballots, manager, has_logs: reach == Reach::FULL, ..places }
 }
 

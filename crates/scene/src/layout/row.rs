@@ -5,6 +5,10 @@ use crate::geometry::Rect;
 use super::{Head, Home, Places, Plan, doors};
 
 impl Plan {
+    pub(crate) const fn has_load(&self) -> bool {
+        self.loaded
+    }
+
     pub(crate) const fn has_clients(&self) -> bool {
         self.loaded || !self.clients.is_empty()
     }
@@ -20,5 +24,5 @@ pub(crate) fn seats_in_row(plan: &Plan, row: Rect, places: &mut Places) {
     };
     places.head = Head { state: row.h, ..Head::default() };
     let with_doors = Places { homes: plan.groups.iter().enumerate().map(home).collect(), ..places.clone() };
-    places.seats = doors::seats(plan, &with_doors);
+    places.seats = doors::seats(plan, &with_doors, &[]);
 }

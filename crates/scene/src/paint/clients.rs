@@ -1,6 +1,6 @@
 //! Draws clients: a person, its name, and a bubble with what it says.
 
-use crate::geometry::{Point, Rect, pt};
+use crate::geometry::{Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
 use crate::scene::{Align, BOLD, ClientMark, Part, Voice};
@@ -44,7 +44,7 @@ pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
     } else {
         person(client, brush);
     }
-    bubble(pt(frame.x, y), frame.w, full, client.voice, brush);
+    bubble(client, frame, brush);
     let mut left = frame.x + EDGES * full / 2.0;
     for (place, part) in client.says.iter().enumerate() {
         let room = breadth_of(part, size, client.voice);
@@ -105,6 +105,11 @@ impl ClientMark {
             says(size) + EDGES * full,
             2.0 * self.size,
         );
+        if self.speaks_to_left {
+            let bubble = Rect { x: 2.0 * self.at.x - bubble.right(), ..bubble };
+            let name_x = 2.0 * self.at.x - x - (name - 0.3 * full);
+            return Some(Speech { name_x: (name > 0.0).then_some(name_x), bubble, size, why: None });
+        }
         let why = Rect { x: bubble.right() + 0.6 * full, w: width(&self.why, self.reason_size()), ..bubble };
         let has_why = !self.why.is_empty() && why.right() < self.at.x - full + self.room;
         Some(Speech { name_x: (name > 0.0).then_some(x), bubble, size, why: has_why.then_some(why) })
@@ -150,12 +155,17 @@ fn person(client: &ClientMark, brush: &mut dyn Brush) {
     brush.stroke(stroke);
 }
 
-/// A bubble whose tip is at the left, beside the person. `at` is the middle of its left side.
-fn bubble(at: Point, wide: f32, size: f32, voice: Voice, brush: &mut dyn Brush) {
+/// A bubble whose tip points at the person.
+fn bubble(client: &ClientMark, frame: Rect, brush: &mut dyn Brush) {
+    let wide = frame.w;
+    let size = client.letters();
     let half = 0.92 * size;
     let corner = 0.45 * size;
     let tip = 0.5 * size;
-    let p = |x: f32, y: f32| at.plus(pt(x, y));
+    // `x` counts from the side with the tip.
+    let p = |x: f32, y: f32| {
+        pt(if client.speaks_to_left { frame.right() - x } else { frame.x + x }, client.at.y + y)
+    };
     brush.begin();
     brush.move_to(p(corner, -half));
     brush.line_to(p(wide - corner, -half));
@@ -170,7 +180,7 @@ fn bubble(at: Point, wide: f32, size: f32, voice: Voice, brush: &mut dyn Brush) 
     brush.line_to(p(0.0, corner - half));
     brush.quad_to(p(0.0, -half), p(corner, -half));
     brush.close();
-    let (ground, line, pen) = match voice {
+    let (ground, line, pen) = match client.voice {
         Voice::Calm => (Ink::OnSolid, Ink::Faint, 1.5),
         Voice::Waits => (Ink::Patience, Ink::PatienceLine, 1.8),
         Voice::Wrong => (Ink::OnSolid, Ink::Alarm, 2.2),

@@ -344,6 +344,8 @@ pub(crate) struct Client<'a> {
     pub chosen_node: Option<NodeId>,
     /// The node with which it talks because of this choice, until a write is done.
     pub partner: Option<NodeId>,
+    /// The node beside which it is placed.
+    pub beside: Option<NodeId>,
     /// Whether it is known to have no answer yet.
     pub is_waiting: bool,
     /// `None` for a client that comes later, and only needs its place.
@@ -365,6 +367,8 @@ pub(crate) struct Speech {
     pub waited_us: Option<u64>,
     /// Whether it still waits, and has done so for a long time.
     pub is_late: bool,
+    /// Whether it waits for a leader that it does not reach.
+    pub is_cut_off: bool,
     /// Whether the answer breaks a rule.
     pub is_wrong: bool,
     /// What is wrong about it, in one word.
@@ -374,6 +378,10 @@ pub(crate) struct Speech {
 pub(crate) struct AnyClient<'a> {
     pub id: ClientId,
     pub open_request: Option<OpenRequest<'a>>,
+    /// If it belongs to a load that is placed: the node beside which the load is.
+    pub load_beside: Option<NodeId>,
+    /// Whether it waits for a leader that it does not reach.
+    pub is_cut_off: bool,
 }
 
 #[derive(Clone, Copy)]

@@ -28,6 +28,7 @@ mod names;
 mod outlines;
 mod overlaps;
 mod phones;
+mod placed_clients;
 mod places;
 mod plain;
 mod quorum;

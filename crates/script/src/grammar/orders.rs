@@ -5,6 +5,7 @@ use recraft_rules::ChangedRules;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::environment::Change;
 use recraft_sim::flight::FlightId;
+use recraft_sim::placement::Clients;
 use recraft_sim::turn::Answer;
 use recraft_words::t;
 use winnow::stream::Location;
@@ -47,6 +48,7 @@ pub(super) fn order(line: &mut Line<'_>) -> Read<Order> {
             fire,
             load,
             request,
+            placement,
             add_spare,
             change,
             add_or_remove,
@@ -301,6 +303,17 @@ fn request(line: &mut Line<'_>) -> Read<Order> {
         return Ok(Order::AskAt { client, node: chosen(line)?, operation });
     }
     Ok(Order::Plain(Command::Request { client, operation }))
+}
+
+/// `place k1 beside n2`, `place the load beside the leader of c1`, `place k1 anywhere`
+fn placement(line: &mut Line<'_>) -> Read<Order> {
+    words(line, "place")?;
+    let clients = if has(line, "the load") { Clients::Load } else { Clients::One(client(line)?) };
+    if has(line, "anywhere") {
+        return Ok(Order::Plain(Command::PlaceClients { clients, beside: None }));
+    }
+    words(line, "beside")?;
+    Ok(Order::PlaceClients { clients, beside: chosen(line)? })
 }
 
 fn add_spare(line: &mut Line<'_>) -> Read<Order> {

@@ -8,6 +8,7 @@ use recraft_protocol::types::{ClientId, ClusterId, Index};
 use recraft_sim::command::Command;
 use recraft_sim::environment::LinkSetup;
 use recraft_sim::flight::FlightId;
+use recraft_sim::placement::Clients;
 use recraft_sim::turn::Answer;
 
 use super::{End, Group, Who};
@@ -141,6 +142,11 @@ pub enum Order {
         client: ClientId,
         node: Who,
         operation: Operation,
+    },
+    /// Put clients beside this node.
+    PlaceClients {
+        clients: Clients,
+        beside: Who,
     },
     /// Change a cluster's members, or its learners.
     Change {

@@ -55,6 +55,7 @@ pub fn presses(command: &Command, world: &World) -> Vec<Press> {
         | Command::CutLink { .. }
         | Command::MendLink { .. }
         | Command::Load { .. }
+        | Command::PlaceClients { .. }
         | Command::Split { .. }
         | Command::Merge { .. }
         | Command::CancelMerge { .. }

@@ -157,7 +157,7 @@ fn nodes_of(instruction: &Instruction) -> Vec<&Who> {
             Order::Links { links, .. } => {
                 links.iter().flat_map(|link| link.to.iter().chain([&link.from])).collect()
             }
-            Order::AskAt { node, .. } => vec![node],
+            Order::AskAt { node, .. } | Order::PlaceClients { beside: node, .. } => vec![node],
             _ => Vec::new(),
         },
         _ => Vec::new(),

@@ -71,6 +71,10 @@ impl Player<'_> {
                 let node = self.node(node)?;
                 self.give(Command::RequestAt { client: *client, node, operation: operation.clone() })
             }
+            Order::PlaceClients { clients, beside } => {
+                let beside = Some(self.node(beside)?);
+                self.give(Command::PlaceClients { clients: *clients, beside })
+            }
             Order::Change { cluster, add, remove, learners } => {
                 let cluster = *cluster;
                 let add = self.set(add)?;

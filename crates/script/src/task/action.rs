@@ -119,6 +119,7 @@ impl ActionKind {
             Command::SetSettings { .. }
             | Command::SetNetwork { .. }
             | Command::SetEnvironment { .. }
+            | Command::PlaceClients { .. }
             | Command::CrashRegion { .. }
             | Command::RestartRegion { .. }
             | Command::Decide { .. }

@@ -48,6 +48,8 @@ pub fn command(command: &Command, present: &mut Present) -> String {
             format!("{client} {} at {node}", operation(asked))
         }
         Command::Load { clients, pause_us } => format!("load {clients} clients, pausing {}", time(*pause_us)),
+        Command::PlaceClients { clients, beside: Some(node) } => format!("place {clients} beside {node}"),
+        Command::PlaceClients { clients, beside: None } => format!("place {clients} anywhere"),
         Command::AddSpare { node } => format!("add spare {node}"),
         Command::ChangeMembers { cluster, add, remove } => change("members", *cluster, add, remove),
         Command::ChangeLearners { cluster, add, remove } => change("learners", *cluster, add, remove),

@@ -11,6 +11,7 @@ use recraft_script::{parse, play, write};
 use recraft_search::explore::{Campaign, Knobs, explore, seed_of};
 use recraft_sim::command::{Command, Part, TimedCommand};
 use recraft_sim::flight::FlightId;
+use recraft_sim::placement::Clients;
 use recraft_sim::presets::figure_3_script;
 use recraft_sim::run::Run;
 use recraft_sim::setup::{NetworkSetup, Setup};
@@ -178,6 +179,9 @@ fn every_command() -> Vec<Command> {
     let timeout = Delay { min_us: 1_000_000, max_us: 1_500_000 };
     all.push(Command::SetElectionTimeout { node: n1, timeout: Some(timeout) });
     all.push(Command::SkipNoOp { node: n1 });
+    for clients in [Clients::One(ClientId(2)), Clients::Load] {
+        all.extend([Some(n2), None].map(|beside| Command::PlaceClients { clients, beside }));
+    }
     all.push(Command::SetElectionTimeout { node: n1, timeout: None });
     all.extend(some_settings().into_iter().map(|settings| Command::SetSettings { settings }));
     for (nth, operation) in operations().into_iter().enumerate() {

@@ -36,7 +36,7 @@ const LOOK_US: u64 = 10_000;
 pub enum Fault {
     Crash(NodeId),
     CutOff(NodeId),
-    /// A partition or cut links. Only the moment varies.
+    /// A partition or cut links, with the placements of clients that belong to it. Only the moment varies.
     Cut(Vec<Command>),
 }
 
@@ -112,12 +112,15 @@ impl Fault {
         }
     }
 
-    fn can_stop(&self, flight: &Flight) -> bool {
-        let (Endpoint::Node(from), Endpoint::Node(to)) = (flight.from, flight.to) else { return false };
-        match *self {
+    fn can_stop(&self, flight: &Flight, world: &World) -> bool {
+        let ends = [flight.from, flight.to].map(|end| world.placements().end_of_link(end));
+        let is_on_link = matches!(ends, [Endpoint::Node(_), Endpoint::Node(_)]);
+        match self {
             Self::Crash(_) => false,
-            Self::CutOff(node) => node == from || node == to,
-            Self::Cut(_) => true,
+            Self::CutOff(node) => is_on_link && ends.contains(&Endpoint::Node(*node)),
+            Self::Cut(commands) => {
+                is_on_link || commands.iter().any(|command| matches!(command, Command::PlaceClients { .. }))
+            }
         }
     }
 }
@@ -215,11 +218,12 @@ impl Survey {
         }
         self.stop_load();
         let affects_all = has_pin || self.watch.as_ref().map(Watch::standing) != Some(standing);
-        let flights = self.baseline.world().flights();
-        let passing: Vec<&Flight> = flights.filter(|flight| passes_middle_us(flight) == now_us).collect();
+        let world = self.baseline.world();
+        let passing: Vec<&Flight> =
+            world.flights().filter(|flight| passes_middle_us(flight) == now_us).collect();
         for (row, (fault, _)) in self.map.rows.iter().enumerate() {
             let has_acted = fault.node().is_some_and(|node| active.contains(node));
-            if affects_all || has_acted || passing.iter().any(|flight| fault.can_stop(flight)) {
+            if affects_all || has_acted || passing.iter().any(|flight| fault.can_stop(flight, world)) {
                 self.untried.push(row);
             }
         }

@@ -1,10 +1,11 @@
 //! Follows one request through a run, and names its outcome.
 
+use recraft_protocol::io::ClientResult;
 use recraft_protocol::log::Payload;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId};
-use recraft_sim::flight::{Endpoint, Fate};
+use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight};
 use recraft_sim::progress::{Pending, Progress};
 use recraft_sim::world::World;
 
@@ -25,6 +26,8 @@ pub enum Outcome {
     Aborted,
     /// The key of the write is stuck, and the client has no response.
     Unanswered,
+    /// The key can be written, but the client is on another side than the leader, and has no response.
+    ClientCutOff,
     SomeKeysStop,
     AllKeysStop,
     /// The client has its confirmation, but the leader does not have the write.
@@ -204,6 +207,9 @@ impl Watch {
         let is_silent = self.silence.has_lasted(world);
         let keys = sample_keys(world);
         let stopped: Vec<&str> = keys.iter().copied().filter(|key| writer(world, key).is_none()).collect();
+        if self.is_client_cut_off(world) {
+            return if is_silent { Some(Outcome::ClientCutOff) } else { None };
+        }
         if stopped.is_empty() {
             // The harm of a broken rule can come late, and so can the election behind a cut link.
             let must_wait = !world.follows_the_papers() || world.cut_links().next().is_some();
@@ -223,6 +229,18 @@ impl Watch {
             };
         }
         Some(if stopped.len() == keys.len() { Outcome::AllKeysStop } else { Outcome::SomeKeysStop })
+    }
+
+    /// Whether the client waits for a leader that it does not reach. A response that has passed the cut can still arrive.
+    fn is_client_cut_off(&self, world: &World) -> bool {
+        let Pending::Client(client, _) = self.pending else { return false };
+        let is_response = |flight: &Flight| {
+            let is_applied = matches!(&flight.cargo, Cargo::Reply(reply) if matches!(reply.result, ClientResult::Applied { .. }));
+            is_applied && flight.to == Endpoint::Client(client) && flight.fate == Fate::Arrives
+        };
+        self.progress == Progress::Open
+            && world.leader_out_of_reach(client).is_some()
+            && !world.flights().any(is_response)
     }
 
     const fn outcome_of_request(&self) -> Option<Outcome> {

@@ -10,13 +10,14 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_search::fault_map::Outcome::{
-    Aborted, AllKeysStop, Completed, Dropped, Election, Lost, NewLeader, Retried, SomeKeysStop, Unanswered,
-    Unsafe,
+    Aborted, AllKeysStop, ClientCutOff, Completed, Dropped, Election, Lost, NewLeader, Retried, SomeKeysStop,
+    Unanswered, Unsafe,
 };
 use recraft_search::fault_map::{Fault, FaultMap, Outcome, Plan, Survey};
 use recraft_sim::chance::Chance;
 use recraft_sim::command::{Command, Part, TimedCommand};
 use recraft_sim::event::{Event, What};
+use recraft_sim::placement::Clients;
 use recraft_sim::run::Run;
 use recraft_sim::setup::{NetworkSetup, Setup};
 use recraft_sim::world::World;
@@ -134,6 +135,7 @@ fn replayed(run: &Run, fault: &Fault, at_us: u64) -> Outcome {
     }
     match KEYS.map(|key| accepts_write(&world, key)) {
         [false, _] if is_write && end.is_none() => return Unanswered,
+        [true, _] if is_write && end.is_none() => return ClientCutOff,
         [false, false] => return AllKeysStop,
         [true, true] => {}
         _ => return SomeKeysStop,
@@ -312,4 +314,23 @@ fn a_write_whose_request_is_lost_needs_its_retry_even_at_the_same_leader() {
     let network = NetworkSetup { loss_ppm: 100_000, ..NetworkSetup::default() };
     run.commands.insert(1, TimedCommand { at_us: REQUEST_US, command: Command::SetNetwork { network } });
     assert_eq!(row(&survey(&run, vec![Fault::Crash(NodeId(5))]), 0), [Retried, Completed]);
+}
+
+#[test]
+fn a_client_that_is_cut_off_with_its_node_gets_no_answer_until_the_response_has_passed_the_cut() {
+    let place =
+        |node| Command::PlaceClients { clients: Clients::One(ClientId(1)), beside: Some(NodeId(node)) };
+    let unplaced = situation("write", 1, Chance::Keyed);
+    let mut run = unplaced.clone();
+    run.commands.insert(1, TimedCommand { at_us: 1_000, command: place(5) });
+    let map = survey(&run, [1, 4, 5].map(|node| Fault::CutOff(NodeId(node))).into());
+    check(&map, &run);
+    assert!(!row(&map, 0).contains(&ClientCutOff));
+    assert_eq!([row(&map, 1), row(&map, 2)], [vec![Completed], vec![ClientCutOff, Completed]]);
+
+    // A drawn cut places the client at the same moment.
+    let drawn = Fault::Cut(vec![place(5), Command::Partition { groups: vec![nodes(4..=5)] }]);
+    let map = survey(&unplaced, vec![drawn]);
+    check(&map, &unplaced);
+    assert_eq!(row(&map, 0), [ClientCutOff, Completed]);
 }

@@ -14,6 +14,7 @@ use crate::baseline::ManagerSetup;
 use crate::chance::Chance;
 use crate::command::{Command, Part, TimedCommand};
 use crate::environment::{Change, LinkSetup, Region, Site};
+use crate::placement::Clients;
 use crate::run::Moment;
 use crate::setup::{ClusterSetup, NetworkSetup, Setup, UNRECORDED_EDITION};
 use crate::stage::{NodeStage, StagedEntry};
@@ -257,7 +258,9 @@ crate::codec_of_choice!(Command {
     45 => Promote { cluster, learners, if_caught_up },
     46 => LoseEntries { node, count },
     47 => ForceMembers { cluster, members },
+    48 => PlaceClients { clients, beside },
 });
+crate::codec_of_choice!(Clients { 0 => One(client), 1 => Load });
 
 crate::codec_of_record!(TimedCommand { at_us, command });
 crate::codec_of_choice!(Answer {

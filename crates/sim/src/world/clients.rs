@@ -8,7 +8,8 @@ use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId, NodeSet};
 
 use crate::client::{
-    Client, FIRST_LOAD_CLIENT, MAX_CLIENTS, Outstanding, Proposed, RETRY_PAUSE_US, random_operation,
+    Client, Directory, FIRST_LOAD_CLIENT, MAX_CLIENTS, MAX_LOAD_CLIENTS, Outstanding, Proposed,
+    RETRY_PAUSE_US, random_operation,
 };
 use crate::command::CommandError;
 use crate::event::What;
@@ -26,8 +27,6 @@ const HOPS: u32 = 3;
 /// clusters again, because the leader may be cut off while the merged cluster has started without it.
 const MERGE_WAITS: u32 = 8;
 
-const MAX_LOAD_CLIENTS: u32 = MAX_CLIENTS / 2;
-
 pub(super) const fn check_load(clients: u32) -> Result<(), CommandError> {
     if clients > MAX_LOAD_CLIENTS {
         return Err(CommandError::TooMuchLoad { limit: MAX_LOAD_CLIENTS });
@@ -43,16 +42,38 @@ impl World {
         node: Option<NodeId>,
     ) -> Result<(), CommandError> {
         node.map_or(Ok(()), |node| self.existing(node).map(|_| ()))?;
-        let known = self.clients.get(&client);
-        if known.is_some_and(|client| client.view.outstanding.is_some()) {
+        if self.client(client).is_some_and(|view| view.outstanding.is_some()) {
             return Err(CommandError::ClientBusy(client));
         }
-        if known.is_none() && self.clients.len() >= MAX_CLIENTS as usize {
-            return Err(CommandError::TooManyClients { limit: MAX_CLIENTS });
-        }
-        self.clients.or_insert_with(client, || Client::new(client));
+        self.check_room_for(client)?;
+        self.add_client(client);
         self.begin_request(client, operation.clone(), node);
         Ok(())
+    }
+
+    pub(super) fn check_room_for(&self, client: ClientId) -> Result<(), CommandError> {
+        if !self.clients.contains_key(&client) && self.clients.len() >= MAX_CLIENTS as usize {
+            return Err(CommandError::TooManyClients { limit: MAX_CLIENTS });
+        }
+        Ok(())
+    }
+
+    /// Creates a client, unless it exists.
+    pub(super) fn add_client(&mut self, client: ClientId) {
+        self.clients.or_insert_with(client, || Client::new(client));
+    }
+
+    fn directory(&mut self, client: ClientId) -> &mut Directory {
+        self.directories.of(self.network.placements.group_of(client))
+    }
+
+    /// Tells a client about this cluster, or else about all present ones.
+    fn look_up(&mut self, client: ClientId, cluster: Option<ClusterId>) {
+        let directory = self.directories.of(self.network.placements.group_of(client));
+        match cluster.and_then(|cluster| self.lineage.get(cluster)) {
+            Some(record) => directory.learn(record),
+            None => self.lineage.live().for_each(|record| directory.learn(record)),
+        }
     }
 
     pub(super) fn set_load(&mut self, load: Load) -> Result<(), CommandError> {
@@ -61,7 +82,7 @@ impl World {
         for n in 0..MAX_LOAD_CLIENTS {
             let id = ClientId(FIRST_LOAD_CLIENT.0 + n);
             if n < load.clients {
-                self.clients.or_insert_with(id, || Client::new(id));
+                self.add_client(id);
             }
             let Some(client) = self.clients.get_mut(&id) else { continue };
             let begins = n < load.clients && !client.view.under_load;
@@ -104,7 +125,8 @@ impl World {
         };
         if searching {
             let key = outstanding.operation.key().to_owned();
-            self.directory.forget_leader(&key, outstanding.node);
+            let silent = outstanding.node;
+            self.directory(id).forget_leader(&key, silent);
         }
         self.try_again(id);
     }
@@ -134,9 +156,10 @@ impl World {
     /// The node that a client asks about `key` without a hint.
     fn next_to_ask(&mut self, id: ClientId, key: &Text) -> Option<NodeId> {
         let client = self.clients.get_mut(&id)?;
+        let directory = self.directories.of(self.network.placements.group_of(id));
         match &mut client.search {
-            Some(search) => self.directory.next_of(search, key, &self.servers.ids().collect()),
-            None => self.directory.whom_to_ask(key, client.searches, &self.servers),
+            Some(search) => directory.next_of(search, key, &self.servers.ids().collect()),
+            None => directory.whom_to_ask(key, client.searches, &self.servers),
         }
     }
 
@@ -194,22 +217,19 @@ impl World {
         }
         match reply.result {
             ClientResult::Applied { .. } => {
-                self.directory.note_leader(&key, from);
+                self.directory(id).note_leader(&key, from);
                 self.finish(id, from, reply.result);
             }
             _ if from != asked => {}
             ClientResult::NotLeader { leader } => {
-                self.directory.forget_leader(&key, from);
+                self.directory(id).forget_leader(&key, from);
                 self.follow_hint(id, leader.filter(|&leader| leader != from));
             }
             ClientResult::WrongShard { owner } if self.setup.edition >= Edition::PATIENCE => {
                 self.go_to_owner(id, from, &key, owner.map(|(cluster, _)| cluster));
             }
             ClientResult::WrongShard { owner } => {
-                match owner.as_ref().and_then(|(cluster, _)| self.lineage.get(*cluster)) {
-                    Some(record) => self.directory.learn(record),
-                    None => self.lineage.live().for_each(|record| self.directory.learn(record)),
-                }
+                self.look_up(id, owner.as_ref().map(|(cluster, _)| *cluster));
                 let member = owner.and_then(|(_, members)| self.some_member(id, &members, from));
                 self.follow_hint(id, member);
             }
@@ -220,13 +240,11 @@ impl World {
     /// The leader `from` does not own `key`, and may have named the `owner`. If this cluster has ended since, the client looks up
     /// the present ones. Then it asks a member of the right cluster.
     fn go_to_owner(&mut self, id: ClientId, from: NodeId, key: &Text, owner: Option<ClusterId>) {
-        match owner.and_then(|cluster| self.lineage.get(cluster)) {
-            Some(record) if record.ended_us.is_none() => self.directory.learn(record),
-            _ => self.lineage.live().for_each(|record| self.directory.learn(record)),
-        }
-        self.directory.forget_leader(key, from);
+        self.look_up(id, owner.filter(|&cluster| !self.lineage.has_ended(cluster)));
+        let directory = self.directories.of(self.network.placements.group_of(id));
+        directory.forget_leader(key, from);
         let search = self.clients.get_mut(&id).and_then(|client| client.search.as_mut());
-        let member = search.and_then(|search| self.directory.member_for(search, key));
+        let member = search.and_then(|search| directory.member_for(search, key));
         self.follow_hint(id, member);
     }
 
@@ -240,7 +258,7 @@ impl World {
         } else {
             client.merge_waits = 0;
             client.hint = None;
-            self.lineage.live().for_each(|record| self.directory.learn(record));
+            self.look_up(id, None);
         }
         self.wake(id, RETRY_PAUSE_US);
     }

@@ -87,6 +87,7 @@ impl World {
                 self.set_load(Load { clients: *clients, pause_us: *pause_us })
             }
             Command::AddSpare { node } => self.add_spare(*node),
+            Command::PlaceClients { clients, beside } => self.place_clients(*clients, *beside),
             Command::ChangeMembers { cluster, add, remove } => {
                 let add = add.clone();
                 let remove = remove.clone();

@@ -17,7 +17,7 @@ macro_rules! put {
 
 impl World {
     /// A hash of what people can see: the time, the nodes with their logs and data, the clusters, the clients with
-    /// their responses, the messages on their way, and the broken links.
+    /// their responses and placements, the messages on their way, and the broken links.
     ///
     /// It is the same natively and in WebAssembly. Links contain a part of it, so it must not change between versions:
     /// a new private field has no part in it, and a new visible one only in runs that use it.
@@ -51,6 +51,7 @@ impl World {
             put!(out, answer.from, answer.at_us, kind, value.as_ref().map(Value::text));
         }
         self.flights().for_each(|flight| put!(out, flight.id, flight.sent_us, flight.due_us));
+        self.placements().iter().for_each(|(clients, beside)| put!(out, clients, beside));
         stable_hash(out)
     }
 
@@ -60,7 +61,7 @@ impl World {
     pub fn full_hash(&self) -> u64 {
         let time = (self.now_us, &self.dice, &self.queue, &self.held, &self.paused, &self.clocks);
         let parts = (&self.servers, &self.network, &self.flights, &self.clients, &self.manager, self.load);
-        let names = (&self.directory, &self.lineage, self.clusters_named, self.transactions_named);
+        let names = (&self.directories, &self.lineage, self.clusters_named, self.transactions_named);
         let around = (&self.environment, &self.disks, &self.decided, &self.decided_at_timers);
         stable_hash(&(
             time,

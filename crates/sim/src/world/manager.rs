@@ -154,7 +154,7 @@ impl World {
     fn publish(&mut self, job: &Job) {
         let clusters: Vec<ClusterId> = job.into.iter().map(|sub| sub.cluster).collect();
         for record in clusters.iter().filter_map(|&cluster| self.lineage.get(cluster)) {
-            self.directory.learn(record);
+            self.directories.announce(record);
         }
         self.record(|| What::Managed { step: Step::Published { clusters } });
     }

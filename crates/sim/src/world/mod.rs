@@ -22,6 +22,7 @@ mod hold;
 mod manager;
 mod notes;
 mod pause;
+mod placement;
 mod preconditions;
 mod reach;
 mod recovery;
@@ -49,7 +50,7 @@ use recraft_words::NodeNames;
 use crate::ballot::Ballots;
 use crate::baseline::Manager;
 use crate::chance::Dice;
-use crate::client::{Client, ClientView, Directory, Proposed};
+use crate::client::{Client, ClientView, Directories, Proposed};
 use crate::command::Command;
 use crate::environment::Environment;
 use crate::event::{Event, RunRules, What};
@@ -92,7 +93,7 @@ pub struct World {
     network: Network,
     flights: Flights,
     clients: Table<ClientId, Client>,
-    directory: Directory,
+    directories: Directories,
     manager: Manager,
     load: Load,
     /// The timers that wait while the world is held.
@@ -160,7 +161,7 @@ impl World {
             network: Network::new(setup.network),
             flights: Flights::default(),
             clients: Table::new(),
-            directory: Directory::new(&lineage),
+            directories: Directories::new(&lineage),
             manager: Manager::default(),
             load: Load::default(),
             held: None,
@@ -397,7 +398,7 @@ impl World {
         self.flights.sent()
     }
 
-    /// The clients that have sent a request or are under load, by id.
+    /// The clients that have sent a request, are placed or are under load, by id.
     pub fn clients(&self) -> impl DoubleEndedIterator<Item = &ClientView> {
         self.clients.values().map(|client| &client.view)
     }

@@ -23,6 +23,7 @@ impl World {
                 self.check_all_exist(&named)
             }
             Command::Load { clients, .. } => check_load(*clients),
+            Command::PlaceClients { clients, beside } => self.check_placement(*clients, *beside),
             Command::AddSpare { node } => self.check_spare(*node),
             Command::Crash { node } => self.check_crash(*node),
             Command::Restart { node } => self.check_restart(*node),

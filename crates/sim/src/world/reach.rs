@@ -32,7 +32,7 @@ impl World {
         self.can_reach(from, to) && way.loss_ppm < TOTAL_LOSS_PPM
     }
 
-    /// Whether any messages of clients arrive at a node. Cuts do not stop them, but loss does.
+    /// Whether any messages of a client that is not placed arrive at a node. Cuts do not stop them, but loss does.
     #[must_use]
     pub fn clients_reach(&self, node: NodeId) -> bool {
         let any_client = Endpoint::Client(ClientId(1));

@@ -210,7 +210,12 @@ impl World {
     /// Sends a message without a duplicate. It is inlined, so that the large cargo is written straight to its place.
     #[inline(always)]
     fn dispatch(&mut self, from: Endpoint, to: Endpoint, cargo: Cargo, is_copy: bool) {
-        let way = self.environment.way(from, to, self.network.behaviour);
+        let placements = &self.network.placements;
+        let way = self.environment.way(
+            placements.end_of_link(from),
+            placements.end_of_link(to),
+            self.network.behaviour,
+        );
         let extra_us = self.extra_us(&cargo, way.bytes_per_second);
         let id = self.flights.insert(from, to, self.now_us, cargo);
         self.launch(id, &way, extra_us, is_copy);

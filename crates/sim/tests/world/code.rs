@@ -10,6 +10,7 @@ use recraft_search::explore::{explore, seed_of};
 use recraft_sim::code::{BYTES_MAX, LASTS_US_MAX, Unreadable, VERSION, read_run, write_run};
 use recraft_sim::command::{Command, Part, TimedCommand};
 use recraft_sim::flight::FlightId;
+use recraft_sim::placement::Clients;
 use recraft_sim::presets::figure_3_script;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
@@ -68,6 +69,8 @@ fn every_command() -> Vec<Command> {
         Command::LoseEntries { node, count: 300 },
         Command::ForceMembers { cluster, members: NodeSet::from([1, 3]) },
         Command::Compact { node, up_to: Some(70_000) },
+        Command::PlaceClients { clients: Clients::One(ClientId(300)), beside: Some(node) },
+        Command::PlaceClients { clients: Clients::Load, beside: None },
     ]
 }
 

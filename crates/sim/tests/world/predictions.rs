@@ -5,6 +5,7 @@ use recraft_protocol::types::NodeId;
 use recraft_search::explore::{Campaign, Knobs};
 use recraft_sim::command::Command;
 use recraft_sim::environment::Change;
+use recraft_sim::placement::Clients;
 use recraft_sim::world::World;
 
 /// One command of each kind that can be predicted. For a large number, the node and the values are invalid.
@@ -17,6 +18,7 @@ fn commands(number: u32, world: &World) -> Vec<Command> {
         world.isolation(node),
         Command::Load { clients: number, pause_us: 30_000 },
         Command::AddSpare { node },
+        Command::PlaceClients { clients: Clients::Load, beside: Some(node) },
         Command::Crash { node },
         Command::Restart { node },
         Command::LoseDisk { node },

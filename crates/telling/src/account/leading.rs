@@ -6,6 +6,7 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::flight::Endpoint;
 
 use crate::claims::{Claim, Note, Topic};
+use crate::diagnosis::cut_off_clients;
 
 use super::election::refusals;
 use super::entries::{confirmed, is_repetition};
@@ -19,6 +20,7 @@ impl<'a> Cluster<'a> {
         }
         self.held_back(leader)
             .or_else(|| self.replicates(leader))
+            .or_else(|| self.cut_off_clients(leader))
             .or_else(|| self.two_leaders(leader))
             .or_else(|| self.retry())
             .or_else(|| self.challenge(leader))
@@ -59,6 +61,16 @@ impl<'a> Cluster<'a> {
         }];
         claims.extend(self.to_commit(leader, entry.id.index));
         Some(self.says(Topic::Replicates { leader: leader.id(), entry: entry.clone() }, claims))
+    }
+
+    /// A request waits because of the side on which its client is.
+    fn cut_off_clients(&self, leader: &Node) -> Option<Account> {
+        let placements = self.world.placements();
+        let client = cut_off_clients(self.world, leader.id()).next()?;
+        let clients = placements.group_of(client);
+        let mut claims = vec![Claim::Beside { clients, node: placements.beside(client)? }];
+        claims.extend(self.other_leader().map(|other| self.about_other_leader(other)));
+        Some(self.says(Topic::CutOffClients { clients, leader: leader.id() }, claims))
     }
 
     fn two_leaders(&self, leader: &Node) -> Option<Account> {

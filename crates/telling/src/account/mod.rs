@@ -53,6 +53,9 @@ impl Account {
             account.claims.push(Claim::Note(Note::Held));
         } else if account.phase != Phase::Ended {
             account.claims.extend(cluster.delays());
+            if let Topic::CutOffClients { clients, leader } = account.topic {
+                account.claims.extend(diagnosis.advice_for_clients(clients, leader));
+            }
         }
         account
     }

@@ -3,6 +3,7 @@
 //! A model of Raft would miss messages in flight, loss, extensions and changed rules. So a copy of the world runs ahead. The
 //! world is deterministic, so this copy shows exactly what the user will see if they do nothing.
 
+mod clients;
 mod fault;
 mod remedy;
 mod risk;
@@ -13,11 +14,14 @@ use std::ops::Range;
 
 use recraft_protocol::node::Node;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::ClusterId;
+use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_sim::placement::Clients;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_sim::world::World;
 
+use crate::claims::Claim;
+pub(crate) use clients::cut_off_clients;
 pub use fault::Fault;
 pub use remedy::Remedy;
 use remedy::has_quick_repair;
@@ -35,7 +39,9 @@ pub struct Diagnosis {
     commands: u64,
     /// Each remedy is searched only when it is asked for.
     stuck: Table<ClusterId, OnceCell<Remedy>>,
-    /// The world that was examined, if a cluster is stuck.
+    /// The same for clients that are cut off from a leader.
+    cut_off: Table<(Clients, NodeId), OnceCell<Option<Claim>>>,
+    /// The world that was examined, if a cluster is stuck or a client is cut off.
     world: Option<Box<World>>,
 }
 
@@ -53,10 +59,12 @@ impl Diagnosis {
                 diagnosis.stuck.insert(record.cluster, OnceCell::new());
             }
         }
+        diagnosis.cut_off = cut_off_groups(world).map(|group| (group, OnceCell::new())).collect();
         if diagnosis.stuck.is_empty() {
             diagnosis.valid_us.end =
                 world.now_us() + TIMEOUTS_VALID * world.settings().timing.election.max_us;
-        } else {
+        }
+        if !diagnosis.stuck.is_empty() || !diagnosis.cut_off.is_empty() {
             diagnosis.world = Some(Box::new(world.clone()));
         }
         diagnosis
@@ -69,6 +77,7 @@ impl Diagnosis {
         self.commands == world.steps().commands()
             && self.valid_us.contains(&world.now_us())
             && steps_since.all(|step| self.is_stuck(step.cluster))
+            && cut_off_groups(world).all(|group| self.cut_off.contains_key(&group))
     }
 
     #[must_use]
@@ -82,6 +91,19 @@ impl Diagnosis {
         let world = self.world.as_ref()?;
         Some(self.stuck.get(&cluster)?.get_or_init(|| Remedy::search(world, cluster)))
     }
+
+    /// What helps clients that are cut off from this leader, if a trial has shown that anything does.
+    pub(crate) fn advice_for_clients(&self, clients: Clients, leader: NodeId) -> Option<Claim> {
+        let world = self.world.as_ref()?;
+        self.cut_off.get(&(clients, leader))?.get_or_init(|| clients::advice(world, clients, leader)).clone()
+    }
+}
+
+/// The placed clients that wait for a leader which they do not reach, each with this leader.
+fn cut_off_groups(world: &World) -> impl Iterator<Item = (Clients, NodeId)> {
+    world.clients().filter_map(|view| {
+        Some((world.placements().group_of(view.client), world.leader_out_of_reach(view.client)?))
+    })
 }
 
 /// Until when a cluster is known to be stuck. `None` if it makes progress, is only slow, or is too large for a trial.

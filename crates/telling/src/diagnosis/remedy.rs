@@ -6,9 +6,9 @@ use recraft_protocol::types::{ClusterId, NodeSet};
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
-use super::Fault;
 use super::risk::{has_lost_data, is_risky, safe_to_repair};
 use super::trial::{Trial, after_repair, commits, with_partners};
+use super::{Fault, cut_off_clients};
 
 /// In how many further trials advice must work. People follow it a while later, so it must not depend on luck.
 const CONFIRMATIONS: u64 = 32;
@@ -161,7 +161,7 @@ impl Search<'_> {
 }
 
 /// Whether these clusters finish their reconfigurations and answer a write in a trial. If they split or merge, all their
-/// new clusters must do so. `None` if the trial was too much work.
+/// new clusters must do so. No waiting client may stay cut off from their leaders. `None` if the trial was too much work.
 fn recover(
     trial: &mut Trial,
     start: &World,
@@ -184,6 +184,10 @@ fn recover(
                 && commits(start, world, heir)
         };
         if heirs.iter().all(is_done) {
+            let mut leaders = heirs.iter().filter_map(|&heir| Phase::of(world, heir).working_leader());
+            if leaders.any(|leader| cut_off_clients(world, leader).next().is_some()) {
+                return Some(false);
+            }
             if heirs.iter().all(|&heir| trial.answers_write(heir)) {
                 return Some(true);
             }

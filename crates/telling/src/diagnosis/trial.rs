@@ -102,9 +102,16 @@ impl Trial {
             // There is no room for another client, so a leader with a quorum must be proof enough.
             return true;
         }
+        self.answers(WRITER)
+    }
+
+    /// Whether a client gets the response to its open request in time.
+    pub(super) fn answers(&mut self, client: ClientId) -> bool {
+        let answered = |world: &World| world.client(client).map(|view| view.answered);
+        let before = answered(&self.world);
         self.busy_until_us = self.busy_until_us.max(self.world.now_us());
         while self.advance() {
-            if self.world.client(WRITER).is_some_and(|client| client.outstanding.is_none()) {
+            if answered(&self.world) > before {
                 return true;
             }
         }

@@ -1,6 +1,5 @@
 //! Fills the outline with the state of a run.
 
-use crate::data::Says;
 use crate::facts::{Facts, NodeFacts, Standing};
 use crate::harm::HarmedEntry;
 use crate::managing::Managing;
@@ -10,17 +9,19 @@ use crate::promise::Forbidden;
 use crate::words::environment::span;
 use crate::words::lists::{all_of, duration};
 use crate::words::reconfiguration::{config_letter, config_short};
-use crate::words::{messages, quorum, roles};
+use crate::words::{messages, placement, quorum, roles};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Entry;
 use recraft_protocol::settings::Reads;
+use recraft_protocol::table::Table;
 use recraft_protocol::types::{Index, NodeId};
 use recraft_sim::flight::{Cargo, Flight};
 use recraft_sim::hash::stable_hash;
+use recraft_sim::placement::Clients;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_words::punctuation::{signs, with_brackets, with_colon};
+use recraft_words::punctuation::{paragraph, signs, with_brackets, with_colon, with_full_stop};
 use recraft_words::{NodeNames, t, tn};
 
 use super::{ClientItem, ClusterItem, Disk, NodeItem, Outline, Progress};
@@ -49,13 +50,6 @@ impl Outline {
             item.details.extend(island(facts, own, &membership));
             Some(item)
         };
-        let client = |mut says: Says| {
-            if is_moving {
-                // A counter would change too fast to read.
-                says.waited_us = None;
-            }
-            ClientItem { id: Some(says.client), text: says.words() }
-        };
         let cluster = |view: ClusterView| {
             let nodes = view.nodes.iter().filter_map(item).collect();
             let quorum = if shows_quorum { quorum::with_names(world, view.cluster) } else { Vec::new() };
@@ -69,7 +63,7 @@ impl Outline {
             clusters: world.clusters().into_iter().map(cluster).collect(),
             spares: spares.map(Server::id).filter_map(item).collect(),
             others: Vec::new(),
-            clients: facts.says().into_iter().map(client).collect(),
+            clients: clients(facts, is_moving),
             flights: Some(world.flights().count()),
             messages: if is_moving { Vec::new() } else { messages.collect() },
             alone: None,
@@ -130,6 +124,41 @@ fn island(facts: &Facts, node: &NodeFacts, membership: &Membership) -> Option<St
         }
         Some(&cluster) => Some(t!("does not know yet that it belongs to {cluster}", cluster)),
     }
+}
+
+/// What the user's clients say, and where clients are placed.
+fn clients(facts: &Facts, is_moving: bool) -> Vec<ClientItem> {
+    let world = facts.world;
+    let mut sentences: Table<Clients, Vec<String>> = Table::new();
+    for mut says in facts.says() {
+        if is_moving {
+            // A counter would change too fast to read.
+            says.waited_us = None;
+        }
+        sentences.or_default(Clients::One(says.client)).push(says.words());
+    }
+    let members = |clients: Clients| {
+        world
+            .clients()
+            .map(|view| view.client)
+            .filter(move |&client| world.placements().group_of(client) == clients)
+    };
+    for (clients, node) in world.placements().iter().filter(|(clients, _)| members(*clients).next().is_some())
+    {
+        let own = sentences.or_default(clients);
+        own.push(placement::beside(clients, node, facts.names));
+        if let Some(leader) = members(clients).find_map(|client| world.leader_out_of_reach(client)) {
+            own.push(with_full_stop(&placement::cut_off(clients, leader, facts.names)));
+        }
+    }
+    let item = |(clients, sentences): (Clients, Vec<String>)| {
+        let id = match clients {
+            Clients::One(client) => Some(client),
+            Clients::Load => members(clients).next(),
+        };
+        ClientItem { id, text: paragraph(&sentences) }
+    };
+    sentences.into_iter().map(item).collect()
 }
 
 /// What a node has, lacks and has lost of the keys that clients asked for.

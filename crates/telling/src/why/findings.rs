@@ -114,6 +114,8 @@ pub enum Wait {
     Crash,
     /// The request or its response is lost.
     Lost,
+    /// A cut between the client and the node stops the request or its response.
+    CutOff,
     /// The node appends the request, but does not commit it.
     Uncommitted,
     /// The node has appended the request, and has no quorum.

@@ -42,10 +42,11 @@ impl Attempts {
         let request = (Endpoint::Client(self.client), Endpoint::Node(attempt.node));
         match *what {
             What::MessageLost { flight, from, to, why } if flight > attempt.messages_before => {
+                let lost = if why == Loss::Cut { Wait::CutOff } else { Wait::Lost };
                 if (from, to) == request && attempt.wait == Wait::Silence {
-                    attempt.wait = if why == Loss::ReceiverDown { Wait::Down } else { Wait::Lost };
+                    attempt.wait = if why == Loss::ReceiverDown { Wait::Down } else { lost };
                 } else if (to, from) == request {
-                    attempt.wait = Wait::Lost;
+                    attempt.wait = lost;
                 }
             }
             What::Crashed { node } if node == attempt.node && attempt.responded_us.is_none() => {

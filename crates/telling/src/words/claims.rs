@@ -15,7 +15,7 @@ use crate::claims::{Claim, Need, Note, Spread};
 use super::lists::{self, all_clauses, all_of, attempt, duration, entries, sentence, time};
 use super::reconfiguration::config_letter;
 use super::refusals::abort_reason;
-use super::{advice, violations};
+use super::{advice, placement, violations};
 
 /// If there are more nodes than this in a group, a text writes ranges or only their number.
 const NODES_NAMED: usize = 6;
@@ -261,6 +261,10 @@ impl Claim {
                 nodes = list(nodes)
             ),
             Self::Enough { .. } => t!("The rest are still enough.").into(),
+            Self::Beside { clients, node } => placement::beside(*clients, *node, names),
+            Self::ClientAdvice { clients, leader, healing_helps } => {
+                placement::advice(*clients, *leader, *healing_helps, names)
+            }
             Self::Cause(fault) => advice::cause(*fault, names),
             Self::Advice(faults) => advice::advice(faults, names),
             Self::BeyondRepair => {

@@ -341,7 +341,7 @@ fn faults() -> [Item; 7] {
             Mark::Client,
             t!("Client"),
             t!(
-                "It appears above the cluster that it asks, and says what it wants and what it got. Yellow: it has waited for a long time."
+                "It appears above the cluster that it asks, and says what it wants and what it got. Yellow: it has waited for a long time. If you place it beside a node, a dotted line joins the two."
             ),
         ),
     ]

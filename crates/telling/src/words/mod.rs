@@ -27,6 +27,7 @@ pub mod messages;
 pub mod outside;
 pub mod past;
 pub mod pins;
+pub mod placement;
 pub mod quorum;
 pub mod recap;
 pub mod reconfiguration;

@@ -176,6 +176,7 @@ pub fn command_words(command: &Command, names: &NodeNames) -> String {
             let duration = duration(*pause_us);
             t!("let {clients} clients read and write, with a pause of {duration}", clients, duration)
         }
+        Command::PlaceClients { clients, beside } => super::placement::command(*clients, *beside, names),
         Command::AddSpare { node } => t!("add {node} as a spare node", node = names.of(node)),
         Command::ChangeMembers { cluster, add, remove } => {
             t!("change {cluster}: {change}", cluster, change = change_words(add, remove, names))

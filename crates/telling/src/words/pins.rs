@@ -2,12 +2,21 @@
 
 use recraft_protocol::machine::Operation;
 use recraft_sim::command::Command;
+use recraft_sim::placement::Clients;
 use recraft_words::{NodeNames, t};
 
 pub fn pin_label(command: &Command, names: &NodeNames) -> String {
     let label = match command {
         Command::CutLink { to, .. } => return t!("cut → {to}", to = names.of(to)),
         Command::MendLink { to, .. } => return t!("restore → {to}", to = names.of(to)),
+        Command::PlaceClients { clients: Clients::One(_), beside: Some(node) } => {
+            return t!("beside {node}", node = names.of(node));
+        }
+        Command::PlaceClients { clients: Clients::Load, beside: Some(node) } => {
+            return t!("load beside {node}", node = names.of(node));
+        }
+        Command::PlaceClients { clients: Clients::One(_), beside: None } => t!(in "pin": "anywhere"),
+        Command::PlaceClients { clients: Clients::Load, beside: None } => t!(in "pin": "load anywhere"),
         Command::Crash { .. } | Command::CrashRegion { .. } | Command::CrashManager => t!(in "pin": "crash"),
         Command::Restart { .. } | Command::RestartRegion { .. } | Command::RestartManager => {
             t!(in "pin": "restart")

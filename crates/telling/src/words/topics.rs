@@ -7,9 +7,9 @@ use recraft_words::{NodeNames, t, tn};
 
 use crate::claims::Topic;
 
-use super::checks;
 use super::claims::content;
 use super::lists::{all_of, entries, time};
+use super::{checks, placement};
 
 impl Topic {
     /// A few words without a full stop.
@@ -77,6 +77,7 @@ impl Topic {
             Self::Retry { client, node } => {
                 t!("Client {client} sends its request again, to {node}", client, node = names.of(node))
             }
+            Self::CutOffClients { clients, leader } => placement::cut_off(*clients, *leader, names),
             Self::Reconfigures { cluster, entry } => step(*cluster, entry),
             Self::Coordinates { leader, clusters, is_successor: false } => {
                 t!(

@@ -124,6 +124,7 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
             nodes
         ),
         (Wait::Lost, _) => t!("A message between {client} and {nodes} is lost.", client, nodes),
+        (Wait::CutOff, _) => t!("A cut separates {client} from {nodes}.", client, nodes),
         (Wait::Uncommitted, _) => tn!(
             count,
             "{nodes} appends the request, but does not commit it.",

@@ -1,11 +1,19 @@
 //! The inspector of a client.
 
-use recraft_words::t;
+use recraft_protocol::types::NodeId;
+use recraft_sim::command::Command;
+use recraft_telling::words::placement::beside;
+use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
+use super::key_form::key_form;
 use super::parts::{heading, recent, waiting};
+use crate::browser::value_of;
 use crate::features::inspector::cards::ClientCard;
-use crate::ui::element::{div, p};
+use crate::msg::Msg;
+use crate::session::Action;
+use crate::ui::element::{Element, div, el, p};
+use crate::ui::press::send;
 
 pub fn client_card(card: &ClientCard, props: &super::Props) -> Html {
     let super::Props { on, names, .. } = props;
@@ -22,10 +30,44 @@ pub fn client_card(card: &ClientCard, props: &super::Props) -> Html {
         .key("client")
         .attr("data-inspecting", name.clone())
         .child(heading(&name, "", None, on))
+        .child(placement(card, names, on))
+        .child(waiting(None, &card.waits, names))
         .child(props.why.clone())
         .child(p("dim").child(standing))
-        .child(waiting(None, &card.waits, names))
+        .child(card.asking.as_ref().map(|asking| key_form(client.client.0, asking, on)))
         .child(p("dim").child(count))
         .child(recent(&card.recent, on))
         .into()
+}
+
+/// The menu that places the client beside a node, and what that means.
+fn placement(card: &ClientCard, names: &NodeNames, on: &Callback<Msg>) -> Element {
+    let clients = card.group;
+    let change = send(on, move |event: Event| {
+        let beside = value_of(&event).parse().ok().map(NodeId);
+        Some(Msg::Act(Action::Do(Command::PlaceClients { clients, beside })))
+    });
+    let option = |node: Option<NodeId>| {
+        let name = match node {
+            Some(node) => t!("beside {node}", node = names.of(node)),
+            None => t!(in "pin": "anywhere").into(),
+        };
+        let value = node.map(|node| node.0.to_string()).unwrap_or_default();
+        el("option").value(value).attr("selected", node == card.beside).child(name)
+    };
+    let menu = el("select")
+        .class("select")
+        .id("client-location")
+        .attr("disabled", card.no_placement.is_some())
+        .on_change(change)
+        .child(option(None))
+        .children(card.nodes.iter().map(Some).map(option));
+    let meaning = match (&card.no_placement, card.beside) {
+        (_, Some(node)) => beside(clients, node, names),
+        (Some(why_not), None) => why_not.clone(),
+        (None, None) => t!("It reaches every node, even across a partition.").into(),
+    };
+    el("section")
+        .child(el("label").class("field").child(el("span").child(t!("Location"))).child(menu))
+        .child(p("dim small").child(meaning))
 }

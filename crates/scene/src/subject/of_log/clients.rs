@@ -35,6 +35,7 @@ fn silent<'a>(exchange: &Exchange<'a>) -> Client<'a> {
         key: exchange.request.key.as_deref(),
         chosen_node: None,
         partner: None,
+        beside: None,
         // A recording can lack a response that the client got.
         is_waiting: false,
         speech: None,

@@ -7,6 +7,7 @@ use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::types::NodeId;
 use recraft_sim::client::ClientView;
 use recraft_sim::command::Command;
+use recraft_sim::placement::Clients;
 use recraft_telling::data::{Fault, Says, written};
 use recraft_telling::node_log::condition;
 use recraft_words::t;
@@ -17,14 +18,16 @@ use crate::scene::Part;
 use crate::subject::{AnyClient, Client, OpenRequest, Speech};
 use crate::thing::{Presence, Thing, spoken};
 
-/// The user's clients, the latest request first. Those that wait for a press come before all others.
+/// The user's clients, the latest request first. Those that wait for a press come before all others, and those
+/// that are placed but have sent nothing come last.
 pub(super) fn followed<'a>(facts: &Facts<'a>, cue: &'a Cue) -> Vec<Client<'a>> {
     let requests = cue.your_move.iter().flat_map(|your_move| &your_move.requests);
     let mut clients: Vec<Client<'a>> = Vec::new();
     let mut all = facts.says();
     all.order_by_key(|says| Reverse(says.request.since_us));
     let asking = requests.filter_map(|press| about_to_ask(facts, &press.command));
-    for client in asking.chain(all.iter().map(|says| client(facts, says))) {
+    let placed = facts.world.placements().iter().filter_map(|(clients, node)| idle(facts, clients, node));
+    for client in asking.chain(all.iter().map(|says| client(facts, says))).chain(placed) {
         if clients.iter().all(|other| other.id != client.id) {
             clients.push(client);
         }
@@ -46,8 +49,25 @@ fn about_to_ask<'a>(facts: &Facts, command: &'a Command) -> Option<Client<'a>> {
         key: Some(operation.key()),
         chosen_node,
         partner: None,
+        beside: facts.world.placements().beside(id),
         is_waiting: true,
-        speech: Some(Speech { parts, waited_us: None, is_late: false, is_wrong: false, fault: None }),
+        speech: Some(Speech { parts, ..Speech::default() }),
+    })
+}
+
+/// A single client that only says where it is placed.
+fn idle<'a>(facts: &Facts, clients: Clients, node: NodeId) -> Option<Client<'a>> {
+    let Clients::One(id) = clients else { return None };
+    let parts = vec![Part::Word(t!("beside {node}", node = facts.names.of(node)))];
+    Some(Client {
+        id,
+        name: id.to_string(),
+        key: None,
+        chosen_node: None,
+        partner: None,
+        beside: Some(node),
+        is_waiting: false,
+        speech: Some(Speech { parts, ..Speech::default() }),
     })
 }
 
@@ -56,7 +76,11 @@ pub(super) fn all<'a>(facts: &Facts<'a>) -> Vec<AnyClient<'a>> {
         let open = client.outstanding.as_ref();
         let open_request =
             open.map(|open| OpenRequest { key: open.operation.key(), since_us: open.since_us });
-        AnyClient { id: client.client, open_request }
+        let id = client.client;
+        let placements = facts.world.placements();
+        let is_in_load = client.under_load && placements.group_of(id) == Clients::Load;
+        let load_beside = if is_in_load { placements.beside(id) } else { None };
+        AnyClient { id, open_request, load_beside, is_cut_off: facts.world.leader_out_of_reach(id).is_some() }
     };
     facts.clients.iter().map(any).collect()
 }
@@ -75,11 +99,13 @@ fn client<'a>(facts: &Facts, says: &Says<'a>) -> Client<'a> {
         key: Some(request.operation.key()),
         chosen_node: request.to,
         partner: if is_write_done { None } else { partner },
+        beside: facts.world.placements().beside(says.client),
         is_waiting: request.answer.is_none(),
         speech: Some(Speech {
             parts,
             waited_us: says.waited_us,
             is_late: says.is_late,
+            is_cut_off: facts.world.leader_out_of_reach(says.client).is_some(),
             is_wrong: says.fault.is_some(),
             fault: says.fault.map(Fault::word),
         }),

@@ -5,6 +5,7 @@ use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::command::Command;
+use recraft_sim::placement::Clients;
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::{NetworkSetup, Setup};
 use recraft_sim::stage::{NodeStage, StagedEntry};
@@ -15,7 +16,8 @@ use crate::run::{Run, leader};
 const COMMITS_WITH_ALL: &str = "function reached(matched) { return Math.min(...matched); }";
 const WINS_WITH_ALL: &str = "function wins(votes, members) { return votes.length === members.length; }";
 
-/// Stops the load, sends a request, and causes up to two faults. Returns the faults.
+/// Stops the load, sends a request, and causes up to two faults. The client may be placed, and cut off with its node. Returns
+/// these commands.
 pub(super) fn begin(world: &mut World, rng: &mut Rng) -> Vec<Command> {
     let _ = world.command(Command::Load { clients: 0, pause_us: 1_000 });
     let key = (*rng.pick(&["apple", "plum"]).unwrap()).into();
@@ -23,8 +25,17 @@ pub(super) fn begin(world: &mut World, rng: &mut Rng) -> Vec<Command> {
         0 => Operation::CompareAndSet { key, expected: Some("blue".into()), value: "green".into() },
         _ => Operation::Put { key, value: "red".into() },
     };
-    let _ = world.command(Command::Request { client: ClientId(7), operation });
     let mut given = Vec::new();
+    if rng.percent(40) {
+        let nodes: Vec<NodeId> = world.everyone().iter().collect();
+        let node = *rng.pick(&nodes).unwrap();
+        given.push(Command::PlaceClients { clients: Clients::One(ClientId(7)), beside: Some(node) });
+        if rng.percent(50) {
+            given.push(world.isolation(node));
+        }
+    }
+    given.retain(|command| world.command(command.clone()).is_ok());
+    let _ = world.command(Command::Request { client: ClientId(7), operation });
     for _ in 0..rng.below(3) {
         world.run_until(world.now_us() + rng.below(40_000));
         for command in fault(world, rng) {

@@ -9,6 +9,7 @@ use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::event::What;
 use recraft_sim::flight::{Endpoint, Loss};
+use recraft_sim::placement::Clients;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
@@ -150,6 +151,12 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
             let record = world.lineage().live().last().unwrap();
             let key = record.ranges.ranges()[0].start.as_str();
             let mut write = case(&playback, record.cluster, Question::Request);
+            if let Some(side) = world.partition().and_then(|sides| rng.pick(sides))
+                && writes.len() % 2 == 0
+            {
+                let placement = Command::PlaceClients { clients: Clients::One(CLIENT), beside: side.first() };
+                write.start.world.command(placement).unwrap();
+            }
             write
                 .start
                 .world
@@ -516,6 +523,7 @@ impl Evidence<'_> {
         self.events(from_us, until_us).any(|what| match (wait, what) {
             (Wait::Crash, What::Crashed { node }) => *node == asked,
             (Wait::Down, What::MessageLost { from, to, why: Loss::ReceiverDown, .. })
+            | (Wait::CutOff, What::MessageLost { from, to, why: Loss::Cut, .. })
             | (Wait::Lost, What::MessageLost { from, to, .. }) => ends.contains(from) && ends.contains(to),
             (
                 Wait::Uncommitted | Wait::Arrival,

@@ -7,6 +7,7 @@ use recraft_protocol::node::Node;
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::types::{ClientId, EpochTerm, NodeId};
 use recraft_sim::command::Command;
+use recraft_sim::placement::Clients;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::account::Account;
@@ -160,6 +161,17 @@ impl Witness<'_> {
                 || self.leaders(world).any(|leader| leader.configuration().stage == Stage::Stable)
         };
         self.applies_write(&mut world, 60 * SECOND_US) && becomes(&mut world, 60 * SECOND_US, has_finished)
+    }
+
+    /// Follows the advice for a waiting client a moment later.
+    pub(super) fn is_answered_after(&self, clients: Clients, command: Command) -> bool {
+        let Some(before) = self.waiting(clients) else { return false };
+        let mut world = self.copy().reseeded(self.seed);
+        world.run_until(world.now_us() + self.seed % SECOND_US);
+        world.command(command).unwrap();
+        becomes(&mut world, 60 * SECOND_US, |world| {
+            world.client(before.client).unwrap().answered > before.answered
+        })
     }
 
     /// Whether no node without a committed entry becomes leader of the cluster after these repairs.

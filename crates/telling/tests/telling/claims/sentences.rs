@@ -8,6 +8,7 @@ use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::{Leadership, Observation as O};
 use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::{Index, NodeId, NodeSet};
+use recraft_sim::command::Command;
 use recraft_sim::environment::Environment;
 use recraft_sim::flight::Cargo;
 use recraft_sim::steps::Answer;
@@ -223,6 +224,11 @@ impl Witness<'_> {
                 self.all(&nodes, |node| !self.sends(leader, node.id()) || !self.sends(node.id(), leader))
             }
             Claim::Enough { leader } => self.has_quorum(leader),
+            Claim::Beside { clients, node } => self.last_placement(clients) == Some(node),
+            Claim::ClientAdvice { clients, leader, healing_helps } => {
+                self.is_answered_after(clients, Command::PlaceClients { clients, beside: Some(leader) })
+                    && (!healing_helps || self.is_answered_after(clients, Command::Heal))
+            }
             Claim::Cause(fault) => self.has_fault(fault),
             Claim::Advice(faults) => {
                 faults.iter().all(|&fault| self.has_fault(fault)) && self.is_freed_by(&faults)

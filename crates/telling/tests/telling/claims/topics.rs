@@ -72,6 +72,11 @@ impl Witness<'_> {
             Topic::HeldBack { leader, index } => self.leads(leader) && self.node(leader).commit() < index,
             Topic::NoResponse { client, node } => self.attempts(client, node) > 0 && !self.is_up(node),
             Topic::Retry { client, node } => self.attempts(client, node) > 1,
+            Topic::CutOffClients { clients, leader } => {
+                let Some(node) = self.last_placement(clients) else { return false };
+                let is_apart = !self.sends(node, leader) || !self.sends(leader, node);
+                is_apart && self.leads(leader) && self.has_quorum(leader) && self.waiting(clients).is_some()
+            }
             Topic::Reconfigures { cluster, entry } => {
                 cluster == self.cluster && self.last_change() == Some(&entry)
             }

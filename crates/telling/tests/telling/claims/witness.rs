@@ -6,9 +6,11 @@ use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
+use recraft_sim::client::ClientView;
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::flight::Endpoint;
+use recraft_sim::placement::Clients;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
@@ -104,6 +106,27 @@ impl Witness<'_> {
                 node == id
             }
             _ => false,
+        })
+    }
+
+    /// The node beside which the latest command has put these clients.
+    pub(super) fn last_placement(&self, clients: Clients) -> Option<NodeId> {
+        self.world.events().rev().find_map(|event| match event.what {
+            What::Commanded { command: Command::PlaceClients { clients: own, beside } } if own == clients => {
+                Some(beside)
+            }
+            _ => None,
+        })?
+    }
+
+    /// One of these clients that has an open request for a key of the cluster.
+    pub(super) fn waiting(&self, clients: Clients) -> Option<&ClientView> {
+        let ranges = &self.world.lineage().get(self.cluster).unwrap().ranges;
+        self.world.clients().find(|view| {
+            let is_meant =
+                clients == Clients::One(view.client) || (clients == Clients::Load && view.client.0 > 100);
+            is_meant
+                && view.outstanding.as_ref().is_some_and(|request| ranges.contains(request.operation.key()))
         })
     }
 

@@ -1,0 +1,127 @@
+//! Finds room for placed clients beside their nodes. A client without such room stands at the door of its node's cluster.
+
+use recraft_protocol::types::NodeId;
+
+use crate::geometry::{Point, Rect, pt};
+use crate::hit::inside;
+
+use super::clearance::LOG_WITH_TERMS;
+use super::doors::{self, BRIEF_SPEECH};
+use super::{Guest, Home, Places, Plan, Reach, Seat};
+
+/// The widths that a client tries, its height, and the gap around it. Relative to its text size.
+const WIDTHS: [f32; 2] = [15.0, BRIEF_SPEECH];
+const HEIGHT: f32 = 2.0;
+const GAP: f32 = 0.2;
+/// How far a client may be from the middle of its node, sideways and up or down. In radii.
+const FARTHEST: f32 = 3.0;
+/// Half of the width that stays free for the log of a node, in radii.
+const LOG_ASIDE: f32 = 1.7;
+
+/// The seats of all clients. Placed ones stay inside this area.
+pub(super) fn all_seats(plan: &Plan, places: &Places, area: Rect) -> Vec<Seat> {
+    if plan.placed.is_empty() || !plan.uses.clients {
+        return doors::seats(plan, places, &[]);
+    }
+    let voice = places.voice();
+    let placed: Vec<Guest> = plan.placed.iter().map(|(guest, _)| *guest).collect();
+    let mut at_doors = doors::seats(plan, places, &placed);
+    let room_of = |seat: &Seat| Rect::new(seat.at.x - voice, seat.at.y - voice, seat.room, HEIGHT * voice);
+    let mut beside_nodes = seats(plan, places, area, at_doors.iter().map(room_of).collect());
+    if beside_nodes.len() < placed.len() {
+        // Some must go to the doors after all, where they can need the whole row.
+        let row_of = |home: &Home| {
+            let row_of_crowd = if home.is_oval && plan.loaded { places.head.state } else { 0.0 };
+            Rect { h: places.head.total() + row_of_crowd, ..home.cell }
+        };
+        beside_nodes = seats(plan, places, area, places.homes.iter().map(row_of).collect());
+        let seated: Vec<Guest> = beside_nodes.iter().map(|seat| seat.guest).collect();
+        at_doors = doors::seats(plan, places, &seated);
+    }
+    at_doors.extend(beside_nodes);
+    at_doors
+}
+
+/// The seats of those placed clients that find room beside their nodes.
+fn seats(plan: &Plan, places: &Places, area: Rect, mut taken: Vec<Rect>) -> Vec<Seat> {
+    let voice = places.voice();
+    for spot in &places.spots {
+        let corner = spot.at.plus(pt(-LOG_ASIDE, 1.0).times(spot.radius));
+        let log = Rect::new(
+            corner.x,
+            corner.y,
+            2.0 * LOG_ASIDE * spot.radius,
+            (LOG_WITH_TERMS - 1.0) * spot.radius,
+        );
+        taken.extend([Reach::FULL.footprint(spot.at, spot.radius), log]);
+    }
+    // The key line has a gap of its own.
+    taken.extend(places.homes.iter().map(|home| Rect { h: places.head.key - GAP * voice, ..home.cell }));
+    let mut seats = Vec::new();
+    for &(guest, node) in &plan.placed {
+        let is_free = |room: &Rect| {
+            area.contains(room, 0.0) && !taken.iter().any(|other| other.overlaps(&room.grown(GAP * voice)))
+        };
+        let is_outside = |room: &Rect| !places.outlines.iter().any(|outline| touches(&outline.points, room));
+        let find = |fits: &dyn Fn(&Rect) -> bool| {
+            WIDTHS.into_iter().find_map(|width| nearest_room(node, width * voice, places, fits))
+        };
+        let mut room = find(&|room| is_free(room) && is_outside(room));
+        // An oval without a title has nothing but nodes in it, so a client can stand on it.
+        if room.is_none() && places.is_ring() && !plan.titled {
+            room = find(&is_free);
+        }
+        let Some(room) = room else { continue };
+        taken.push(room.frame);
+        seats.push(Seat {
+            guest,
+            group: plan.group_of(node),
+            at: room.symbol,
+            room: room.frame.w,
+            speaks_to_left: room.speaks_to_left,
+        });
+    }
+    seats
+}
+
+/// The box for a client and its bubble, and where in it the client's symbol is.
+#[derive(Clone, Copy)]
+struct Room {
+    frame: Rect,
+    symbol: Point,
+    speaks_to_left: bool,
+}
+
+/// Of the boxes with this width that fit, the one whose symbol is closest to a node. No other node may be closer to the symbol,
+/// so that it is on the node's side of a cut. If there is a choice, the bubble points away from the other nodes.
+fn nearest_room(node: NodeId, width: f32, places: &Places, fits: &dyn Fn(&Rect) -> bool) -> Option<Room> {
+    let own = places.spot(node)?.at;
+    let voice = places.voice();
+    let middle = Point::mean(places.spots.iter().map(|spot| spot.at));
+    let cost = |room: &Room| room.symbol.distance(own) - 0.2 * room.frame.centre().distance(middle);
+    let step = voice / 2.0;
+    let steps = (FARTHEST * places.radius / step) as i32;
+    let mut best: Option<Room> = None;
+    for row in -steps..=steps {
+        for column in -steps..=steps {
+            let symbol = own.plus(pt(column as f32, row as f32).times(step));
+            if places.spots.iter().any(|other| other.at.distance(symbol) < own.distance(symbol)) {
+                continue;
+            }
+            for speaks_to_left in [false, true] {
+                let left = if speaks_to_left { symbol.x + voice - width } else { symbol.x - voice };
+                let frame = Rect::new(left, symbol.y - HEIGHT * voice / 2.0, width, HEIGHT * voice);
+                let room = Room { frame, symbol, speaks_to_left };
+                if best.is_none_or(|best| cost(&room) < cost(&best)) && fits(&frame) {
+                    best = Some(room);
+                }
+            }
+        }
+    }
+    best
+}
+
+fn touches(outline: &[Point], room: &Rect) -> bool {
+    outline.iter().any(|&point| room.holds(point))
+        || room.corners().iter().any(|&corner| inside(outline, corner))
+}

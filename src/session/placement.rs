@@ -1,0 +1,81 @@
+//! In the Sandbox, a drawn cut gives each client a side, so that no client on the stage talks across it.
+
+use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_sim::command::Command;
+use recraft_sim::placement::Clients;
+use recraft_sim::steps::Phase;
+use recraft_sim::world::World;
+
+use super::Session;
+
+impl Session {
+    /// Whether a drawn cut places the clients. Chapters, tasks and embedded labs were written for clients that reach every node.
+    pub fn places_clients(&self) -> bool {
+        self.has_pins() && !self.has_task()
+    }
+
+    pub(super) fn draw_cut(&mut self, groups: Vec<NodeSet>, placements: Vec<(Clients, NodeId)>) {
+        let place = |(clients, node)| Command::PlaceClients { clients, beside: Some(node) };
+        self.give_with_placements(Command::Partition { groups }, placements.into_iter().map(place).collect());
+        self.requests.drawn_cut = self.world().partition().map(<[_]>::to_vec);
+    }
+
+    /// Gives a command. If it brings a new client or a load to a network whose clients have sides, these get a side, too.
+    pub(super) fn give_on_a_side(&mut self, command: Command) {
+        let placements = self.placement_for(&command).into_iter().collect();
+        self.give_with_placements(command, placements);
+    }
+
+    fn placement_for(&self, command: &Command) -> Option<Command> {
+        let world = self.world();
+        let sides = world.partition()?;
+        let is_drawn = self.requests.drawn_cut.as_deref() == Some(sides);
+        if !self.places_clients() || (world.placements().is_empty() && !is_drawn) {
+            return None;
+        }
+        let (clients, node) = match command {
+            Command::RequestAt { client, node, .. } => (Clients::One(*client), *node),
+            Command::Request { client, operation } => {
+                (Clients::One(*client), best_node(world, sides, Some(operation.key()))?)
+            }
+            Command::Load { clients: 1.., .. } if world.load().clients == 0 => {
+                (Clients::Load, best_node(world, sides, None)?)
+            }
+            _ => return None,
+        };
+        // An earlier placement stays, also one that lets the client reach every node.
+        let mut given = self.history.branch().commands().take(self.history.moment().given);
+        if given.any(
+            |timed| matches!(timed.command, Command::PlaceClients { clients: own, .. } if own == clients),
+        ) {
+            return None;
+        }
+        Some(Command::PlaceClients { clients, beside: Some(node) })
+    }
+
+    /// The placements come first, so that Undo names the command itself. An edit is named after its first command, though.
+    fn give_with_placements(&mut self, command: Command, mut placements: Vec<Command>) {
+        if placements.is_empty() {
+            return self.give(command);
+        }
+        let is_cut = matches!(command, Command::Partition { .. });
+        if is_cut && !self.history.is_at_head() && !self.awaits_pins() {
+            placements.insert(0, command);
+            return self.add_as_one_edit(placements);
+        }
+        placements.push(command);
+        self.give_all(placements);
+    }
+}
+
+/// The node beside which a new client has the best chance: the working leader of its key, or else a node on the side with most
+/// members of that cluster. Without a key, all nodes count.
+fn best_node(world: &World, sides: &[NodeSet], key: Option<&str>) -> Option<NodeId> {
+    let owner = world.lineage().live().find(|record| key.is_some_and(|key| record.ranges.contains(key)));
+    if let Some(leader) = owner.and_then(|record| Phase::of(world, record.cluster).working_leader()) {
+        return Some(leader);
+    }
+    let view = owner.and_then(|record| world.cluster(record.cluster));
+    let members = view.map_or_else(|| world.everyone(), |view| view.configuration.members);
+    sides.iter().map(|side| side.intersection(&members)).max_by_key(NodeSet::len)?.first()
+}
