@@ -131,7 +131,7 @@ impl Session {
         let Some(client) = self.client_for_request(at) else {
             let limit = OWN_CLIENTS.end();
             self.complaint = Some(t!(
-                "{limit} requests from this page are still waiting for a response. Let the run continue until one gets a response. If none does, check that the cluster has a leader and a quorum.",
+                "{limit} requests from this page are still waiting for a response. Let the run continue until one gets a response. If none does, check that the cluster has a leader and a quorum, and that the clients reach it.",
                 limit
             ));
             return;

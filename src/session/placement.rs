@@ -15,22 +15,36 @@ impl Session {
     }
 
     pub(super) fn draw_cut(&mut self, groups: Vec<NodeSet>, placements: Vec<(Clients, NodeId)>) {
+        self.requests.has_drawn_cut = true;
+        let cut = Command::Partition { groups };
+        if placements.is_empty() {
+            return self.give(cut);
+        }
         let place = |(clients, node)| Command::PlaceClients { clients, beside: Some(node) };
-        self.give_with_placements(Command::Partition { groups }, placements.into_iter().map(place).collect());
-        self.requests.drawn_cut = self.world().partition().map(<[_]>::to_vec);
+        let mut commands: Vec<Command> = placements.into_iter().map(place).collect();
+        if self.history.is_at_head() || self.awaits_pins() {
+            // Undo names the last command.
+            commands.push(cut);
+            self.give_all(commands);
+        } else {
+            // A new branch is named after the first command.
+            commands.insert(0, cut);
+            self.add_as_one_edit(commands);
+        }
     }
 
-    /// Gives a command. If it brings a new client or a load to a network whose clients have sides, these get a side, too.
+    /// Gives a command. If it brings a new client or a load to a partition whose clients have sides, these get a side, too.
     pub(super) fn give_on_a_side(&mut self, command: Command) {
-        let placements = self.placement_for(&command).into_iter().collect();
-        self.give_with_placements(command, placements);
+        match self.placement_for(&command) {
+            Some(placement) => self.give_all(vec![placement, command]),
+            None => self.give(command),
+        }
     }
 
     fn placement_for(&self, command: &Command) -> Option<Command> {
         let world = self.world();
         let sides = world.partition()?;
-        let is_drawn = self.requests.drawn_cut.as_deref() == Some(sides);
-        if !self.places_clients() || (world.placements().is_empty() && !is_drawn) {
+        if !self.places_clients() || (world.placements().is_empty() && !self.requests.has_drawn_cut) {
             return None;
         }
         let (clients, node) = match command {
@@ -51,20 +65,6 @@ impl Session {
             return None;
         }
         Some(Command::PlaceClients { clients, beside: Some(node) })
-    }
-
-    /// The placements come first, so that Undo names the command itself. An edit is named after its first command, though.
-    fn give_with_placements(&mut self, command: Command, mut placements: Vec<Command>) {
-        if placements.is_empty() {
-            return self.give(command);
-        }
-        let is_cut = matches!(command, Command::Partition { .. });
-        if is_cut && !self.history.is_at_head() && !self.awaits_pins() {
-            placements.insert(0, command);
-            return self.add_as_one_edit(placements);
-        }
-        placements.push(command);
-        self.give_all(placements);
     }
 }
 

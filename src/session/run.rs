@@ -5,7 +5,7 @@ use std::rc::Rc;
 use recraft_history::{History, Note};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
-use recraft_protocol::types::{ClientId, ClusterId, NodeSet};
+use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::chance::Chance;
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
@@ -75,8 +75,8 @@ pub struct Origin {
 pub struct Requests {
     /// The client of the latest request, and what was selected at that moment.
     pub(super) latest: Option<(ClientId, Option<Selection>)>,
-    /// The sides of the latest cut that the user has drawn. While it lasts, new clients get a side, too.
-    pub(super) drawn_cut: Option<Vec<NodeSet>>,
+    /// Whether the user has drawn a cut in this run. Then new clients get a side, even if there was no client to place.
+    pub(super) has_drawn_cut: bool,
 }
 
 impl Session {

@@ -8,7 +8,7 @@ use recraft_words::{NodeNames, t};
 
 use super::Session;
 use super::action::Travel;
-use super::pins::twins::are_one_step;
+use super::pins::twins::is_followed_by_companion;
 
 /// How far a skip goes if no important event happens.
 const SKIP_US_MAX: u64 = 1_000_000;
@@ -251,8 +251,8 @@ impl Session {
     }
 
     fn is_within_step(&self) -> bool {
-        let both = self.history.last_command().zip(self.history.redone());
-        self.has_pins() && both.is_some_and(|(last, next)| are_one_step(last, next))
+        let Some(last) = self.history.last_command() else { return false };
+        self.has_pins() && is_followed_by_companion(last, self.history.commands_to_redo())
     }
 
     /// With pins, Undo takes the latest command back, also from the past. Otherwise, the pins after the cursor would vanish.

@@ -65,10 +65,17 @@ impl History {
     /// The command to which redo goes: the next one of this branch, or the one that undo has taken back.
     #[must_use]
     pub fn redone(&self) -> Option<&TimedCommand> {
-        self.next_command().or_else(|| {
-            let fork = self.taken_back()?;
-            self.get(fork.parent)?.commands.get(fork.at.given)
-        })
+        self.commands_to_redo().next()
+    }
+
+    /// That command, and those that follow it.
+    pub fn commands_to_redo(&self) -> impl Iterator<Item = &TimedCommand> {
+        let source = if self.next_command().is_some() {
+            Some((self.branch(), self.moment().given))
+        } else {
+            self.taken_back().and_then(|fork| Some((self.get(fork.parent)?, fork.at.given)))
+        };
+        source.into_iter().flat_map(|(branch, given)| branch.commands().skip(given))
     }
 
     /// Where undo has started this branch, if the cursor is not before it.

@@ -83,7 +83,8 @@ impl Edition {
     pub const FOLLOWER_STATES: Self = Self(5);
     /// Edition 6: a leader judges its followers by their answers.
     pub const ANSWERS: Self = Self(6);
-    /// Edition 7: with pipelining, the number of messages in flight does not grow with a follower's backlog.
+    /// Edition 7: with pipelining, the number of messages in flight does not grow with a follower's backlog. In the simulator, a
+    /// forced recovery can drop the plan of a split or a merge.
     pub const FLOW_CONTROL: Self = Self(7);
     /// The edition with all corrections.
     pub const LATEST: Self = Self::FLOW_CONTROL;

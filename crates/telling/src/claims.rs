@@ -417,6 +417,7 @@ pub enum Note {
     PreVoteKeepsTerm,
     LeaderWasAlive,
     ClientRepeats,
+    OnlyResponsesAreLost,
     ChangedCommitRule,
     EnoughByThePapers,
     OnDisks,

@@ -66,8 +66,10 @@ pub fn headline(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId
     }
     let is_calm = !diagnosis.is_stuck(worst) && matches!(Phase::of(world, worst), Phase::Leading { .. });
     let mut latest = latest_step(world, diagnosis, is_calm);
-    // The small side of a partition tries to elect a leader all the time. This must not hide why a request waits.
-    if is_calm && latest.as_ref().is_none_or(|account| is_challenge(&account.topic)) {
+    // The small side of a partition holds elections all the time, and its client repeats its request. Neither may hide why it waits.
+    let is_repetitive =
+        |account: &Account| is_challenge(&account.topic) || account.is_about_cut_off_client(world);
+    if is_calm && latest.as_ref().is_none_or(is_repetitive) {
         latest = cut_off_clients(world, diagnosis, &live).or(latest);
     }
     let mut account = match latest {

@@ -67,6 +67,20 @@ fn undo_and_redo_take_a_cut_together_with_its_placements_but_not_with_a_later_mo
 }
 
 #[test]
+fn placements_by_hand_are_undone_one_by_one() {
+    let mut lab = Lab::led("five");
+    for client in [1, 2] {
+        lab.command(Command::PlaceClients {
+            clients: Clients::One(ClientId(client)),
+            beside: Some(NodeId(4)),
+        });
+    }
+    write(&mut lab, None);
+    lab.run("Undo Undo");
+    assert_eq!((beside(&lab, 1), beside(&lab, 2)), (Some(NodeId(4)), None));
+}
+
+#[test]
 fn a_placement_moves_with_its_cut_and_is_also_a_pin_of_its_own() {
     let (mut lab, node) = with_drawn_cut();
     let [placement, cut] = [PinId(1), PinId(2)];

@@ -241,12 +241,8 @@ fn plan(choice: MapChoice, pins: &[Pin], left_out: &[PinId], tracks: &Tracks) ->
         }
     };
     let request = request.map_or_else(|| nearest_request(fault, pins, tracks), find)?;
-    let moved: Vec<&Pin> = companions_of(fault.id, pins)
-        .into_iter()
-        .filter_map(find)
-        .filter(|pin| pin.is_on || pin.is_on == fault.is_on)
-        .chain([fault])
-        .collect();
+    let moved: Vec<&Pin> =
+        companions_of(fault.id, pins).into_iter().filter_map(find).chain([fault]).collect();
     let faults = match fault.command {
         Command::Crash { .. } => faults(FaultKind::Crash, request, fault.node(), tracks),
         _ if fault.node().is_some() && moved.len() == 1 => {

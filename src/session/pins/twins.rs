@@ -3,7 +3,6 @@
 
 use recraft_history::edit::{Edit, Pin, PinId};
 use recraft_sim::command::{Command, TimedCommand};
-use recraft_sim::placement::Clients;
 
 fn are_twins(one: &TimedCommand, other: &TimedCommand) -> bool {
     let reverse = match one.command {
@@ -14,19 +13,21 @@ fn are_twins(one: &TimedCommand, other: &TimedCommand) -> bool {
     one.at_us == other.at_us && reverse == other.command
 }
 
-/// Whether Undo and Redo take these two successive commands together: they are twins, or the first one places clients for
-/// the second.
-pub fn are_one_step(first: &TimedCommand, second: &TimedCommand) -> bool {
-    let Command::PlaceClients { clients, beside: Some(_) } = first.command else {
-        return are_twins(first, second);
-    };
-    let is_for_second = match second.command {
-        Command::Partition { .. } => true,
-        Command::PlaceClients { clients: others, .. } => others != clients,
-        Command::Load { .. } => clients == Clients::Load,
-        _ => second.command.client().map(Clients::One) == Some(clients),
-    };
-    first.at_us == second.at_us && is_for_second
+/// Whether Undo and Redo take a command together with the next one: this is its twin, or both belong to a drawn cut.
+pub fn is_followed_by_companion<'a>(
+    own: &TimedCommand,
+    later: impl Iterator<Item = &'a TimedCommand>,
+) -> bool {
+    let mut same_time = later.take_while(|next| next.at_us == own.at_us);
+    if !is_placement(&own.command) {
+        return same_time.next().is_some_and(|next| are_twins(own, next));
+    }
+    let next = same_time.find(|next| !is_placement(&next.command));
+    next.is_some_and(|next| matches!(next.command, Command::Partition { .. }))
+}
+
+const fn is_placement(command: &Command) -> bool {
+    matches!(command, Command::PlaceClients { .. })
 }
 
 /// The same edit for a pin and for its companions.
@@ -50,11 +51,12 @@ pub fn companions_of(id: PinId, pins: &[Pin]) -> Vec<PinId> {
     if !matches!(own.command, Command::Partition { .. }) {
         return twin_of(id, pins).into_iter().collect();
     }
-    let is_placement =
-        |pin: &&Pin| pin.at_us == own.at_us && matches!(pin.command, Command::PlaceClients { .. });
-    let before = pins[..position].iter().rev().take_while(is_placement);
-    let after = pins[position + 1..].iter().take_while(is_placement);
-    before.chain(after).map(|pin| pin.id).collect()
+    let belongs = |pin: &&Pin| pin.at_us == own.at_us && is_placement(&pin.command);
+    let first = position - pins[..position].iter().rev().take_while(belongs).count();
+    let last = position + pins[position + 1..].iter().take_while(belongs).count();
+    // A placement that is off while the cut is on has no part in it, and the other way round.
+    let companions = pins[first..=last].iter().filter(|pin| pin.id != id && pin.is_on == own.is_on);
+    companions.map(|pin| pin.id).collect()
 }
 
 pub fn twin_of(id: PinId, pins: &[Pin]) -> Option<PinId> {

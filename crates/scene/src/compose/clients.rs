@@ -73,9 +73,26 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
         // Messages fly to a client even if it has no room to speak. Harm is never silent.
         let silent =
             if rank == Rank::Harm { None } else { Some(ClientMark { says: Vec::new(), ..mark.clone() }) };
+        if rank == Rank::PlacedClient {
+            placer.offer(rank, forms_of_placed(&mark, has_times).into_iter().chain(silent).map(Mark::Client));
+            continue;
+        }
         let speaking = rooms.map(move |room| fitted(ClientMark { room, ..mark.clone() }, has_times));
         placer.offer_lazily(rank, speaking.chain(silent).map(Mark::Client));
     }
+}
+
+/// The ways in which a placed client can speak, the best first. Among the nodes, its bubble may fit only on the other side, or only
+/// with its end, which says whether it waits.
+fn forms_of_placed(mark: &ClientMark, has_times: bool) -> Vec<ClientMark> {
+    let whole = fitted(mark.clone(), has_times);
+    let end = ClientMark { says: whole.says.last().cloned().into_iter().collect(), ..whole.clone() };
+    let mut forms = vec![whole.clone(), end];
+    if mark.voice == Voice::Waits {
+        forms.push(ClientMark { says: vec![Part::Word("…".into())], ..whole });
+    }
+    let turned = |mark: &ClientMark| ClientMark { speaks_to_left: !mark.speaks_to_left, ..mark.clone() };
+    forms.into_iter().flat_map(|form| [form.clone(), turned(&form)]).collect()
 }
 
 /// The node beside which a client is placed, alone or with its load.

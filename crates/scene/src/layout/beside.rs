@@ -1,4 +1,4 @@
-//! Finds room for placed clients beside their nodes. A client without such room stands at the door of its node's cluster.
+//! Finds room for placed clients beside their nodes. If not even its symbol fits there, a client stands at the door of its node's cluster.
 
 use recraft_protocol::types::NodeId;
 
@@ -7,12 +7,14 @@ use crate::hit::inside;
 
 use super::clearance::LOG_WITH_TERMS;
 use super::doors::{self, BRIEF_SPEECH};
-use super::{Guest, Home, Places, Plan, Reach, Seat};
+use super::{Guest, Home, ISLAND_LABEL, Places, Plan, Reach, Seat};
 
-/// The widths that a client tries, its height, and the gap around it. Relative to its text size.
+/// The widths that a client tries, its height, and the gap to another one. Relative to its text size.
 const WIDTHS: [f32; 2] = [15.0, BRIEF_SPEECH];
 const HEIGHT: f32 = 2.0;
 const GAP: f32 = 0.2;
+/// The width of its symbol alone.
+const SYMBOL: f32 = 2.0;
 /// How far a client may be from the middle of its node, sideways and up or down. In radii.
 const FARTHEST: f32 = 3.0;
 /// Half of the width that stays free for the log of a node, in radii.
@@ -42,46 +44,63 @@ pub(super) fn all_seats(plan: &Plan, places: &Places, area: Rect) -> Vec<Seat> {
     at_doors
 }
 
-/// The seats of those placed clients that find room beside their nodes.
+/// The seats of those placed clients that find room beside their nodes, and outside the boxes that are `taken`.
 fn seats(plan: &Plan, places: &Places, area: Rect, mut taken: Vec<Rect>) -> Vec<Seat> {
     let voice = places.voice();
-    for spot in &places.spots {
-        let corner = spot.at.plus(pt(-LOG_ASIDE, 1.0).times(spot.radius));
-        let log = Rect::new(
-            corner.x,
-            corner.y,
-            2.0 * LOG_ASIDE * spot.radius,
-            (LOG_WITH_TERMS - 1.0) * spot.radius,
-        );
-        taken.extend([Reach::FULL.footprint(spot.at, spot.radius), log]);
-    }
-    // The key line has a gap of its own.
-    taken.extend(places.homes.iter().map(|home| Rect { h: places.head.key - GAP * voice, ..home.cell }));
+    taken.extend(obstacles(plan, places));
     let mut seats = Vec::new();
     for &(guest, node) in &plan.placed {
-        let is_free = |room: &Rect| {
-            area.contains(room, 0.0) && !taken.iter().any(|other| other.overlaps(&room.grown(GAP * voice)))
-        };
-        let is_outside = |room: &Rect| !places.outlines.iter().any(|outline| touches(&outline.points, room));
+        let is_free =
+            |room: &Rect| area.contains(room, 0.0) && !taken.iter().any(|other| other.overlaps(room));
+        let outlines_at =
+            |room: &Rect| places.outlines.iter().filter(|outline| touches(&outline.points, room)).count();
+        let is_outside = |room: &Rect| is_free(room) && outlines_at(room) == 0;
+        let is_on_one_outline = |room: &Rect| is_free(room) && outlines_at(room) <= 1;
         let find = |fits: &dyn Fn(&Rect) -> bool| {
             WIDTHS.into_iter().find_map(|width| nearest_room(node, width * voice, places, fits))
         };
-        let mut room = find(&|room| is_free(room) && is_outside(room));
-        // An oval without a title has nothing but nodes in it, so a client can stand on it.
-        if room.is_none() && places.is_ring() && !plan.titled {
-            room = find(&is_free);
-        }
+        // On a small stage, the right side of a cut matters more than a large bubble.
+        let room = find(&is_outside)
+            .or_else(|| find(&is_on_one_outline))
+            .or_else(|| nearest_room(node, SYMBOL * voice, places, &is_on_one_outline));
         let Some(room) = room else { continue };
-        taken.push(room.frame);
+        taken.push(room.frame.grown(GAP * voice));
         seats.push(Seat {
             guest,
             group: plan.group_of(node),
             at: room.symbol,
-            room: room.frame.w,
+            room: room.frame.w.max(BRIEF_SPEECH * voice),
             speaks_to_left: room.speaks_to_left,
         });
     }
     seats
+}
+
+/// The key line, the nodes with their logs, and the room for titles and for the labels of islands.
+fn obstacles(plan: &Plan, places: &Places) -> Vec<Rect> {
+    let mut boxes: Vec<Rect> =
+        places.homes.iter().map(|home| Rect { h: places.head.key, ..home.cell }).collect();
+    let label = if places.is_ring() { 0.0 } else { ISLAND_LABEL };
+    for spot in &places.spots {
+        let node = Reach::FULL.footprint(spot.at, spot.radius);
+        let corner = spot.at.plus(pt(-LOG_ASIDE, 1.0).times(spot.radius));
+        let log_height = (LOG_WITH_TERMS - 1.0) * spot.radius;
+        boxes.push(Rect { y: node.y - label, h: node.h + label, ..node });
+        boxes.push(Rect::new(corner.x, corner.y, 2.0 * LOG_ASIDE * spot.radius, log_height + label));
+    }
+    if plan.titled {
+        boxes.extend(places.outlines.iter().map(|outline| title_area(outline.frame, places)));
+    }
+    boxes
+}
+
+/// Where the title of an outline is: in the middle of a ring, or else at the top.
+fn title_area(frame: Rect, places: &Places) -> Rect {
+    if places.is_ring() {
+        Rect::centred(frame.centre(), 10.0 * places.title_size, 4.0 * places.title_size)
+    } else {
+        Rect { h: places.title_band, ..frame }
+    }
 }
 
 /// The box for a client and its bubble, and where in it the client's symbol is.
@@ -102,9 +121,11 @@ fn nearest_room(node: NodeId, width: f32, places: &Places, fits: &dyn Fn(&Rect) 
     let step = voice / 2.0;
     let steps = (FARTHEST * places.radius / step) as i32;
     let mut best: Option<Room> = None;
-    for row in -steps..=steps {
+    // The row of the doors is only just high enough, so the steps could miss it.
+    let doors_y = places.homes.iter().map(|home| home.cell.y + places.head.key + places.head.state / 2.0);
+    for y in doors_y.chain((-steps..=steps).map(|row| own.y + row as f32 * step)) {
         for column in -steps..=steps {
-            let symbol = own.plus(pt(column as f32, row as f32).times(step));
+            let symbol = pt(own.x + column as f32 * step, y);
             if places.spots.iter().any(|other| other.at.distance(symbol) < own.distance(symbol)) {
                 continue;
             }

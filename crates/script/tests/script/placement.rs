@@ -77,6 +77,16 @@ fn the_headline_says_why_the_write_waits_and_what_helps() {
 }
 
 #[test]
+fn the_headline_says_if_only_the_responses_are_lost() {
+    for ms in [10, 30, 60, 100, 2_000, 3_000] {
+        let lines =
+            format!("set pre-vote on\nplace k1 beside n4\ncut n1 -> n4\nk1 puts x = 1 at n1\nafter {ms}ms");
+        let now = Now::of(&world(&lines));
+        assert!(now.why.contains("Requests still arrive"), "{ms} ms: {now:?}");
+    }
+}
+
+#[test]
 fn advice_for_a_stuck_cluster_also_frees_its_waiting_clients() {
     let stuck = "partition n4 n5\ncrash n2 n4 n5\nk1 puts x = 1\nafter 2s";
     assert!(Now::of(&world(stuck)).why.ends_with("Restart n2."), "{:?}", Now::of(&world(stuck)));

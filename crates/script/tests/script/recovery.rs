@@ -135,10 +135,10 @@ fn an_impossible_recovery_is_refused_with_its_reason() {
         (
             &format!("{promised}until c2 stage merge-leaving\ncrash n1 to n6"),
             "c3 to n4",
-            "c2 has not committed it",
+            "c2 has not finished it",
         ),
-        (&format!("{promised}until c2 has ended\ncrash n1 to n6"), "c3 to n4", "c3 has not committed it"),
-        (&format!("{promised}until c2 has ended\ncrash n1 to n6"), "c4 to n1", "c3 has not committed it"),
+        (&format!("{promised}until c2 has ended\ncrash n1 to n6"), "c3 to n4", "c3 has not finished it"),
+        (&format!("{promised}until c2 has ended\ncrash n1 to n6"), "c4 to n1", "c3 has not finished it"),
     ] {
         let report = play(&parse(&text(6, &format!("{before}\nforce members of {command}"))).unwrap());
         let failure = report.told.iter().find_map(|told| told.failure()).unwrap_or_default();
@@ -181,6 +181,35 @@ fn a_merge_that_only_its_coordinator_knows_is_dropped() {
         force members of c1 to n3\nrestart n3\nuntil everything is settled
         expect c1 stage stable and c2 stage stable and merge tx1 aborted in c1 and no violation";
     assert_eq!(first_failure(&format!("{TWO_CLUSTERS}{lines}")), None);
+}
+
+#[test]
+fn a_plan_that_a_later_leader_has_left_behind_blocks_nothing() {
+    let new_leader = |cluster, old| format!("until {cluster} has a leader other than {old}\nafter 500ms\n");
+    for (before, recovered) in [
+        // The decision is only on a dead node, and its successor cancels the merge.
+        (
+            format!(
+                "merge c1 with c2\nuntil c1 stage merge-leaving\ncut off n1\ncrash n1 n4 n5 n6\n{}cancel merge tx1 of c1
+                until merge tx1 aborted in c1",
+                new_leader("c1", "n1")
+            ),
+            "c2 to n6",
+        ),
+        // A former leader still runs, but can never commit its plan.
+        (format!("cut off n1\nmerge c1 with c2\n{}crash n4 n5 n6", new_leader("c1", "n1")), "c2 to n6"),
+        // Only the dead leader of the participant has the plan.
+        (
+            format!(
+                "merge c1 with c2\nuntil c2 stage merge-prepared\ncut off n4\ncrash n1 n2 n3 n4\n{}",
+                new_leader("c2", "n4")
+            ),
+            "c1 to n3",
+        ),
+    ] {
+        let text = format!("{TWO_CLUSTERS}{before}\nforce members of {recovered}");
+        assert_eq!(first_failure(&text), None, "{before}");
+    }
 }
 
 #[test]

@@ -14,8 +14,8 @@ use crate::world::World;
 pub(super) struct Counted {
     aborted: SmallSet<TxId>,
     merged: SmallSet<TxId>,
-    /// The clusters that a committed plan of a split or a merge creates.
-    planned: SmallSet<ClusterId>,
+    /// Each cluster that has committed the plan of a split or a merge, with each new cluster of this plan.
+    planned: SmallSet<(ClusterId, ClusterId)>,
     changed: SmallSet<(ClusterId, LogId)>,
     /// The nodes that have deleted entries.
     truncated: SmallSet<NodeId>,
@@ -65,8 +65,8 @@ impl World {
     }
 
     /// Whether a cluster has committed the `C_joint` or the `C_TX` that plans this new cluster.
-    pub(super) fn has_committed_plan_for(&self, new: ClusterId) -> bool {
-        self.counted.planned.contains(&new)
+    pub(super) fn has_committed_plan(&self, cluster: ClusterId, new: ClusterId) -> bool {
+        self.counted.planned.contains(&(cluster, new))
     }
 
     /// Whether the disk of a node has ever lost its last entries. Then the node may lack entries that it has acknowledged.
@@ -140,9 +140,11 @@ impl World {
                 self.statistics.membership_changes_completed += 1;
             }
             ConfigEntry::SplitJoint(plan) => {
-                self.counted.planned.extend(plan.subs.iter().map(|sub| sub.cluster))
+                self.counted.planned.extend(plan.subs.iter().map(|sub| (plan.parent, sub.cluster)));
             }
-            ConfigEntry::MergePrepare(plan) => _ = self.counted.planned.insert(plan.into),
+            ConfigEntry::MergePrepare(plan) => {
+                self.counted.planned.extend(cluster.map(|own| (own, plan.into)))
+            }
             ConfigEntry::MergeAbort { txid, .. } if self.counted.aborted.insert(*txid) => {
                 self.statistics.merges_aborted += 1;
             }

@@ -32,52 +32,56 @@ impl World {
         if self.cluster(cluster).is_some_and(|view| self.is_managed(&view.configuration)) {
             return Some(Obstacle::Manager);
         }
-        let dependence = self.live_nodes().find_map(|node| self.dependence_on_plan_of(node, cluster));
+        let dependence = self
+            .live_nodes()
+            .filter(|node| self.has_open_plan(node))
+            .find_map(|node| self.dependence_on_plan_of(node, cluster));
         if self.drops_plans() {
             return dependence;
         }
         if is_planned() { dependence.or(Some(Obstacle::Edition)) } else { None }
     }
 
-    /// How another cluster can depend on `cluster` because of the plan in the log of this node.
-    fn dependence_on_plan_of(&self, node: &Node, cluster: ClusterId) -> Option<Obstacle> {
-        match &node.configuration().stage {
-            Stage::SplitEntering(plan) if plan.parent == cluster => {
-                let is_committed = plan.subs.iter().any(|sub| self.has_committed_plan_for(sub.cluster));
-                if is_committed { Some(Obstacle::CommittedSplit) } else { None }
+    /// How another cluster can depend on `cluster` because of the open plan in the log of `holder`.
+    fn dependence_on_plan_of(&self, holder: &Node, cluster: ClusterId) -> Option<Obstacle> {
+        match &holder.configuration().stage {
+            Stage::SplitEntering(plan) if plan.parent == cluster && self.has_committed_plan_of(holder) => {
+                Some(Obstacle::CommittedSplit)
             }
             Stage::SplitLeaving(plan) if plan.parent == cluster => Some(Obstacle::CommittedSplit),
             Stage::MergePrepared(plan) if plan.participant(cluster).is_some() => {
-                self.dependence_on_merge(plan, node, cluster)
+                self.dependence_on_merge(plan, holder, cluster)
             }
             Stage::MergeLeaving(decision) if decision.participant(cluster).is_some() => {
-                Some(Obstacle::DecidedMerge { unfinished: node.cluster()? })
+                Some(Obstacle::DecidedMerge { unfinished: holder.cluster()? })
             }
             _ => None,
         }
     }
 
+    /// The same for a holder that is prepared for a merge.
     fn dependence_on_merge(&self, plan: &MergePlan, holder: &Node, cluster: ClusterId) -> Option<Obstacle> {
-        if self.is_aborted(plan.txid) {
-            return None;
-        }
-        let is_decided = |node: &Node| matches!(&node.configuration().stage, Stage::MergeLeaving(decision) if decision.txid == plan.txid);
+        // The coordinator has committed its decision, and the merged cluster needs the data of this one.
         if self.lineage.get(plan.into).is_some() {
             return Some(Obstacle::DecidedMerge { unfinished: cluster });
         }
-        if self.nodes_in(plan.coordinator).any(is_decided) {
+        // The coordinator has appended its decision, so nobody can cancel the merge.
+        let has_decision = |node: &Node| matches!(&node.configuration().stage, Stage::MergeLeaving(decision) if decision.txid == plan.txid);
+        if self.nodes_in(plan.coordinator).any(|node| has_decision(node) && self.has_open_plan(node)) {
             return Some(Obstacle::DecidedMerge { unfinished: plan.coordinator });
         }
-        let other = holder.cluster().filter(|&own| own != cluster)?;
+        let other = holder.cluster()?;
+        if other == cluster {
+            return None; // The recovery drops the cluster's own copy of the plan.
+        }
         if plan.coordinator == cluster {
             return Some(Obstacle::WaitingParticipant(other));
         }
-        let can_continue = self.has_committed_plan_for(plan.into) || self.is_running(holder);
-        if other == plan.coordinator && can_continue {
-            Some(Obstacle::OpenMerge { coordinator: other })
-        } else {
-            None
+        // A coordinator asks the others only after it has committed the plan. Until then, a dead holder does nothing.
+        if other == plan.coordinator && (self.has_committed_plan_of(holder) || self.is_running(holder)) {
+            return Some(Obstacle::OpenMerge { coordinator: other });
         }
+        None
     }
 
     /// A node of the cluster that would keep its plan after the recovery, and is not stopped.
@@ -108,12 +112,38 @@ impl World {
         self.live_nodes().filter_map(plan_of).collect()
     }
 
+    /// Whether a node is in a split or a merge that is not aborted, and that its cluster has not left behind.
     fn has_open_plan(&self, node: &Node) -> bool {
         match &node.configuration().stage {
-            Stage::SplitEntering(_) => true,
-            Stage::MergePrepared(plan) => !self.is_aborted(plan.txid),
-            _ => false,
+            Stage::SplitEntering(_) => self.has_committed_plan_of(node) || self.is_in_latest_log(node),
+            Stage::MergePrepared(plan) => {
+                !self.is_aborted(plan.txid)
+                    && (self.has_committed_plan_of(node) || self.is_in_latest_log(node))
+            }
+            Stage::SplitLeaving(_) => true,
+            Stage::MergeLeaving(decision) => !self.is_aborted(decision.txid),
+            Stage::Stable | Stage::Changing { .. } | Stage::Joint { .. } => false,
         }
+    }
+
+    /// Whether the cluster of a node has committed the `C_joint` or the `C_TX` that this node has.
+    fn has_committed_plan_of(&self, node: &Node) -> bool {
+        let new = match &node.configuration().stage {
+            Stage::SplitEntering(plan) => plan.subs.first().map(|sub| sub.cluster),
+            Stage::MergePrepared(plan) => Some(plan.into),
+            _ => None,
+        };
+        node.cluster().zip(new).is_some_and(|(cluster, new)| self.has_committed_plan(cluster, new))
+    }
+
+    /// Whether the most up-to-date log of a node's cluster has the last configuration of this node. If not, a later leader has
+    /// continued without it.
+    fn is_in_latest_log(&self, node: &Node) -> bool {
+        let Some(cluster) = node.cluster() else { return false };
+        let Some(entry) = node.configurations().last().and_then(|(index, _)| node.log().id(*index)) else {
+            return false;
+        };
+        self.nodes_in(cluster).map(Node::log).max_by_key(|log| log.last()).is_some_and(|log| log.holds(entry))
     }
 
     /// The nodes of all clusters that have not ended, up or down.

@@ -18,8 +18,10 @@ impl<'a> Cluster<'a> {
         if leader.log().last().at < leader.at() {
             return self.leads(leader);
         }
+        let replicates =
+            || self.replicates(leader).filter(|account| !account.is_about_cut_off_client(self.world));
         self.held_back(leader)
-            .or_else(|| self.replicates(leader))
+            .or_else(replicates)
             .or_else(|| self.cut_off_clients(leader))
             .or_else(|| self.two_leaders(leader))
             .or_else(|| self.retry())
@@ -68,7 +70,11 @@ impl<'a> Cluster<'a> {
         let placements = self.world.placements();
         let client = cut_off_clients(self.world, leader.id()).next()?;
         let clients = placements.group_of(client);
-        let mut claims = vec![Claim::Beside { clients, node: placements.beside(client)? }];
+        let node = placements.beside(client)?;
+        let mut claims = vec![Claim::Beside { clients, node }];
+        if self.world.link_works(node, leader.id()) {
+            claims.push(Claim::Note(Note::OnlyResponsesAreLost));
+        }
         claims.extend(self.other_leader().map(|other| self.about_other_leader(other)));
         Some(self.says(Topic::CutOffClients { clients, leader: leader.id() }, claims))
     }

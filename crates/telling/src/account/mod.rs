@@ -11,8 +11,10 @@ mod news;
 mod reconfiguration;
 mod shortfall;
 
+use recraft_protocol::log::Payload;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::client::Outstanding;
 use recraft_sim::server::Server;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{News, Phase};
@@ -63,6 +65,23 @@ impl Account {
     /// `None` if the account of the phase tells this news, or if it no longer holds.
     pub(crate) fn of_news(world: &World, cluster: ClusterId, news: &News) -> Option<Self> {
         Cluster::new(world, cluster, false).news(news)
+    }
+
+    /// Whether this tells how a leader carries out a request whose response cannot reach its client.
+    pub(crate) fn is_about_cut_off_client(&self, world: &World) -> bool {
+        let is_cut_off = |client| world.leader_out_of_reach(client).is_some();
+        if let Topic::Replicates { entry, .. } = &self.topic {
+            return matches!(&entry.payload, Payload::Command(command) if is_cut_off(command.client));
+        }
+        let mut waiting = world
+            .clients()
+            .filter(|view| is_cut_off(view.client))
+            .filter_map(|view| view.outstanding.as_ref());
+        let is_told = |request: &Outstanding| {
+            let is_its_answer = |claim: &Claim| matches!(claim, Claim::Answered { answer, .. } if answer.operation == request.operation);
+            self.claims.iter().any(is_its_answer)
+        };
+        waiting.any(is_told)
     }
 
     /// The sentences below the topic.

@@ -286,6 +286,9 @@ impl Note {
             Self::ClientRepeats => {
                 t!("A client repeats its request until it gets a response from the leader.")
             }
+            Self::OnlyResponsesAreLost => {
+                t!("Requests still arrive and can take effect, but the responses are lost.")
+            }
             Self::ChangedCommitRule => t!("A changed rule decides when an entry is committed."),
             Self::EnoughByThePapers => t!("Without a changed rule, that would have been enough."),
             Self::OnDisks => t!("Everything committed is still on their disks."),

@@ -63,7 +63,7 @@ pub(super) fn obstacle(cluster: ClusterId, obstacle: Obstacle, names: &NodeNames
             cluster
         ),
         Obstacle::OpenMerge { coordinator } => t!(
-            "{coordinator} is coordinating a merge with {cluster}; cancel that merge first, which needs a quorum of {coordinator}",
+            "{coordinator} is coordinating a merge with {cluster}; cancel that merge first, or try to recover {coordinator} if it has lost its quorum",
             coordinator,
             cluster
         ),
@@ -73,7 +73,7 @@ pub(super) fn obstacle(cluster: ClusterId, obstacle: Obstacle, names: &NodeNames
             cluster
         ),
         Obstacle::DecidedMerge { unfinished } => t!(
-            "the decision to merge is made, but {unfinished} has not committed it; bring back a quorum of {unfinished} to finish the merge, or go back to before it",
+            "the merge can no longer be cancelled, and {unfinished} has not finished it; bring back a quorum of {unfinished}, or go back to before the merge",
             unfinished
         ),
         Obstacle::RunningNode(node) => t!(

@@ -53,7 +53,13 @@ fn placement(card: &ClientCard, names: &NodeNames, on: &Callback<Msg>) -> Elemen
             None => t!(in "pin": "anywhere").into(),
         };
         let value = node.map(|node| node.0.to_string()).unwrap_or_default();
-        el("option").value(value).attr("selected", node == card.beside).child(name)
+        let is_selected = node == card.beside;
+        // A browser ignores the attribute of an option that the user has chosen, so a change needs a new element.
+        el("option")
+            .key(format!("{value} {is_selected}"))
+            .value(value)
+            .attr("selected", is_selected)
+            .child(name)
     };
     let menu = el("select")
         .class("select")

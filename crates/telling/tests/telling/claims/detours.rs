@@ -94,6 +94,7 @@ pub(super) fn staged() -> Vec<(&'static str, World)> {
         ("a leader without an entry of its own", staged_leader()),
         ("a rule that waits for a dead node", strict_rule()),
         ("the only hub lags", lagging_hub()),
+        ("only the responses to a client are lost", lost_responses()),
     ]
 }
 
@@ -167,5 +168,19 @@ fn lagging_hub() -> World {
     for from in 2..=5 {
         (2..from).for_each(|to| run.command(Command::CutLink { from: NodeId(from), to: NodeId(to) }));
     }
+    run.world
+}
+
+fn lost_responses() -> World {
+    let mut run = Run::with_leader(3);
+    run.run_ms(200);
+    let from = leader(&run.world, 1).unwrap();
+    let to = NodeId(from.0 % 3 + 1);
+    run.command(Command::PlaceClients { clients: Clients::One(ClientId(1)), beside: Some(to) });
+    run.command(Command::CutLink { from, to });
+    run.command(Command::Request {
+        client: ClientId(1),
+        operation: Operation::Delete { key: "apple".into() },
+    });
     run.world
 }

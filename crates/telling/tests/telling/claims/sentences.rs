@@ -251,6 +251,11 @@ impl Witness<'_> {
             Note::PreVoteKeepsTerm => world.settings().extensions.pre_vote,
             Note::LeaderWasAlive => matches!(topic, Topic::RefusedPreVote { .. }),
             Note::ClientRepeats => world.clients().any(|client| client.outstanding.is_some()),
+            Note::OnlyResponsesAreLost => {
+                let Topic::CutOffClients { clients, leader } = *topic else { return false };
+                self.last_placement(clients)
+                    .is_some_and(|node| self.sends(node, leader) && !self.sends(leader, node))
+            }
             Note::ChangedCommitRule => world.changed_rules().is_some(),
             Note::EnoughByThePapers => {
                 let Topic::HeldBack { leader, index } = *topic else { return false };
