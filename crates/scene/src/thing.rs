@@ -113,7 +113,7 @@ impl Thing {
             colour,
             value: short,
             key: letter(key),
-            look: requests.look(key, value),
+            look: if fruit.is_some() { 0 } else { requests.look(key, value) },
             presence,
             grown: 1.0,
         }

@@ -4,6 +4,7 @@ use recraft_checks::{Contradiction, RecoveryBlame};
 use recraft_protocol::types::{ClusterId, NodeSet};
 use recraft_search::explore::Campaign;
 use recraft_sim::command::Command;
+use recraft_sim::environment::Change;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::setup::NetworkSetup;
@@ -37,6 +38,8 @@ fn recover(run: &Run, rng: &mut Rng) -> Option<Recovery> {
     let _ = world.command(Command::Release);
     order(&mut world, Command::Heal);
     order(&mut world, Command::SetNetwork { network: NetworkSetup::default() });
+    // Slow disks and links can prevent every election.
+    order(&mut world, Command::SetEnvironment { change: Change::Usual });
     let view = rng.pick(&world.clusters())?.clone();
     let cluster = view.cluster;
     let survivors: NodeSet = view.nodes.iter().filter(|_| rng.below(3) == 0).collect();

@@ -47,7 +47,9 @@ impl<'a> Cluster<'a> {
         }
         let mut open = leader.log().slice(leader.commit() + 1, leader.log().last().index);
         let entry = open.find(|entry| entry.id.at == leader.at())?.id;
-        if !leader.commit_quorum().is_met_by(&confirmed(leader, entry.index)) {
+        // A node can lose its disk after it has confirmed the entry.
+        let holders = self.among(&confirmed(leader, entry.index), |node| node.log().holds(entry));
+        if !leader.commit_quorum().is_met_by(&holders) {
             return None;
         }
         let claims = vec![self.copies(entry), Claim::Note(Note::EnoughByThePapers)];

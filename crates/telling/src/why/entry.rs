@@ -183,8 +183,10 @@ impl Life {
                 };
                 self.note_commit(finding, world);
             }
+            // Delayed votes can still elect a leader of an earlier term, which need not have the entry.
             Observation::BecameLeader { at, .. }
                 if self.committed_us.is_some()
+                    && *at > self.id.at
                     && !self.holders.contains(node)
                     && world
                         .nodes_in(self.cluster)
