@@ -90,6 +90,7 @@ impl Sampler {
                 why: String::new(),
                 room: 0.0,
                 speaks_to_left: false,
+                is_placed: false,
                 is_movable: false,
                 selected: false,
                 hovered: false,

@@ -378,6 +378,8 @@ pub struct ClientMark {
     pub room: f32,
     /// Whether its name and its bubble are on the left of its symbol.
     pub speaks_to_left: bool,
+    /// Whether it is placed beside a node. Then its position says nothing about which client it is.
+    pub is_placed: bool,
     /// Whether you can drag it to a node.
     pub is_movable: bool,
     pub selected: bool,

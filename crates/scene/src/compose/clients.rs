@@ -63,6 +63,7 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
             },
             room: seat.room,
             speaks_to_left: seat.speaks_to_left,
+            is_placed: node_beside(subject, id).is_some(),
             is_movable: view.places_clients || node_beside(subject, id).is_some(),
             is_large: view.large,
             selected: view.selection == Some(Target::Client(id)),
@@ -87,9 +88,11 @@ pub(super) fn clients(subject: &Subject, view: &View, motion: &Motion, placer: &
 fn forms_of_placed(mark: &ClientMark, has_times: bool) -> Vec<ClientMark> {
     let whole = fitted(mark.clone(), has_times);
     let end = ClientMark { says: whole.says.last().cloned().into_iter().collect(), ..whole.clone() };
-    let mut forms = vec![whole.clone(), end];
+    // Without room, the letters are as small as they can be, and the name replaces the symbol.
+    let tight = ClientMark { room: 0.0, ..end.clone() };
+    let mut forms = vec![whole, end, tight.clone()];
     if mark.voice == Voice::Waits {
-        forms.push(ClientMark { says: vec![Part::Word("…".into())], ..whole });
+        forms.push(ClientMark { says: vec![Part::Word("…".into())], ..tight });
     }
     let turned = |mark: &ClientMark| ClientMark { speaks_to_left: !mark.speaks_to_left, ..mark.clone() };
     forms.into_iter().flat_map(|form| [form.clone(), turned(&form)]).collect()

@@ -30,19 +30,14 @@ struct Speech {
 
 pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
     let Some(Speech { name_x, bubble: frame, size, why }) = client.speech() else {
-        return person(client, brush);
+        return if client.is_placed { name_or_person(client, brush) } else { person(client, brush) };
     };
     let (y, full) = (client.at.y, client.letters());
-    let name = Face::middle(Ink::Text, client.name_size()).bold();
-    let is_short = !client.name.is_empty() && width(&client.name, name.size) < 1.6 * client.size;
     if let Some(x) = name_x {
         person(client, brush);
-        brush.text(&client.name, pt(x, y + 0.05 * full), Face { align: Align::Start, ..name });
-    } else if is_short && !client.selected {
-        // There is room for only one of them, and captions use the name.
-        brush.text(&client.name, client.at, name);
+        brush.text(&client.name, pt(x, y + 0.05 * full), Face { align: Align::Start, ..name_face(client) });
     } else {
-        person(client, brush);
+        name_or_person(client, brush);
     }
     bubble(client, frame, brush);
     let mut left = frame.x + EDGES * full / 2.0;
@@ -135,6 +130,21 @@ fn breadth_of(part: &Part, size: f32, voice: Voice) -> f32 {
         Part::Word(word) => width(word, size) * if voice == Voice::Calm { 1.0 } else { BOLD } + 0.45 * size,
         Part::Thing(thing) if thing.fruit.is_some() => 1.7 * size,
         Part::Thing(thing) => breadth(thing, LABEL * size).min(LABEL_MAX * size) + 0.3 * size,
+    }
+}
+
+fn name_face(client: &ClientMark) -> Face {
+    Face::middle(Ink::Text, client.name_size()).bold()
+}
+
+/// Draws the name where there is room for only one of them, because captions use it. A long name does not fit.
+fn name_or_person(client: &ClientMark, brush: &mut dyn Brush) {
+    let face = name_face(client);
+    let is_short = !client.name.is_empty() && width(&client.name, face.size) < 1.6 * client.size;
+    if is_short && !client.selected {
+        brush.text(&client.name, client.at, face);
+    } else {
+        person(client, brush);
     }
 }
 
