@@ -151,7 +151,7 @@ const TWO_CLUSTERS: &str = "recraft scenario 1\ncluster c1 of n1 n2 n3 with keys
 
 fn first_failure(text: &str) -> Option<String> {
     let report = play(&parse(text).unwrap());
-    report.told.iter().find_map(|told| told.failure()).map(|failure| failure.to_string())
+    report.told.iter().find_map(|told| told.failure()).map(ToString::to_string)
 }
 
 #[test]

@@ -143,7 +143,7 @@ impl World {
                 self.counted.planned.extend(plan.subs.iter().map(|sub| (plan.parent, sub.cluster)));
             }
             ConfigEntry::MergePrepare(plan) => {
-                self.counted.planned.extend(cluster.map(|own| (own, plan.into)))
+                self.counted.planned.extend(cluster.map(|own| (own, plan.into)));
             }
             ConfigEntry::MergeAbort { txid, .. } if self.counted.aborted.insert(*txid) => {
                 self.statistics.merges_aborted += 1;
