@@ -25,6 +25,7 @@ mod moves;
 mod node_names;
 mod orders;
 mod pasted;
+mod pipelining;
 mod placement;
 mod plain_words;
 mod practice;
