@@ -213,6 +213,19 @@ fn a_plan_that_a_later_leader_has_left_behind_blocks_nothing() {
 }
 
 #[test]
+fn a_plan_stays_open_while_a_node_with_it_can_win_an_election() {
+    let split = "recraft scenario 1\nnodes 5\nn1 times out\nuntil everything is settled\npartition n1 n2
+        split c1 into n1 n2 with keys up to m | n3 n4 n5 with keys from m\nafter 60ms
+        n5 times out\nuntil n5 leads\ncut off n5\ncrash n5\nafter 30ms\nforce members of c1 to n5";
+    assert!(first_failure(split).unwrap().contains("n1 is running"));
+    let merge = format!(
+        "{TWO_CLUSTERS}cut off n1\nmerge c1 with c2\nn3 times out\nuntil n3 leads\ncut off n3\ncrash n3 n4 n5 n6
+        after 30ms\nheal\nforce members of c2 to n6"
+    );
+    assert!(first_failure(&merge).unwrap().contains("c1 is coordinating a merge with c2"));
+}
+
+#[test]
 fn entries_in_flight_do_not_undo_the_recovery() {
     world(
         3,

@@ -115,15 +115,27 @@ impl World {
     /// Whether a node is in a split or a merge that is not aborted, and that its cluster has not left behind.
     fn has_open_plan(&self, node: &Node) -> bool {
         match &node.configuration().stage {
-            Stage::SplitEntering(_) => self.has_committed_plan_of(node) || self.is_in_latest_log(node),
-            Stage::MergePrepared(plan) => {
-                !self.is_aborted(plan.txid)
-                    && (self.has_committed_plan_of(node) || self.is_in_latest_log(node))
-            }
+            Stage::SplitEntering(_) => !self.is_plan_left_behind(node),
+            Stage::MergePrepared(plan) => !self.is_aborted(plan.txid) && !self.is_plan_left_behind(node),
             Stage::SplitLeaving(_) => true,
             Stage::MergeLeaving(decision) => !self.is_aborted(decision.txid),
             Stage::Stable | Stage::Changing { .. } | Stage::Joint { .. } => false,
         }
+    }
+
+    /// Whether later leaders have continued without the plan of this node, and it cannot bring the plan back. A later entry on
+    /// a few nodes is not enough for that, as Figure 8 of the Raft paper shows.
+    fn is_plan_left_behind(&self, node: &Node) -> bool {
+        !self.has_committed_plan_of(node) && !self.is_in_latest_log(node) && !self.log_can_win(node)
+    }
+
+    /// Whether the log of a node is up to date enough for the votes that it needs.
+    fn log_can_win(&self, node: &Node) -> bool {
+        let Some(cluster) = node.cluster() else { return false };
+        let is_ahead = |other: &&Node| other.log().last() > node.log().last();
+        let ahead: NodeSet = self.nodes_in(cluster).filter(is_ahead).map(Node::id).collect();
+        let quorum = node.election_quorum();
+        quorum.is_met_by(&quorum.voters().without(&ahead))
     }
 
     /// Whether the cluster of a node has committed the `C_joint` or the `C_TX` that this node has.
@@ -136,8 +148,7 @@ impl World {
         node.cluster().zip(new).is_some_and(|(cluster, new)| self.has_committed_plan(cluster, new))
     }
 
-    /// Whether the most up-to-date log of a node's cluster has the last configuration of this node. If not, a later leader has
-    /// continued without it.
+    /// Whether the most up-to-date log of a node's cluster has the last configuration of this node.
     fn is_in_latest_log(&self, node: &Node) -> bool {
         let Some(cluster) = node.cluster() else { return false };
         let Some(entry) = node.configurations().last().and_then(|(index, _)| node.log().id(*index)) else {
