@@ -14,6 +14,7 @@ use recraft_script::model::Present;
 use recraft_script::source::{Line, SpanKind};
 use recraft_script::write::{self, time};
 use recraft_sim::command::{Command, CommandKind, TimedCommand};
+use recraft_sim::placement::Clients;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_sim::view::ClusterView;
@@ -92,6 +93,7 @@ const fn is_by_hand(command: &Command) -> bool {
 /// The text of an experiment that does what the run did. If the run has no fault, the leader crashes.
 #[must_use]
 pub fn from_run(run: &Run) -> String {
+    let run = &with_placed_load(run);
     let first = run.commands.iter().position(|timed| timed.command.disturbs() && !is_by_hand(&timed.command));
     let (before, after) = run.commands.split_at(first.unwrap_or(run.commands.len()));
     let mut world = World::new(run.setup.clone()).without_checks();
@@ -109,24 +111,58 @@ pub fn from_run(run: &Run) -> String {
     let lasts_us = run.last_command_us().saturating_sub(writer.world.now_us());
     let within_us = lasts_us + AFTER_US_MIN.max(5 * present.settings.timing.election.max_us);
     writer.lines.push(format!("measure longest gap within {}s", within_us.div_ceil(1_000_000).min(3_600)));
+    // Clients are placed when the first fault comes, because only then do the nodes have their roles.
+    let placements: Vec<_> = writer.world.placements().iter().collect();
+    for (clients, node) in placements {
+        let node = writer.victim(node, false);
+        writer.lines.push(format!("place {clients} beside {node}"));
+    }
     if after.is_empty()
         && let Some(cluster) = run.setup.clusters.first()
     {
         writer.lines.push(format!("crash the leader of {}", cluster.cluster));
-    }
-    // Clients are placed when the first fault comes, because only then do the nodes have their roles.
-    if !after.is_empty() {
-        let placements: Vec<_> = writer.world.placements().iter().collect();
-        for (clients, node) in placements {
-            let node = writer.victim(node, false);
-            writer.lines.push(format!("place {clients} beside {node}"));
-        }
     }
     for (place, timed) in after.iter().enumerate() {
         writer.wait_until(timed.at_us);
         writer.command(&timed.command, &after[place + 1..]);
     }
     writer.lines.join("\n") + "\n"
+}
+
+/// If the run has no load, the added one goes wherever the user's placed client goes: the one that has sent the last request,
+/// or else the first one. A load that talks across a cut would hide that this client gets no response.
+fn with_placed_load(run: &Run) -> Run {
+    let commands = || run.commands.iter().map(|timed| &timed.command);
+    let mut placed = Vec::new();
+    for command in commands() {
+        match *command {
+            Command::Load { clients: 1.., .. } | Command::PlaceClients { clients: Clients::Load, .. } => {
+                return run.clone();
+            }
+            Command::PlaceClients { clients: Clients::One(client), .. } if !placed.contains(&client) => {
+                placed.push(client);
+            }
+            _ => {}
+        }
+    }
+    let last_to_ask = commands().rev().find_map(|command| match command {
+        Command::Request { client, .. } | Command::RequestAt { client, .. } => {
+            placed.contains(client).then_some(*client)
+        }
+        _ => None,
+    });
+    let followed = last_to_ask.or_else(|| placed.first().copied()).map(Clients::One);
+    let mut with_load = Vec::new();
+    for timed in &run.commands {
+        with_load.push(timed.clone());
+        if let Command::PlaceClients { clients, beside } = timed.command
+            && Some(clients) == followed
+        {
+            let command = Command::PlaceClients { clients: Clients::Load, beside };
+            with_load.push(TimedCommand { at_us: timed.at_us, command });
+        }
+    }
+    Run { commands: with_load, ..run.clone() }
 }
 
 /// Plays the recorded run again, and writes a line for each of its commands. The world says what the command meant.

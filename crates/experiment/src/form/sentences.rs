@@ -248,6 +248,9 @@ fn of_order(values: &Values<'_>, order: &Order) -> Option<Wording> {
             t!("Transfer the leadership of {a} to {b}.", a, b),
             vec![values.first(&Cluster)?, values.rest(&Nodes)?],
         ),
+        Order::PlaceClients { .. } => {
+            (t!("Place {a} beside {b}.", a, b), vec![values.first(&Object)?, values.rest(&Nodes)?])
+        }
         Order::Partition(_) => (t!("Partition the network: {a}.", a), vec![values.first(&Object)?]),
         Order::Clock { .. } | Order::ElectionTimeout { .. } => {
             (t!("Setting: {a}.", a), vec![values.rest(&Nodes)?])

@@ -8,10 +8,11 @@ use recraft_experiment::{
     from_run,
 };
 use recraft_history::measure::{Meter, rank};
-use recraft_protocol::types::NodeSet;
+use recraft_protocol::types::{ClientId, NodeSet};
 use recraft_script::library::EXPERIMENTS;
 use recraft_script::{parse, play};
 use recraft_sim::command::Command;
+use recraft_sim::placement::Clients;
 use recraft_sim::world::World;
 
 const SPLIT: &str = "recraft scenario 1
@@ -322,6 +323,24 @@ fn an_experiment_inherits_the_chance_of_its_run() {
     for chance in ["shared", "keyed"] {
         let text = converted(&format!("chance {chance}\nnodes 5\nat 1s\ncrash the leader of c1"));
         assert_eq!(read(&text).replay(0, 3).unwrap().run.setup.chance.name(), chance);
+    }
+}
+
+#[test]
+fn the_added_load_is_beside_the_placed_client_that_asked_last() {
+    let placed = "nodes 5\nn1 times out\nuntil everything is settled\nplace k1 beside n2\nplace k2 beside n5";
+    for (rest, client) in [
+        ("partition n4 n5\nk1 puts x = 1\nk2 puts y = 1", 2),
+        ("partition n4 n5\nk2 puts x = 1\nk1 puts y = 1", 1),
+        ("crash n3\nplace k2 beside n4\nk2 gets x", 2),
+        ("after 1s", 1),
+    ] {
+        let text = converted(&format!("{placed}\n{rest}"));
+        let run = read(&text).replay(0, 0).unwrap().run;
+        let world = run.play(run.last_command_us());
+        let beside = |clients| world.placements().get(clients).expect(&text);
+        assert_eq!(beside(Clients::Load), beside(Clients::One(ClientId(client))), "{text}");
+        assert_ne!(beside(Clients::Load), beside(Clients::One(ClientId(3 - client))), "{text}");
     }
 }
 

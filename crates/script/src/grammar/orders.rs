@@ -308,12 +308,14 @@ fn request(line: &mut Line<'_>) -> Read<Order> {
 /// `place k1 beside n2`, `place the load beside the leader of c1`, `place k1 anywhere`
 fn placement(line: &mut Line<'_>) -> Read<Order> {
     words(line, "place")?;
-    let clients = if has(line, "the load") { Clients::Load } else { Clients::One(client(line)?) };
+    let clients = spanned(line, SpanKind::Object, |line| {
+        if has(line, "the load") { Ok(Clients::Load) } else { client(line).map(Clients::One) }
+    })?;
     if has(line, "anywhere") {
         return Ok(Order::Plain(Command::PlaceClients { clients, beside: None }));
     }
     words(line, "beside")?;
-    Ok(Order::PlaceClients { clients, beside: chosen(line)? })
+    Ok(Order::PlaceClients { clients, beside: spanned(line, SpanKind::Nodes, chosen)? })
 }
 
 fn add_spare(line: &mut Line<'_>) -> Read<Order> {
