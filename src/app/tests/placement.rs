@@ -38,7 +38,7 @@ fn a_write_on_the_small_side_says_why_it_waits_until_its_client_is_moved() {
     let leader = lab.leader();
     write(&mut lab, None);
     lab.play_for_ms(2_000);
-    lab.assert_says(&format!("Client k1 cannot reach the leader {leader}"));
+    lab.assert_says(&format!("Client k1 is cut off from the leader {leader}"));
     lab.run("reload");
     lab.send(Msg::Act(Action::Select(Some(Selection::Client(K1)))));
     lab.wait();

@@ -153,7 +153,7 @@ fn look(outcome: Outcome) -> Look {
             (Shade::Purple, t!("no answer: it may still take effect"), t!(in "outcome": "no answer"))
         }
         Outcome::ClientCutOff => {
-            (Shade::Purple, t!("no answer: the client cannot reach the leader"), t!("client cut off"))
+            (Shade::Purple, t!("no answer: the client is cut off from the leader"), t!("client cut off"))
         }
         Outcome::SomeKeysStop => (Shade::Lilac, t!("some keys cannot be written"), t!("some keys stop")),
         Outcome::AllKeysStop => (Shade::Purple, t!("no key can be written"), t!("all keys stop")),

@@ -165,9 +165,16 @@ pub(super) fn idle(
 pub(super) fn cut(subject: &Subject, motion: &Motion, division: &Division, scene: &Scene) -> Option<Mark> {
     let width = width(scene.unit);
     let enclosures = enclosures(&division.enclosed, width, frame(scene, 0.0), subject, motion, scene);
-    let lines = division.lines(motion, scene);
+    let mut lines = division.lines(motion, scene);
     if lines.is_empty() && enclosures.is_empty() {
         return None;
+    }
+    // On a small stage, a placed client may find no other room. Its name must stay legible.
+    let places = motion.seen();
+    let placed = places.seats.iter().filter(|seat| motion.node_beside(seat.guest).is_some());
+    for at in placed.filter_map(|seat| motion.guest_at(seat.guest)) {
+        let symbol = Rect::square(at, places.voice() + width);
+        lines = lines.iter().flat_map(|&line| outside(line, &symbol)).collect();
     }
     Some(Mark::Cut(Cut { lines: between_words(lines, width, scene), enclosures, width }))
 }

@@ -17,6 +17,8 @@ const GAP: f32 = 0.2;
 const SYMBOL: f32 = 2.0;
 /// How far a client may be from the middle of its node, sideways and up or down. In radii.
 const FARTHEST: f32 = 3.0;
+/// A cut runs halfway between two nodes. It misses a symbol that is this much closer to its own node than to any other. In text sizes.
+const LEAD: f32 = 3.0;
 /// Half of the width that stays free for the log of a node, in radii.
 const LOG_ASIDE: f32 = 1.7;
 
@@ -117,10 +119,17 @@ fn nearest_room(node: NodeId, width: f32, places: &Places, fits: &dyn Fn(&Rect) 
     let own = places.spot(node)?.at;
     let voice = places.voice();
     let middle = Point::mean(places.spots.iter().map(|spot| spot.at));
-    let cost = |room: &Room| room.symbol.distance(own) - 0.2 * room.frame.centre().distance(middle);
+    let cost = |room: &Room| {
+        let distance = room.symbol.distance(own);
+        let others = places.spots.iter().filter(|spot| spot.node != node);
+        let lead = others.map(|other| other.at.distance(room.symbol) - distance).fold(f32::MAX, f32::min);
+        let crowding = (LEAD * voice - lead).max(0.0);
+        distance + crowding - 0.2 * room.frame.centre().distance(middle)
+    };
     let step = voice / 2.0;
     let steps = (FARTHEST * places.radius / step) as i32;
     let mut best: Option<Room> = None;
+    let mut least_cost = f32::MAX;
     // The row of the doors is only just high enough, so the steps could miss it.
     let doors_y = places.homes.iter().map(|home| home.cell.y + places.head.key + places.head.state / 2.0);
     for y in doors_y.chain((-steps..=steps).map(|row| own.y + row as f32 * step)) {
@@ -133,8 +142,9 @@ fn nearest_room(node: NodeId, width: f32, places: &Places, fits: &dyn Fn(&Rect) 
                 let left = if speaks_to_left { symbol.x + voice - width } else { symbol.x - voice };
                 let frame = Rect::new(left, symbol.y - HEIGHT * voice / 2.0, width, HEIGHT * voice);
                 let room = Room { frame, symbol, speaks_to_left };
-                if best.is_none_or(|best| cost(&room) < cost(&best)) && fits(&frame) {
-                    best = Some(room);
+                let cost = cost(&room);
+                if cost < least_cost && fits(&frame) {
+                    (best, least_cost) = (Some(room), cost);
                 }
             }
         }

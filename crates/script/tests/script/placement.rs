@@ -63,13 +63,13 @@ fn a_client_that_is_cut_off_does_not_make_others_forget_the_leader() {
 fn the_placement_of_the_load_holds_for_clients_that_start_later() {
     let world = world("place the load beside n5\npartition n4 n5\nload 3 clients, pausing 10ms\nafter 3s");
     assert_eq!(world.statistics().client_answers, 0);
-    assert_eq!(Now::of(&world).what, "The load cannot reach the leader n1");
+    assert_eq!(Now::of(&world).what, "The load is cut off from the leader n1");
 }
 
 #[test]
 fn the_headline_says_why_the_write_waits_and_what_helps() {
     let now = Now::of(&world(WAITS_ON_SMALL_SIDE));
-    assert_eq!(now.what, "Client k1 cannot reach the leader n1");
+    assert_eq!(now.what, "Client k1 is cut off from the leader n1");
     assert_eq!(
         now.why,
         "k1 is beside n5, and reaches only what n5 reaches. Heal the network, or move k1 beside n1."

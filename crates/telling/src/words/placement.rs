@@ -36,8 +36,8 @@ pub fn beside(clients: Clients, node: NodeId, names: &NodeNames) -> String {
 pub fn cut_off(clients: Clients, leader: NodeId, names: &NodeNames) -> String {
     let leader = names.of(leader);
     match clients {
-        Clients::One(client) => t!("Client {client} cannot reach the leader {leader}", client, leader),
-        Clients::Load => t!("The load cannot reach the leader {leader}", leader),
+        Clients::One(client) => t!("Client {client} is cut off from the leader {leader}", client, leader),
+        Clients::Load => t!("The load is cut off from the leader {leader}", leader),
     }
 }
 

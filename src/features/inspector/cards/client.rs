@@ -57,10 +57,7 @@ impl ClientCard {
         let group = world.placements().group_of(view.client);
         let mut waits: Vec<String> = waits.collect();
         if let Some(leader) = world.leader_out_of_reach(view.client) {
-            waits.push(t!(
-                "it cannot reach the leader {leader} from its side",
-                leader = session.names().of(leader)
-            ));
+            waits.push(t!("it is cut off from the leader {leader}", leader = session.names().of(leader)));
         }
         let own = |line: &&Rc<Line>| line.event.client() == Some(view.client);
         Self {
