@@ -69,6 +69,10 @@ impl<'a> Cluster<'a> {
 
     /// A request waits because of the side on which its client is.
     fn cut_off_clients(&self, leader: &Node) -> Option<Account> {
+        // With changed rules or lost entries, a leader without a quorum gets this account, too. Then every client waits.
+        if !self.world.can_commit(leader.id()) {
+            return None;
+        }
         let placements = self.world.placements();
         let client = cut_off_clients(self.world, leader.id()).next()?;
         let clients = placements.group_of(client);

@@ -485,7 +485,15 @@ impl Evidence<'_> {
                 let ends_epoch = self
                     .reports(*leader, line.at_us)
                     .any(|report| matches!(report, Observation::EpochEntered { .. }));
-                let is_its_quorum = witness.node(*leader).commit_quorum() == *quorum;
+                // A single member can also commit the entry, and then append a configuration in the same step.
+                let reconfigures = self.reports(*leader, line.at_us).any(
+                    |report| matches!(report, Observation::ConfigurationAppended { id: later, .. } if later.index > id.index),
+                );
+                let configurations = witness.node(*leader).configurations();
+                let at_entry = configurations.iter().rfind(|(index, _)| *index <= id.index);
+                let is_its_quorum = witness.node(*leader).commit_quorum() == *quorum
+                    || (reconfigures
+                        && at_entry.is_some_and(|(_, own)| own.commit_quorum(*leader) == *quorum));
                 let leads = witness.leads(*leader) || (ends_epoch && witness.node(*leader).is_leader());
                 let has_it = |node: &Node| {
                     node.log().holds(id) || node.log().base() > id || node.at().epoch > id.at.epoch
