@@ -88,11 +88,8 @@ impl Player<'_> {
             Order::Promote { cluster, nodes, if_caught_up, is_like_etcd } => {
                 let nodes = self.set(nodes)?;
                 if self.world.setup().edition < like_etcd::FROM && !if_caught_up {
-                    return self.give(Command::ChangeMembers {
-                        cluster: *cluster,
-                        add: nodes,
-                        remove: NodeSet::new(),
-                    });
+                    let remove = NodeSet::new();
+                    return self.give(Command::ChangeMembers { cluster: *cluster, add: nodes, remove });
                 }
                 self.promote(*cluster, nodes, *if_caught_up || *is_like_etcd)
             }
