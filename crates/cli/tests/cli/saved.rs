@@ -233,3 +233,21 @@ fn the_library_still_plays_its_runs_of_edition_3() {
     }
     assert!(changed.is_empty(), "{changed:?}");
 }
+
+#[test]
+fn what_789764ca_has_saved_ends_as_it_did() {
+    let student =
+        json(&["grade", "02-leader-election", "crates/cli/tests/saved/hand-in-789764ca.txt", "--json"]);
+    assert_eq!(student["score"], 2);
+    for row in rows(include_str!("../saved/links-789764ca.txt")) {
+        let (name, end_us, passes) = if row[0].starts_with("recovery") {
+            ("recovery", 4_290_750, false)
+        } else {
+            ("edited", 3_380_119, true)
+        };
+        for source in [row[1], &format!("crates/cli/tests/saved/{name}-789764ca.scenario")] {
+            let run = json(&["run", source, "--json", "--no-observations"]);
+            assert_eq!((&run["ended_us"], &run["passed"]), (&end_us.into(), &passes.into()), "{source}");
+        }
+    }
+}

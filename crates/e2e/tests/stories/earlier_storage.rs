@@ -1,6 +1,6 @@
 //! What the pages of earlier releases have stored opens whole. Each file has the storage of a browser that used such a page.
 
-use recraft_e2e::{Outcome, Page, in_each_browser, key};
+use recraft_e2e::{Failure, Outcome, Page, in_each_browser, key};
 use recraft_protocol::edition::Edition;
 use recraft_share::hand_in::{Answer, HandIn, read};
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
@@ -154,19 +154,43 @@ fn a_tab_of_e0a9fdd6_comes_back_whole() {
     });
 }
 
+/// Gives the tab both storages and the entry of its history, and reloads it.
+fn restore_tab(page: &Page, file: &str) -> Outcome {
+    page.open("preset=three&seed=1")?;
+    page.script::<()>(&format!(
+        "const tab = {file};
+         Object.assign(localStorage, tab.localStorage);
+         Object.assign(sessionStorage, tab.sessionStorage);
+         history.pushState(tab.historyState, '', location.pathname + tab.address);"
+    ))?;
+    reload(page)
+}
+
+/// In this tab, a user has moved a pin, switched another one off, and written a note and two lectures.
+#[test]
+fn a_tab_of_789764ca_comes_back_whole_and_its_edits_can_be_undone() {
+    in_each_browser(|page| {
+        restore_tab(page, include_str!("storage-789764ca.json"))?;
+        page.wait_for_text("3 branches")?;
+        let pear_is_off = || Ok::<_, Failure>(page.find("#pin-2")?.label()?.contains("switched off"));
+        assert!(page.find("#note-0")?.label()?.ends_with("is on its way: `put` → 苹果"));
+        assert!(pear_is_off()?);
+        page.press_holding(key::CONTROL, "z")?;
+        page.wait_until("the write to be on", || Ok(!pear_is_off()?))?;
+        reload(page)?;
+        page.find("#pin-2")?;
+        page.press_holding(key::CONTROL, "y")?;
+        page.wait_until("the write to be off", pear_is_off)?;
+        assert!(text_of_lecture(page)?.contains("Week 9: “splits” & 合并"));
+        Ok(())
+    });
+}
+
 /// In this tab, a student has handed in lesson 2, written a lecture and finished chapter 1. An attempt at a challenge is open.
 #[test]
 fn a_tab_of_de5d3cd2_comes_back_whole() {
     in_each_browser(|page| {
-        page.open("preset=three&seed=1")?;
-        page.script::<()>(&format!(
-            "const tab = {};
-             Object.assign(localStorage, tab.localStorage);
-             Object.assign(sessionStorage, tab.sessionStorage);
-             history.pushState(tab.historyState, '', location.pathname + tab.address);",
-            include_str!("storage-de5d3cd2.json")
-        ))?;
-        reload(page)?;
+        restore_tab(page, include_str!("storage-de5d3cd2.json"))?;
         page.find("#lesson[data-place='9'][data-left=false] #move-undo")?;
         page.find("#outline-n2[data-role=down]")?;
         page.find("#outline-n3[data-role=down]")?;

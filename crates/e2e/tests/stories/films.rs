@@ -171,9 +171,22 @@ fn a_film_of_de5d3cd2_plays_its_move_and_leaves_its_challenge_to_the_lab() {
         ("6814474b6c618f44.svg", include_str!("film-de5d3cd2/films/6814474b6c618f44.svg")),
         ("6814474b6c618f44.narrow.svg", include_str!("film-de5d3cd2/films/6814474b6c618f44.narrow.svg")),
     ];
+    play_earlier_film("film-de5d3cd2", include_str!("film-de5d3cd2/element.html"), files);
+}
+
+#[test]
+fn a_film_of_789764ca_plays_its_move_and_leaves_its_challenge_to_the_lab() {
+    let files = [
+        ("c0ac15d366428b64.svg", include_str!("film-789764ca/films/c0ac15d366428b64.svg")),
+        ("c0ac15d366428b64.narrow.svg", include_str!("film-789764ca/films/c0ac15d366428b64.narrow.svg")),
+    ];
+    play_earlier_film("film-789764ca", include_str!("film-789764ca/element.html"), files);
+}
+
+fn play_earlier_film(name: &'static str, element: &str, files: [(&str, &str); 2]) {
     in_each_browser(|page| {
-        let mut host = Host::of("film-de5d3cd2", CRASH)?;
-        host.figure.html = include_str!("film-de5d3cd2/element.html").replace("films/", "");
+        let mut host = Host::of(name, CRASH)?;
+        host.figure.html = element.replace("films/", "");
         host.figure.files = files.map(|(name, content)| (name.to_owned(), content.to_owned())).into();
         host.open(page)?;
         wait_for_caption(page, "Three crashes")?;
