@@ -9,7 +9,7 @@ use recraft_script::model::Scenario;
 use recraft_script::{ScenarioError, TEXT_MAX, decode, parse, parse_as_of, setup_error, write};
 use recraft_share::file::{self, RunFile, Wrong};
 
-use crate::link::Source;
+use crate::link::{Extent, Source};
 use crate::verdict::Verdict;
 use crate::{library, link};
 
@@ -22,8 +22,13 @@ pub(crate) enum Bad {
 /// Reads a scenario from a file, or from the standard input if the path is `-`. If there is no such file, the path
 /// can name a scenario that this program contains, or be a link to the lab.
 pub(crate) fn load(path: &Path) -> Result<Scenario, Bad> {
+    load_part(path, Extent::Whole)
+}
+
+/// Like [`load`], but the run of a link can end at the moment that the link shows.
+pub(crate) fn load_part(path: &Path, extent: Extent) -> Result<Scenario, Bad> {
     if !path.exists()
-        && let Some(linked) = path.to_str().and_then(link::scenario)
+        && let Some(linked) = path.to_str().and_then(|link| link::scenario(link, extent))
     {
         return parsed(&linked.map_err(Bad::File)?);
     }
@@ -43,7 +48,7 @@ pub(crate) fn load(path: &Path) -> Result<Scenario, Bad> {
         let what = format!("a scenario can have at most {TEXT_MAX} bytes, and this one has more");
         return Err(Bad::File(what));
     }
-    parsed(&scenario_of(text)?)
+    parsed(&scenario_of(text, extent)?)
 }
 
 /// Like [`load`], but an experiment must also be valid as a whole, and not only case by case.
@@ -61,9 +66,9 @@ fn parsed(Source { text, edition }: &Source) -> Result<Scenario, Bad> {
 
 /// If the text begins with a brace, it is a run file in JSON. If it is one line with an address, it is a link. This
 /// turns both into a scenario.
-fn scenario_of(text: String) -> Result<Source, Bad> {
+fn scenario_of(text: String, extent: Extent) -> Result<Source, Bad> {
     let is_link = text.trim_start().starts_with("http") && text.trim().lines().count() == 1;
-    if let Some(linked) = is_link.then(|| link::scenario(&text)).flatten() {
+    if let Some(linked) = is_link.then(|| link::scenario(&text, extent)).flatten() {
         return linked.map_err(Bad::File);
     }
     if !text.trim_start().starts_with('{') {

@@ -28,15 +28,24 @@ impl From<String> for Source {
     }
 }
 
+/// How much of the run in a link is read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Extent {
+    /// Up to the last command or the shared moment, whichever is later.
+    Whole,
+    /// For a picture, which shows the end of its run.
+    ToMoment,
+}
+
 /// The scenario to which a link leads. `None` if this is not a link. People copy the whole address, or only the part
 /// after `#` or `?`.
 ///
 /// # Errors
 /// Says why the link does not lead to a scenario.
-pub(crate) fn scenario(link: &str) -> Option<Result<Source, String>> {
+pub(crate) fn scenario(link: &str, extent: Extent) -> Option<Result<Source, String>> {
     let (address, fragment) = parts(link);
     if let Some(code) = fragment.strip_prefix("r=") {
-        return Some(run(code).map(Source::from));
+        return Some(run(code, extent).map(Source::from));
     }
     if let Some(link) =
         fragment.strip_prefix(scenario::BEGINS).filter(|link| library::text(Path::new(link)).is_none())
@@ -114,8 +123,8 @@ fn written(link: &str) -> Result<Source, String> {
     Ok(Source { text, edition: Some(link.edition) })
 }
 
-/// The run of a link as a scenario, up to the moment that the link shows.
-fn run(code: &str) -> Result<String, String> {
+/// The run of a link as a scenario.
+fn run(code: &str, extent: Extent) -> Result<String, String> {
     let library = recraft_share::library::read(include_str!("../../../assets/library-runs.txt"));
     let shared = Shared::read(&unpacked(code)?, &library).map_err(|bad| cannot_open(&bad))?;
     if shared.compared.is_some() {
@@ -127,13 +136,19 @@ fn run(code: &str) -> Result<String, String> {
         );
     }
     let mut run = shared.run;
-    run.commands.truncate(shared.at.given);
-    Ok(write(&run, shared.at.at_us))
+    if extent == Extent::ToMoment {
+        run.commands.truncate(shared.at.given);
+    }
+    Ok(write(&run, run.last_command_us().max(shared.at.at_us)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn scenario(link: &str) -> Option<Result<Source, String>> {
+        super::scenario(link, Extent::Whole)
+    }
 
     #[test]
     fn a_link_can_be_copied_in_several_forms() {

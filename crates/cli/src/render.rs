@@ -11,7 +11,7 @@ use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{self, Diagram, Lives, Look};
 use recraft_script::{Report, play_in_its_edition};
 
-use crate::files::{complain, load, print, save};
+use crate::files::{complain, load_part, print, save};
 use crate::link;
 use crate::verdict::Verdict;
 
@@ -76,7 +76,9 @@ fn size(text: &str) -> Result<(u16, u16), String> {
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
-    let scenario = match load(&options.file) {
+    let names_time = options.at.is_some() || options.to.is_some();
+    let extent = if names_time { link::Extent::Whole } else { link::Extent::ToMoment };
+    let scenario = match load_part(&options.file, extent) {
         Ok(scenario) => scenario,
         Err(bad) => {
             return match log::draw(options) {

@@ -65,6 +65,17 @@ fn a_scenario_and_its_run_file_give_the_same_run() {
 }
 
 #[test]
+fn a_link_is_played_beyond_its_moment_but_its_picture_is_not() {
+    // A forced recovery that loses a write, shared from the beginning.
+    let link = "#r=AQADBgYABwAIoMIeAAOgwh4PAQEFYXBwbGUDcmVkoMIeAAEAAAKgjQYBA_miIQADAC8BAQMAAQMAAABjAJACBQA";
+    let output = recraft(&["run", link]);
+    assert_eq!(output.status.code(), Some(1));
+    assert!(out(&output).contains("nothing-lost is violated"), "{}", out(&output));
+    assert_eq!(recraft(&["render", link]).status.code(), Some(0));
+    assert_eq!(recraft(&["render", link, "--at", "3s"]).status.code(), Some(1));
+}
+
+#[test]
 fn errors_in_a_run_file_are_explained() {
     let at = Moment { at_us: 0, given: 0 };
     let good = write(&RunFile { title: None, run: figure_3_script(7), at });
