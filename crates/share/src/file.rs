@@ -29,7 +29,9 @@ pub struct RunFile {
 #[derive(Deserialize)]
 struct Head {
     format: String,
-    version: u32,
+    /// If it is no whole number, reading the body says so, and where.
+    #[serde(default)]
+    version: serde_json::Value,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -119,8 +121,13 @@ pub fn read(text: &str) -> Result<RunFile, BadFile> {
     // Check the version first. Otherwise, a new field of another version would look like a mistake.
     match serde_json::from_str::<Head>(text) {
         Ok(head) if head.format != FORMAT => return Err(bad(Wrong::Format)),
-        Ok(head) if head.version != VERSION => return Err(bad(Wrong::Version(head.version))),
-        Ok(_) => {}
+        Ok(head) => {
+            if let Ok(version) = u32::deserialize(&head.version)
+                && version != VERSION
+            {
+                return Err(bad(Wrong::Version(version)));
+            }
+        }
         Err(error) if error.is_data() => return Err(bad(Wrong::Format)),
         Err(error) => return Err(json(&error)),
     }

@@ -8,9 +8,12 @@ pub(super) const ESCAPED_BAR: &str = "¦";
 /// Word and PowerPoint write bullets as characters of their own fonts.
 const BULLETS: &str = "•◦▪▫■□●○‣·*+>\u{f0a7}\u{f0b7}\u{f0d8}";
 
-/// Where the comment of a line begins. The `#` of `Server #1`, and one that is the title of a column, begin none.
+/// Where the comment of a line begins. The `#` of `Server #1`, of the title of a column, or of a spreadsheet's error begins none.
 pub(super) fn comment_start(line: &str) -> Option<usize> {
-    let at = line.find(['#', '＃'])?;
+    if is_separator_hint(line) {
+        return Some(0);
+    }
+    let (at, _) = line.match_indices(['#', '＃']).find(|(at, _)| !is_error_cell(&line[*at..]))?;
     let (before, rest) = line.split_at(at);
     let after = rest.strip_prefix('#').unwrap_or(rest);
     let is_in_name = after.starts_with(|c: char| c.is_ascii_digit())
@@ -19,6 +22,20 @@ pub(super) fn comment_start(line: &str) -> Option<usize> {
     let is_title = !before.contains(char::is_alphanumeric)
         && after.trim_start_matches(' ').starts_with(['|', '\t', ',', '&']);
     if is_in_name || is_title { None } else { Some(at) }
+}
+
+/// Excel's first line `sep=,`, which says what separates the cells.
+fn is_separator_hint(line: &str) -> bool {
+    let hint = line.trim_matches(['"', ' ', '\r']).strip_prefix("sep=");
+    hint.is_some_and(|separator| [",", ";", "\t", "|"].contains(&separator))
+}
+
+/// Whether a text begins with what a spreadsheet shows in place of a value, such as `#N/A`, `#DIV/0!` or `#¿NOMBRE?`.
+fn is_error_cell(text: &str) -> bool {
+    let Some(rest) = text.strip_prefix('#') else { return false };
+    let word = rest.split([' ', '\t', ',', ';', '|', '"', '\r']).next().unwrap_or_default();
+    let is_shouted = word.contains(char::is_uppercase) && !word.contains(char::is_lowercase);
+    ["N/A", "N/D", "NV"].contains(&word) || (is_shouted && word.ends_with(['!', '?']))
 }
 
 /// The line with narrow characters, and without its comment and its markup. Tabs, bars and `&` stay.

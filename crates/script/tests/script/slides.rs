@@ -410,6 +410,25 @@ fn a_paste_that_can_mean_something_else_is_refused_or_gets_a_note() {
 }
 
 #[test]
+fn an_error_in_a_cell_of_a_spreadsheet_is_refused_and_begins_no_comment() {
+    for error in ["#N/A", "#DIV/0!", "#REF!", "#VALUE!", "#NAME?", "#¡VALOR!", "#N/D"] {
+        for row in ["S1\t1\t1\tE\t2", "S1\tE\t1\t2", "S1,1,E,2", "S1\t1\t1\tE", "| S1 | 1 | E | 2 |"] {
+            let other = row.replace("S1", "S2").replace('E', "1");
+            let text = format!("{}\n{other}", row.replace('E', error));
+            assert!(Slide::read(&text).is_err(), "{text}");
+        }
+    }
+    assert_eq!(setup("1 1 # N/A, really!\n1 #see above?"), setup("1 1\n1"));
+}
+
+#[test]
+fn the_line_with_which_excel_names_its_separator_is_no_node() {
+    for (hint, rows) in [("sep=,", "berlin,1,1\nparis,1"), ("\"sep=;\"", "berlin;1;1\nparis;1")] {
+        assert_eq!(setup(&format!("{hint}\n{rows}")), setup(rows));
+    }
+}
+
+#[test]
 fn entries_that_the_lab_has_made_up_prove_no_lowest_term_and_are_named() {
     let slide = read("index 2\n1\n1\n4");
     assert_ne!(slide.verdict(), read("1 1\n1 1\n1 4").verdict());

@@ -51,6 +51,10 @@ fn errors_name_the_line_and_the_reason() {
     assert_eq!(line, line_of("\"loss_ppm\""));
     assert!(what.to_string().contains("expected u32"), "{what}");
 
+    let (line, what) = wrong(&good.replacen("\"version\": 1", "\"version\": 1.0", 1));
+    assert_eq!(line, line_of("\"version\""));
+    assert!(what.to_string().contains("`1.0`, expected u32"), "{what}");
+
     assert_eq!(wrong("{}"), (1, Wrong::Format));
     assert_eq!(wrong("[1, 2]"), (1, Wrong::Format));
     assert_eq!(wrong("{\"format\": \"recraft-run\", \"version\": 1}"), (1, Wrong::Format));
