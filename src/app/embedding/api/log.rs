@@ -1,7 +1,7 @@
 //! Reports about the log of another cluster, with the same fields as those about a run.
 
 use recraft_trace::Change;
-use recraft_trace::event::{Cluster, Node, Role, What};
+use recraft_trace::event::{Cluster, Config, Node, Role, What};
 use recraft_trace::state::NodeState;
 
 use crate::browser::Value;
@@ -25,12 +25,13 @@ pub fn fields(shown: &LogSession) -> Vec<(&'static str, Value)> {
         let leaders = inside.iter().filter(|(_, state)| state.role == Some(Role::Leader));
         let leader = leaders.max_by_key(|(_, state)| state.term).map(|(node, _)| *node);
         let term = inside.iter().filter_map(|(_, state)| state.term).max().unwrap_or_default();
+        let config = config_of(&inside);
         Value::Record(vec![
             ("id", Value::text(cluster.map_or("c1", |cluster| log.trace.cluster(cluster)))),
             ("epoch", Value::count(term.epoch.into())),
             ("term", Value::count(term.term)),
-            ("members", Value::names(inside.iter().map(|(node, _)| log.trace.name(*node)))),
-            ("quorum", Value::count(inside.len() as u64 / 2 + 1)),
+            ("members", Value::names(config.members().into_iter().map(|node| log.trace.name(node)))),
+            ("quorum", Value::count(config.quorum() as u64)),
             ("leader", Value::name(leader.map(|node| log.trace.name(node)))),
             ("commit", Value::count(inside.iter().filter_map(|(_, state)| state.commit).max().unwrap_or(0))),
             ("keys", Value::text("")),
@@ -60,6 +61,19 @@ pub fn fields(shown: &LogSession) -> Vec<(&'static str, Value)> {
         ("line", Value::count(log.line_of(event).number.into())),
         ("text", Value::text(log.said(event))),
     ]
+}
+
+/// The configuration of the node that knows best: the leader of the highest term. If the log has none, all nodes vote, except
+/// learners and spares.
+fn config_of(nodes: &[(Node, &NodeState)]) -> Config {
+    let knowing = nodes.iter().map(|(_, state)| state).filter(|state| state.config.is_some());
+    let best = knowing.max_by_key(|state| (state.term, state.role == Some(Role::Leader), state.commit));
+    if let Some(config) = best.and_then(|state| state.config.as_deref()) {
+        return config.clone();
+    }
+    let voters =
+        nodes.iter().filter(|(_, state)| !matches!(state.role, Some(Role::Learner | Role::NotMember)));
+    Config { voters: voters.map(|(node, _)| *node).collect(), ..Config::default() }
 }
 
 fn role(state: &NodeState) -> &'static str {
@@ -126,4 +140,40 @@ fn event(shown: &LogSession, at: usize) -> (bool, Value) {
         ("cluster", Value::name(event.facts.cluster.map(|cluster| trace.cluster(cluster)))),
     ];
     (is_major, Value::Record(fields))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::log::log_of;
+    use crate::session::{Action, Travel};
+
+    /// The members and the quorum that are reported for three nodes and a learner. `more` has further fields of the leader.
+    fn reported(more: &str) -> [Value; 2] {
+        let text = format!(
+            r#"{{"raft-trace":1,"nodes":["a","b","c","d"]}}
+{{"node":"a","event":"state","role":"leader","term":1{more}}}
+{{"node":"d","event":"state","role":"learner","term":1}}
+"#
+        );
+        let mut session = LogSession::new(log_of(&[("run.jsonl", &text)]));
+        session.act(&Action::Travel(Travel::Head));
+        let field =
+            |fields: &[(&str, Value)], name| fields.iter().find(|field| field.0 == name).unwrap().1.clone();
+        let Value::List(clusters) = field(&fields(&session), "clusters") else { panic!("no list") };
+        let Value::Record(cluster) = &clusters[0] else { panic!("no record") };
+        [field(cluster, "members"), field(cluster, "quorum")]
+    }
+
+    #[test]
+    fn members_and_quorum_follow_the_configuration_and_leave_learners_out() {
+        for (more, members, quorum) in [
+            ("", "abc", 2),
+            (r#","config":{"voters":["a","b","c"],"learners":["d"]}"#, "abc", 2),
+            (r#","config":{"voters":["a","b","c"],"quorum":3}"#, "abc", 3),
+            (r#","config":{"voters":["a"]}"#, "a", 1),
+        ] {
+            assert_eq!(reported(more), [Value::names(members.chars()), Value::count(quorum)], "{more}");
+        }
+    }
 }
