@@ -9,7 +9,7 @@ import { StoryView } from "./story-film-view.js";
 /**
  * @typedef {object} Settings
  * @property {Translator} t
- * @property {boolean} usesLetters Whether the keys N and B work.
+ * @property {boolean} usesLetters Whether the keys N, R and B work.
  * @property {boolean} coversFirstScreen Whether the page was opened at the first screen, and not by a link to the story.
  */
 
@@ -18,7 +18,7 @@ const NEXT = "#lesson-next";
 const BACK = "#lesson-back";
 const TARGET = ".target";
 /** @type {Record<string, string>} */
-const BUTTONS_OF_KEYS = { n: NEXT, enter: NEXT, pagedown: NEXT, b: BACK, pageup: BACK };
+const BUTTONS_OF_KEYS = { n: NEXT, r: NEXT, enter: NEXT, pagedown: NEXT, b: BACK, pageup: BACK };
 /** A press on the main button so soon after it has appeared was meant for Start or Skip. See src/input/resolve.rs. */
 const REACTION_MS = 500;
 const GLIDE_MS = 500;

@@ -136,6 +136,17 @@ fn nothing_jumps_when_the_program_takes_over() {
 }
 
 #[test]
+fn the_key_r_goes_on_in_the_film_as_it_does_in_the_program() {
+    on_first_screen(|page| {
+        play_to_step(page, 1)?;
+        page.wait_until("the next step", || {
+            page.press("r")?;
+            Ok(page.all(".story-film[data-step='1']")?.is_empty())
+        })
+    });
+}
+
+#[test]
 fn a_press_at_the_end_of_the_film_waits_for_the_program() {
     on_first_screen(|page| {
         play_to_step(page, 3)?;

@@ -78,6 +78,18 @@ fn every_kind_of_card_is_below_the_picture_and_in_sight() {
 }
 
 #[test]
+fn a_small_phone_in_landscape_shows_the_whole_caption_of_a_challenge() {
+    let size = Size { name: "small phone in landscape", width: 640, height: 360 };
+    in_each_browser_as(&Look { size, ..Look::default() }, |page| {
+        page.open_as_is("scenario=chapter-1&step=24")?;
+        let [_, top, _, height] = page.find(".lesson .says")?.place()?;
+        let [_, ways_top, ..] = page.find(".lesson .ways")?.place()?;
+        assert!(top >= 0.0 && top + height <= ways_top + 1.0, "{top} + {height} > {ways_top}");
+        Ok(())
+    });
+}
+
+#[test]
 fn the_picture_keeps_its_size_while_the_run_plays_onto_a_side_road() {
     in_each_browser_as(&Look { size: Size::PHONE, ..Look::default() }, |page| {
         page.open_as_is("scenario=watch-a-split&step=2")?;
