@@ -256,11 +256,7 @@ impl App {
             Msg::Narrate => return page.narrator.speak(&page.on, page.session.names()),
             Msg::Input(intent, source) => self.input(intent, source),
             Msg::Act(action) => self.input(action.into(), Source::Button),
-            Msg::Acts(actions) => {
-                for action in actions {
-                    self.input(action.into(), Source::Button);
-                }
-            }
+            Msg::Acts(actions) => self.input_all(actions),
             Msg::Begin => self.begin(),
             Msg::Key(press) => self.press(&press),
             Msg::Resized => self.measure(),
@@ -303,7 +299,7 @@ impl App {
             Msg::GoBack(number) => self.go_back(number),
             Msg::Entry(entry) => self.go_to_entry(&entry),
             Msg::OtherTab => self.take_stored_work(),
-            Msg::Leave => _ = page.store(),
+            Msg::Leave => page.finish_replays(),
             Msg::Open(dialog) => _ = self.open_dialog(dialog),
             Msg::OpenAt(dialog, control) => self.open_dialog_at(dialog, control),
             Msg::Theme(theme) => page.device.choose_theme(theme),
@@ -358,6 +354,10 @@ impl App {
     /// Closes the notice, and stops whatever it was about.
     fn dismiss(&mut self) {
         self.page.notice = None;
+        if self.page.session.progress().is_some() {
+            self.page.session.stop_replay();
+            self.page.pass_on_complaint();
+        }
         self.sharing.stop();
         self.page.stop_returning();
     }

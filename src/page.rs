@@ -19,9 +19,10 @@ use recraft_worker::{Flaw, Request};
 use yew::prelude::*;
 
 use crate::activity::{Activities, Activity, Setting};
-use crate::browser::FrameLoop;
+use crate::browser::{self, FrameLoop};
 use crate::msg::{Msg, Tab};
 use crate::session::{Action, LessonStep, Session, Travel};
+use crate::ui::notice::UNDO_DELETION;
 use crate::work::{Job, Jobs, Sent};
 
 use browser_tab::BrowserTab;
@@ -112,6 +113,14 @@ impl Page {
                 self.session.act(Action::Select(None));
             }
         }
+        if matches!(action, Action::Travel(Travel::Remove(_))) {
+            // The pressed button goes with its branch.
+            self.places.focus(UNDO_DELETION);
+        } else if action == Action::Travel(Travel::Undo)
+            && browser::focused_id().is_some_and(|id| id == UNDO_DELETION)
+        {
+            self.places.focus("play");
+        }
         let closes = self.activities.act(action, &mut self.session);
         if self.device.is_still() {
             self.session.skip_rewinding();
@@ -150,8 +159,21 @@ impl Page {
         }
     }
 
+    /// Says why the last action has failed, how far its replay has come, or what it has done.
     pub fn pass_on_complaint(&mut self) {
-        self.notice = self.complaint().map(|text| AttrValue::from(text.to_string()));
+        let mut text = self.complaint().map(str::to_owned);
+        if text.is_none() && self.has_run() {
+            text = self.session.progress().or_else(|| self.session.report().map(str::to_owned));
+        }
+        self.notice = text.map(AttrValue::from);
+    }
+
+    /// Finishes an edit at once, because the page needs its result: to share it, or to store it before the tab closes.
+    pub fn finish_replays(&mut self) {
+        if self.session.progress().is_some() {
+            self.session.finish_replays();
+            self.pass_on_complaint();
+        }
     }
 
     pub fn complain(&mut self, text: impl Into<AttrValue>) {

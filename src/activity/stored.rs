@@ -12,15 +12,21 @@ use crate::keep::{bytes_of, text_of};
 use crate::session::{LogSession, Saved, Session};
 
 /// It must go up with each change of the code below, and of that of [`Saved`].
-const VERSION: u64 = 8;
+const VERSION: u64 = 9;
+
+/// Whether a kept visit is stored.
+type Choice = fn(&Kept) -> bool;
 
 impl Activities {
-    /// The texts to store, from the best to the shortest: everything, what the user would miss, and only the stage.
+    /// The texts to store, from the best to the shortest: everything, what the user would miss, the same without what Undo
+    /// knows, and only the stage.
     pub fn texts<'a>(&'a self, session: &'a Session) -> impl Iterator<Item = String> + 'a {
-        let choices: [fn(&Kept) -> bool; 3] = [|_| true, |kept| kept.has_work, |_| false];
+        let is_missed: Choice = |kept| kept.has_work;
+        let choices: [(Choice, bool); 4] =
+            [(|_| true, true), (is_missed, true), (is_missed, false), (|_| false, false)];
         let has_work = self.has_work(session);
         let run = session.save();
-        choices.into_iter().map(move |is_chosen| {
+        choices.into_iter().map(move |(is_chosen, has_undo)| {
             let kept = self.kept.iter().filter(|kept| is_chosen(kept));
             let all = kept.map(|kept| (&kept.visit, kept.has_work, &kept.run));
             let mut bytes = Vec::new();
@@ -32,7 +38,11 @@ impl Activities {
                 if visit.activity.has_run() {
                     visit.write(&mut bytes);
                     has_work.write(&mut bytes);
-                    run.write(&mut bytes);
+                    if has_undo {
+                        run.write(&mut bytes);
+                    } else {
+                        run.without_undo().write(&mut bytes);
+                    }
                 }
             }
             bytes.extend(checksum(&bytes));
@@ -63,6 +73,7 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
         5 => Saved::read_without_attempt,
         6 => Saved::read_without_postponed,
         7 => Saved::read_without_notes,
+        8 => Saved::read_without_undo,
         VERSION => Saved::read,
         _ => return None,
     };

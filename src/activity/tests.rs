@@ -497,7 +497,10 @@ fn a_damaged_text_is_refused_and_a_full_storage_gets_shorter_ones() {
         let mut activities = Activities::new(Setting::Page);
         activities.read(&text).then_some(activities.kept.len())
     };
-    assert_eq!(lab.activities.texts(&lab.session).map(kept).collect::<Vec<_>>(), [Some(3), Some(2), Some(1)]);
+    assert_eq!(
+        lab.activities.texts(&lab.session).map(kept).collect::<Vec<_>>(),
+        [Some(3), Some(2), Some(2), Some(1)]
+    );
     let whole: Vec<char> = lab.text().chars().collect();
     for place in 0..whole.len() {
         let mut changed = whole.clone();

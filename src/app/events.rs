@@ -75,6 +75,9 @@ impl App {
     }
 
     fn hear_dialog(&mut self, event: DialogEvent) {
+        if matches!(event, DialogEvent::Opened(dialog) if !matches!(dialog, Dialog::Help | Dialog::Search)) {
+            self.page.finish_replays();
+        }
         self.sharing.stop_recording(&mut self.page);
         self.what_if.hear_dialog(event, &mut self.page);
         self.reader.hear_dialog(event, &mut self.page);

@@ -11,6 +11,8 @@ const STORE_EVERY_MS: f64 = 1_000.0;
 
 /// How much of a frame the replays for Why?, the fault map and Shorten may take.
 const AIDS_MS: f64 = 12.0;
+/// The same for the replay of an edit, which the user waits for.
+const REPLAYS_MS: f64 = 30.0;
 
 pub struct Clock {
     /// The time of the last frame, while there is one frame after the other.
@@ -42,7 +44,7 @@ impl App {
         let real_ms = self.clock.frame_at_ms.map_or(0.0, |before| time_ms - before);
         let pointed = self.lanes.follow_pointer(&mut self.page);
         let moved = pointed | self.pass_time(real_ms);
-        let has_worked = self.work_on_aids();
+        let has_worked = self.work_between_frames();
         self.draw(real_ms);
         let recording = self.sharing.is_busy();
         self.sharing.record_frame(&mut self.page, real_ms);
@@ -54,7 +56,7 @@ impl App {
         if moving
             || self.page.session.starts_soon()
             || measuring
-            || self.page.session.has_busy_aids()
+            || self.page.session.is_busy()
             || self.sharing.is_busy()
             || !self.stage.is_settled()
         {
@@ -67,7 +69,7 @@ impl App {
             || (unmeasured && !measuring)
             || arrived
             || recorded
-            || (has_worked && !self.page.session.has_busy_aids());
+            || (has_worked && !self.page.session.is_busy());
         if !at_rest && time_ms - self.clock.panels_at_ms < PANELS_EVERY_MS {
             return false;
         }
@@ -79,19 +81,29 @@ impl App {
             self.clock.stored_at_ms = time_ms;
             self.page.store_work();
         }
-        if !self.stage.is_settled() || self.page.session.has_busy_aids() {
+        if !self.stage.is_settled() || self.page.session.is_busy() {
             self.page.frames.request();
         }
         changed | arrived | recorded | self.sharing.is_busy() | self.page.activities.is_returning()
     }
 
     /// Returns whether there was any work.
-    fn work_on_aids(&mut self) -> bool {
-        if !self.page.session.has_busy_aids() {
+    fn work_between_frames(&mut self) -> bool {
+        let session = &mut self.page.session;
+        if !session.is_busy() {
             return false;
         }
-        let end_ms = browser::now_ms() + AIDS_MS;
-        if let Some(result) = self.page.session.work_on_aids(|| browser::now_ms() < end_ms) {
+        let start_ms = browser::now_ms();
+        let showed_progress = session.progress().is_some();
+        if session.is_replaying() {
+            session.work_on_replays(|| browser::now_ms() < start_ms + REPLAYS_MS);
+        } else {
+            session.work_on_aids(|| browser::now_ms() < start_ms + AIDS_MS);
+        }
+        if showed_progress || session.progress().is_some() {
+            self.page.pass_on_complaint();
+        }
+        if let Some(result) = self.page.session.take_shortened() {
             self.page.complain(result);
             self.lanes.scroll_to_first_cause(&self.page);
         }

@@ -13,14 +13,15 @@ use crate::input::{
 };
 use crate::msg::{Dialog, LessonsMsg, StartLogsMsg};
 use crate::page::opening::FORWARD;
-use crate::session::{Action, LessonCard, LessonStep, MoveStep, question_counts};
+use crate::session::{Action, LessonCard, LessonStep, MoveStep, ReaderState, question_counts};
 
 use super::App;
 
 /// When the card of the lesson last changed, in real milliseconds.
 pub struct CardChanges {
     beat_ms: f64,
-    /// The last change that came by itself, because the run reached a beat.
+    /// The last change that came by itself, because the run reached a beat. The step onto a challenge counts, too, because one
+    /// press too many would play its solution.
     arrival_ms: f64,
     arrival_mark: Option<Timeout>,
 }
@@ -29,12 +30,13 @@ impl CardChanges {
     pub const NONE: Self =
         Self { beat_ms: f64::NEG_INFINITY, arrival_ms: f64::NEG_INFINITY, arrival_mark: None };
 
-    pub fn note(&mut self, before: &LessonCard, now: &LessonCard) {
+    pub fn note(&mut self, before: &LessonCard, now: &LessonCard, state: ReaderState) {
         if now.place == before.place {
             return;
         }
         self.beat_ms = browser::now_ms();
-        if before.moving && !now.moving {
+        let begins_challenge = now.place > before.place && matches!(state, ReaderState::Challenge { .. });
+        if begins_challenge || (before.moving && !now.moving) {
             self.arrival_ms = self.beat_ms;
             self.arrival_mark = Some(browser::mark_arrival(REACTION_MS as u32));
         }
@@ -54,6 +56,23 @@ impl App {
             self.page.session.act(Action::Select(None));
         }
         self.perform(effect);
+    }
+
+    /// Handles a press that stands for several actions. In the Sandbox, one Undo takes all its commands back.
+    pub fn input_all(&mut self, actions: Vec<Action>) {
+        let command_of =
+            |action: &Action| if let Action::Do(command) = action { Some(command.clone()) } else { None };
+        let commands: Option<Vec<_>> = actions.iter().map(command_of).collect();
+        match commands {
+            Some(commands) if commands.len() > 1 && self.page.session.has_undo_stack() => {
+                self.input(Action::DoAll(commands).into(), Source::Button);
+            }
+            _ => {
+                for action in actions {
+                    self.input(action.into(), Source::Button);
+                }
+            }
+        }
     }
 
     pub fn input_context(&self) -> InputContext {

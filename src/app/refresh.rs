@@ -51,7 +51,7 @@ impl App {
         let next = Panels::of(&mut self.page.session, tab);
         you::card::move_focus(self.panels.you.as_ref(), next.you.as_ref(), &mut self.page);
         if let (Some(before), Some(now)) = (&self.panels.lesson, &next.lesson) {
-            self.card_changes.note(before, now);
+            self.card_changes.note(before, now, self.page.session.reader_state());
         }
         let presses = |panels: &Panels| panels.your_move.as_ref().map_or(0, |card| card.presses.len());
         let has_lost_target = presses(&next) < presses(&self.panels) && is_target_focused();

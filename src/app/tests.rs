@@ -20,11 +20,13 @@ mod own_lectures;
 mod placement;
 mod points;
 mod recovery;
+mod replays;
 mod sandbox;
 mod sharing;
 mod step_questions;
 mod tasks;
 mod time_travel;
+mod undo;
 mod walks;
 mod you;
 

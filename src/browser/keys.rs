@@ -61,7 +61,15 @@ pub fn on_key(on_press: impl Fn(&KeyPress) -> bool + 'static) -> Option<[Listene
 pub fn close_popup(pressed: Option<&Element>) -> bool {
     let popup = document().and_then(|document| document.query_selector("details.popup[open]").ok()?);
     let popup = popup.filter(|popup| !pressed.is_some_and(|pressed| popup.contains(Some(pressed))));
-    popup.is_some_and(|popup| popup.remove_attribute("open").is_ok())
+    let Some(popup) = popup else { return false };
+    // A closed menu cannot keep the focus.
+    if popup.matches(":focus-within") == Ok(true)
+        && let Ok(Some(summary)) = popup.query_selector("summary")
+        && let Ok(summary) = summary.dyn_into::<HtmlElement>()
+    {
+        let _ = summary.focus();
+    }
+    popup.remove_attribute("open").is_ok()
 }
 
 /// The name of a key: the browser's name, or `Undo`, `Redo` or `Search` for the usual combinations. `None`
@@ -90,7 +98,10 @@ fn handle(event: &KeyboardEvent, by_pointer: bool, on_press: &impl Fn(&KeyPress)
         focus.as_ref().is_some_and(|element| element.closest(selector).is_ok_and(|found| found.is_some()))
     };
     let is_remote = matches!(key.as_str(), "PageDown" | "PageUp");
-    let passes = matches!(key.as_str(), "Escape" | "Search") || (is_remote && within(PRESENTER_FIELDS));
+    // A text field has its own Undo, but a menu has none.
+    let undoes = matches!(key.as_str(), "Undo" | "Redo") && within("select");
+    let passes =
+        matches!(key.as_str(), "Escape" | "Search") || undoes || (is_remote && within(PRESENTER_FIELDS));
     if within(FIELDS) && !passes {
         return;
     }

@@ -33,7 +33,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 34] {
         (&["→", "."], t!("Step to the next event")),
         (&["←", ","], t!("Step back to the previous event")),
         (&["Home", "End"], t!("Go to the beginning, go to the latest moment")),
-        (&["Ctrl Z", "Ctrl ⇧ Z"], t!("Undo or redo a command")),
+        (&["Ctrl Z", "Ctrl ⇧ Z"], t!("Undo or redo")),
         (&["N", "B"], t!("Go to the next or previous step, such as an election or a step of a split")),
         (&["N", "Enter"], t!("In a lesson: continue, or skip the part that is playing")),
         (&["B"], t!("In a lesson: go back")),

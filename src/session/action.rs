@@ -33,9 +33,8 @@ pub enum Travel {
     Back(Stop),
     /// To the next stop of this kind.
     On(Stop),
-    /// To just before the last command.
+    /// Reverse what the user has done last.
     Undo,
-    /// To just after the next command.
     Redo,
     Start,
     /// To the end of what has been played.
@@ -168,6 +167,8 @@ pub enum Action {
     ToggleSurvivor(NodeId),
     /// Give a command to the run.
     Do(Command),
+    /// Give several commands that Undo takes back together.
+    DoAll(Vec<Command>),
     /// Cut both directions of a link, or restore them.
     ToggleLink(NodeId, NodeId),
     /// Partition the network, and place each of these clients beside a node on its side.
@@ -205,4 +206,38 @@ pub enum Action {
 impl Action {
     pub const NEXT_STEP: Self = Self::Travel(Travel::On(Stop::NamedStep));
     pub const PREVIOUS_STEP: Self = Self::Travel(Travel::Back(Stop::NamedStep));
+
+    /// Whether it can give or leave out commands at the cursor.
+    pub(super) const fn gives_commands(&self) -> bool {
+        matches!(
+            self,
+            Self::Do(_)
+                | Self::DoAll(_)
+                | Self::ToggleLink(..)
+                | Self::DrawCut { .. }
+                | Self::Recover(..)
+                | Self::Write { .. }
+                | Self::Read { .. }
+                | Self::Move(_)
+                | Self::You(_)
+                | Self::Travel(Travel::LeaveOut)
+        )
+    }
+
+    /// Whether it leaves the run and the cursor as they are.
+    pub(super) const fn changes_only_view(&self) -> bool {
+        matches!(
+            self,
+            Self::SetAutoSpeed
+                | Self::SetSpeed(_)
+                | Self::Select(_)
+                | Self::LookAt(_)
+                | Self::SumUp { .. }
+                | Self::Edit(_)
+                | Self::Plan(_)
+                | Self::Redraft(_)
+                | Self::ToggleSurvivor(_)
+                | Self::Travel(Travel::Compare(_))
+        )
+    }
 }

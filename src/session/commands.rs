@@ -58,11 +58,23 @@ impl Session {
         self.add_as_one_edit(commands);
     }
 
+    /// Gives commands of which each can depend on those before it.
+    pub(super) fn give_in_order(&mut self, commands: Vec<Command>) {
+        if !commands.first().is_some_and(|first| self.inserts(first)) {
+            return self.give_all(commands);
+        }
+        let at_us = self.world().now_us();
+        let timed = commands.into_iter().map(|command| TimedCommand { at_us, command });
+        let begun = self.edit_run(&Edit::AddAll(timed.collect()), None);
+        self.explain_edit(begun);
+    }
+
     /// Adds commands at the present time, so that one undo takes all of them back.
     pub(super) fn add_as_one_edit(&mut self, commands: Vec<Command>) {
         let at_us = self.world().now_us();
         let edits = commands.into_iter().map(|command| Edit::Add(TimedCommand { at_us, command }));
-        self.complaint = self.edit_run(&Edit::All(edits.collect()), None).err().map(edit_error);
+        let begun = self.edit_run(&Edit::All(edits.collect()), None);
+        self.explain_edit(begun);
         self.catch_up_with_cursor();
     }
 
@@ -94,7 +106,8 @@ impl Session {
         self.complaint = self.failure_of(&command);
         if self.complaint.is_none() {
             let edit = Edit::Add(TimedCommand { at_us: self.world().now_us(), command });
-            self.complaint = self.edit_run(&edit, None).err().map(edit_error);
+            let begun = self.edit_run(&edit, None);
+            self.explain_edit(begun);
             self.catch_up_with_cursor();
         }
     }

@@ -33,12 +33,14 @@ mod queries;
 mod reader_state;
 mod record;
 pub mod recovery;
+mod replays;
 mod run;
 mod saved;
 mod selected;
 mod speed;
 mod task;
 mod time;
+mod undo;
 mod you;
 
 pub use action::{Action, Editor, LessonStep, PinAction, Selection, TaskStep, Travel, YouStep};

@@ -9,6 +9,13 @@ const NOTES_MAX: usize = 50;
 /// The longest note, in characters.
 pub const NOTE_MAX: usize = 500;
 
+/// Typing and dragging come in many small changes, which Undo takes back together.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum NoteEdit {
+    Text(u32),
+    Time(u32),
+}
+
 impl Session {
     /// In order of time. A note is empty only while the user is writing it.
     pub fn notes(&self) -> &[Note] {
@@ -30,39 +37,50 @@ impl Session {
             return Err(t!("A run can have at most {limit} notes. Remove one first.", limit = NOTES_MAX));
         }
         let id = self.notes.iter().map(|note| note.id + 1).max().unwrap_or(0);
-        self.notes.push(Note { id, at_us: 0, text: String::new() });
-        self.move_note(id, self.world().now_us());
+        self.notes.push(Note { id, at_us: self.world().now_us(), text: String::new() });
+        self.notes.sort_by_key(|note| (note.at_us, note.id));
+        self.end_note_edit();
         Ok(id)
     }
 
     pub fn write_note(&mut self, id: u32, text: String) {
-        if let Some(note) = self.notes.iter_mut().find(|note| note.id == id) {
-            note.text = text;
-        }
+        let changed = self.note(id).map(|note| Note { text, ..note.clone() });
+        self.replace_note(id, changed, Some(NoteEdit::Text(id)));
     }
 
     pub fn move_note(&mut self, id: u32, at_us: u64) {
-        if let Some(note) = self.notes.iter_mut().find(|note| note.id == id) {
-            note.at_us = at_us;
-        }
-        self.notes.sort_by_key(|note| (note.at_us, note.id));
+        let moved = self.note(id).map(|note| Note { at_us, ..note.clone() });
+        self.replace_note(id, moved, Some(NoteEdit::Time(id)));
     }
 
     pub fn remove_note(&mut self, id: u32) {
-        self.removed_note = self.written_notes().into_iter().find(|note| note.id == id).zip(self.version());
+        let is_written = self.written_note(id).is_some();
+        self.replace_note(id, None, None);
+        self.complaint = None;
+        self.report = if is_written { self.latest_deletion() } else { None };
+    }
+
+    /// The next change of a note is one of its own for Undo.
+    pub const fn end_note_edit(&mut self) {
+        self.undo.note_edit = None;
+    }
+
+    fn written_note(&self, id: u32) -> Option<Note> {
+        self.note(id).filter(|note| !note.text.trim().is_empty()).cloned()
+    }
+
+    fn replace_note(&mut self, id: u32, new: Option<Note>, edit: Option<NoteEdit>) {
+        // Undo must find the changes in the order in which the user has made them.
+        self.finish_replays();
+        let before = self.written_note(id);
         self.notes.retain(|note| note.id != id);
-    }
-
-    pub fn can_restore_note(&self) -> bool {
-        self.removed_note.as_ref().is_some_and(|(_, version)| Some(*version) == self.version())
-    }
-
-    pub(super) fn restore_note(&mut self) {
-        if let Some((note, _)) = self.removed_note.take()
-            && let Ok(id) = self.add_note()
-        {
-            self.write_note(id, note.text);
-            self.move_note(id, note.at_us);
+        self.notes.extend(new);
+        self.notes.sort_by_key(|note| (note.at_us, note.id));
+        let after = self.written_note(id);
+        if before != after {
+            let continues = edit.is_some() && self.undo.note_edit == edit;
+            let is_recorded = self.undo.stack.record_note(before, after, continues);
+            self.undo.note_edit = if is_recorded { edit } else { None };
         }
     }
 
@@ -70,9 +88,4 @@ impl Session {
     pub fn drop_empty_notes(&mut self, open: Option<u32>) {
         self.notes.retain(|note| Some(note.id) == open || !note.text.trim().is_empty());
     }
-}
-
-/// The notice that offers to restore a note.
-pub fn note_removed() -> &'static str {
-    t!("The note is removed.")
 }

@@ -1,6 +1,7 @@
 //! In the Sandbox, a drawn cut gives each client a side, so that no client on the stage talks across it.
 
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_sim::client::is_of_load;
 use recraft_sim::command::Command;
 use recraft_sim::placement::Clients;
 use recraft_sim::steps::Phase;
@@ -14,8 +15,13 @@ impl Session {
         self.has_pins() && !self.has_task()
     }
 
-    pub(super) fn draw_cut(&mut self, groups: Vec<NodeSet>, placements: Vec<(Clients, NodeId)>) {
+    pub(super) fn draw_cut(&mut self, groups: Vec<NodeSet>, mut placements: Vec<(Clients, NodeId)>) {
         self.requests.has_drawn_cut = true;
+        for (clients, node) in self.sides_of_unplaced_clients(&groups) {
+            if placements.iter().all(|(other, _)| *other != clients) {
+                placements.push((clients, node));
+            }
+        }
         let cut = Command::Partition { groups };
         if placements.is_empty() {
             return self.give(cut);
@@ -23,7 +29,6 @@ impl Session {
         let place = |(clients, node)| Command::PlaceClients { clients, beside: Some(node) };
         let mut commands: Vec<Command> = placements.into_iter().map(place).collect();
         if self.history.is_at_head() || self.awaits_pins() {
-            // Undo names the last command.
             commands.push(cut);
             self.give_all(commands);
         } else {
@@ -31,6 +36,24 @@ impl Session {
             commands.insert(0, cut);
             self.add_as_one_edit(commands);
         }
+    }
+
+    /// A side for each single client that has none. The stage has room for only a few of them, but the others take their seats
+    /// as soon as those have moved.
+    fn sides_of_unplaced_clients(&self, groups: &[NodeSet]) -> Vec<(Clients, NodeId)> {
+        let mut cut = self.world().clone();
+        if cut.command(Command::Partition { groups: groups.to_vec() }).is_err() {
+            return Vec::new();
+        }
+        let sides = cut.partition().unwrap_or_default();
+        let mut placements = Vec::new();
+        for view in self.world().clients() {
+            if !is_of_load(view.client) && cut.placements().beside(view.client).is_none() {
+                let key = view.outstanding.as_ref().map(|request| request.operation.key().as_ref());
+                placements.extend(best_node(&cut, sides, key).map(|node| (Clients::One(view.client), node)));
+            }
+        }
+        placements
     }
 
     /// Gives a command. If it brings a new client or a load to a partition whose clients have sides, these get a side, too.

@@ -14,7 +14,7 @@ use recraft_telling::diagnosis::Diagnosis;
 use recraft_telling::pace::pace;
 
 use super::action::{Action, Editor, Selection};
-use super::aids::{Subject, Version};
+use super::aids::Subject;
 use super::draft::Draft;
 use super::event::Outbox;
 use super::feed::Feed;
@@ -24,11 +24,12 @@ use super::past::{self, Past};
 use super::playback::Playback;
 use super::preset::title;
 use super::record::Record;
+use super::replays::Replays;
 use super::selected::Selected;
 use super::speed::Speed;
 use super::task::TaskPlayer;
+use super::undo::Undo;
 use super::you::You;
-use crate::session::Travel;
 
 pub struct Session {
     /// The run with all its branches. The world is the state at the cursor.
@@ -46,12 +47,16 @@ pub struct Session {
     pub(super) record: Record,
     pub(super) past: Past,
     pub(super) notes: Vec<Note>,
-    /// The note that the user has removed last. Undo restores it while the run is in this version.
-    pub(super) removed_note: Option<(Note, Version)>,
+    pub(super) undo: Undo,
+    pub(super) replays: Replays,
     pub origin: Origin,
     pub(super) requests: Requests,
     /// Why the last action failed, if it did.
     pub(super) complaint: Option<String>,
+    /// What the last action has done, if the user might not see that.
+    pub(super) report: Option<String>,
+    /// The result of Shorten, until the page takes it.
+    pub(super) shortened: Option<String>,
     pub(super) outbox: Outbox,
 }
 
@@ -117,6 +122,7 @@ impl Session {
 
     /// Opens another run of the same scenario, which keeps its title, its text and its task.
     pub(super) fn reopen(&mut self, open: impl FnOnce(&mut Self)) {
+        self.finish_replays();
         if self.is_changed() {
             let left = self.save().alone();
             self.outbox.displaced.push(left);
@@ -157,10 +163,13 @@ impl Session {
             record,
             past: Past::default(),
             notes: Vec::new(),
-            removed_note: None,
+            undo: Undo::default(),
+            replays: Replays::default(),
             origin: Origin { preset, title: None, text: None, task: None, commands, awaits_client: false },
             requests: Requests::default(),
             complaint: None,
+            report: None,
+            shortened: None,
             outbox: Outbox::default(),
         };
         session.catch_up_with_cursor();
@@ -170,11 +179,15 @@ impl Session {
     /// Carries out an action of the user.
     pub fn act(&mut self, action: Action) {
         self.complaint = None;
+        self.report = None;
         self.let_go();
-        if action == Action::Travel(Travel::Undo) && self.can_restore_note() {
-            return self.restore_note();
+        if self.must_wait(&action) {
+            return self.postpone(action);
         }
-
+        if action.gives_commands() {
+            self.undo.follows_deletion = false;
+            self.undo.before_commands = self.has_undo_stack().then(|| self.history.snapshot());
+        }
         if matches!(action, Action::TogglePlay | Action::NextEvent | Action::SkipAhead | Action::Travel(_)) {
             self.leave_flashback();
         }
@@ -206,6 +219,7 @@ impl Session {
             }
             Action::Redraft(change) => self.change_draft(change),
             Action::Do(command) => self.give_on_a_side(command),
+            Action::DoAll(commands) => self.give_in_order(commands),
             Action::DrawCut { groups, placements } => self.draw_cut(groups, placements),
             Action::ToggleLink(one, other) => self.toggle_link(one, other),
             Action::ToggleSurvivor(node) => self.toggle_survivor(node),
@@ -222,6 +236,7 @@ impl Session {
             // The page does this, because the run is not in this session.
             Action::OpenOwnRun => {}
         }
+        self.record_commands();
         let begins_to_move = self.playback.is_moving() && !was_moving;
         if begins_to_move || self.world().now_us() != before_us {
             self.return_to_present();
@@ -348,7 +363,7 @@ impl Session {
 
     /// Whether the user has changed the run or written a note since it was opened.
     pub fn is_changed(&self) -> bool {
-        !self.notes.is_empty() || self.has_other_commands()
+        !self.notes.is_empty() || !self.undo.stack.is_empty() || self.has_other_commands()
     }
 
     fn has_other_commands(&self) -> bool {
@@ -407,5 +422,10 @@ impl Session {
     /// Why the last action failed, if it did.
     pub fn complaint(&self) -> Option<&str> {
         self.complaint.as_deref()
+    }
+
+    /// What the last action has done, if the user might not see that.
+    pub fn report(&self) -> Option<&str> {
+        self.report.as_deref()
     }
 }

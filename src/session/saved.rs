@@ -7,6 +7,7 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use recraft_history::lesson::Script;
+use recraft_history::undo::UndoStack;
 use recraft_history::{BranchId, History, Note, Restoring, SavedHistory};
 use recraft_protocol::types::NodeId;
 use recraft_sim::code::{Codec, Reader, Unreadable, write_run};
@@ -49,6 +50,8 @@ pub struct Saved {
     /// The beats of the questions that the run has passed, but that still count.
     postponed: Vec<usize>,
     notes: Vec<Note>,
+    undo: UndoStack,
+    has_drawn_cut: bool,
 }
 
 codec_of_record!(Saved {
@@ -71,6 +74,8 @@ codec_of_record!(Saved {
     attempt,
     postponed,
     notes,
+    undo,
+    has_drawn_cut,
 });
 
 impl Saved {
@@ -96,6 +101,8 @@ impl Saved {
             attempt: Attempt::default(),
             postponed: Vec::new(),
             notes: Vec::new(),
+            undo: UndoStack::default(),
+            has_drawn_cut: false,
         })
     }
 
@@ -127,6 +134,13 @@ impl Saved {
         Ok(saved)
     }
 
+    /// Reads what the eighth version has: everything up to the notes.
+    pub fn read_without_undo(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let mut saved = Self::read_without_notes(from)?;
+        saved.notes = Codec::read(from)?;
+        Ok(saved)
+    }
+
     /// Reads what the third version of the storage has: the names of the nodes come last, and not in the run.
     pub fn read_with_names_apart(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut saved = Self::read_without_choice(from)?;
@@ -155,6 +169,11 @@ impl Saved {
     pub fn replay(&self, prepared: Option<&Session>) -> Restoring {
         let watcher = prepared.and_then(|session| Some(session.task.as_ref()?.judge.watcher()));
         Restoring::new(self.history.clone(), watcher)
+    }
+
+    /// The same in less space, but Undo no longer knows what the user has done.
+    pub fn without_undo(&self) -> Self {
+        Self { undo: UndoStack::default(), ..self.clone() }
     }
 
     /// The same run without its lesson or task, which the user can no longer reach.
@@ -196,6 +215,8 @@ impl Session {
             choice: self.save_choice(),
             attempt: self.attempt_to_save(),
             notes: self.written_notes(),
+            undo: self.undo.stack.clone(),
+            has_drawn_cut: self.requests.has_drawn_cut,
             postponed: home
                 .or(player)
                 .map(|player| Vec::from_iter(player.postponed.clone()))
@@ -245,7 +266,8 @@ impl Session {
     }
 
     /// Takes the saved run, paused. `history` is its [replay](Saved::replay).
-    pub fn restore(&mut self, saved: Saved, history: History) {
+    pub fn restore(&mut self, saved: Saved, mut history: History) {
+        saved.undo.reserve_ids(&mut history);
         (self.record, self.history) = (Record::new(&history), history);
         self.playback = Playback::with(Speed::rung(saved.speed));
         self.playback.auto = saved.has_auto_speed.then(|| pace(self.world()));
@@ -258,6 +280,8 @@ impl Session {
             task.judged = None;
         }
         self.notes = saved.notes;
+        self.undo.stack = saved.undo;
+        self.requests.has_drawn_cut = saved.has_drawn_cut;
         self.you.chosen = saved.you;
         self.you.latest = saved.choice.and_then(|choice| self.choice_of(&choice));
         self.follow_moved_beat();

@@ -2,13 +2,11 @@
 
 use recraft_history::{Kinds, Moment, Stop, StopReason};
 use recraft_telling::pace::pace;
-use recraft_telling::words::outside::command_words;
 use recraft_telling::words::{Importance, sentence};
 use recraft_words::{NodeNames, t};
 
 use super::Session;
 use super::action::Travel;
-use super::pins::twins::is_followed_by_companion;
 
 /// How far a skip goes if no important event happens.
 const SKIP_US_MAX: u64 = 1_000_000;
@@ -19,6 +17,9 @@ const HAPPENINGS_A_FRAME: u64 = 3_000;
 impl Session {
     /// Lets real time pass. Returns whether the world has moved.
     pub fn advance(&mut self, real_ms: f64) -> bool {
+        if self.is_revising() {
+            return false;
+        }
         if self.rewind(real_ms) {
             return true;
         }
@@ -207,87 +208,15 @@ impl Session {
                 }
                 self.history.switch(branch);
             }
-            Travel::Rename(branch, name) => self.history.rename(branch, &name),
+            Travel::Rename(branch, name) => self.rename_branch(branch, &name),
             Travel::Compare(other) => self.record.pins.compared = other,
-            Travel::Remove(branch) => {
-                if !self.history.remove(branch) {
-                    self.complaint = Some(t!("The last branch cannot be deleted.").into());
-                }
-            }
+            Travel::Remove(branch) => self.delete_branch(branch),
         }
         self.catch_up_with_cursor();
     }
 
-    fn undo(&mut self) {
-        let undoes_edit = self.history.undoes_edit();
-        if !undoes_edit && self.undoes_from_head() {
-            self.history.seek(self.history.branch().head());
-        }
-        let begins = self.task_begins().unwrap_or(Moment { at_us: 0, given: 0 });
-        let to = self.history.undo_to().filter(|to| *to >= begins);
-        if !undoes_edit && (to.is_none() || self.on_script()) {
-            // A lesson is a story that the reader does not change.
-            self.go(to, || t!("There is nothing to undo.").into());
-        } else {
-            self.playback.pause();
-            let mut done = self.history.undo();
-            while done == Ok(true) && !undoes_edit && !self.history.undoes_edit() && self.is_within_step() {
-                done = self.history.undo();
-            }
-            self.explain(done.map(drop));
-        }
-    }
-
-    fn redo(&mut self) {
-        self.playback.pause();
-        let mut done = self.history.redo();
-        while done == Ok(true) && self.is_within_step() {
-            done = self.history.redo();
-        }
-        match done {
-            Ok(false) => self.complaint = Some(t!("There is nothing to redo.").into()),
-            done => self.explain(done.map(drop)),
-        }
-    }
-
-    fn is_within_step(&self) -> bool {
-        let Some(last) = self.history.last_command() else { return false };
-        self.has_pins() && is_followed_by_companion(last, self.history.commands_to_redo())
-    }
-
-    /// With pins, Undo takes the latest command back, also from the past. Otherwise, the pins after the cursor would vanish.
-    fn undoes_from_head(&self) -> bool {
-        self.has_pins() && !self.on_script() && self.history.next_command().is_some()
-    }
-
-    /// What Undo would take back, in words.
-    pub fn undoable(&self) -> Option<String> {
-        if self.can_restore_note() {
-            return Some(t!("the last edit").into());
-        }
-        if self.history.undoes_edit() {
-            return Some(t!("the last edit").into());
-        }
-        let branch = self.history.branch();
-        let moment = if self.undoes_from_head() { branch.head() } else { self.history.moment() };
-        let last = branch.commands().nth(moment.given.checked_sub(1)?)?;
-        Some(command_words(&last.command, self.names()))
-    }
-
-    /// What Redo would bring back, in words.
-    pub fn redoable(&self) -> Option<String> {
-        if self.history.redoes_edit() {
-            return Some(t!("the last edit").into());
-        }
-        let next = self.history.redone()?;
-        if self.hidden_from_us().is_some_and(|hidden_us| next.at_us >= hidden_us) {
-            return None;
-        }
-        Some(command_words(&next.command, self.names()))
-    }
-
     /// Goes to a moment of this branch, or says why there is none.
-    fn go(&mut self, to: Option<Moment>, why_not: impl FnOnce() -> String) {
+    pub(super) fn go(&mut self, to: Option<Moment>, why_not: impl FnOnce() -> String) {
         self.playback.pause();
         match to {
             Some(to) => self.history.seek(to),

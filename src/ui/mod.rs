@@ -21,5 +21,6 @@ pub mod place;
 pub mod press;
 pub mod rows;
 pub mod slider;
+pub mod typed_time;
 pub mod whole_lab;
 pub mod words;

@@ -12,6 +12,8 @@ use super::press::{act, icon_button, press};
 
 /// The id of the button that opens the user's own run again.
 pub const HOME: &str = "come-home";
+/// The id of the button that brings a note or a branch back.
+pub const UNDO_DELETION: &str = "undo-deletion";
 
 /// `way_out` is a button that deals with the matter.
 pub fn notice(text: &AttrValue, way_out: Option<Html>, on: &Callback<Msg>) -> Html {

@@ -104,6 +104,14 @@ impl Branch {
         if given < self.head.given { self.commands.get(given) } else { None }
     }
 
+    /// The moment of the played part that is closest to this one.
+    pub(super) fn nearest(&self, moment: Moment) -> Moment {
+        let mut to = moment.min(self.head);
+        // A moment before a command cannot be later than the command.
+        to.at_us = self.commands.get(to.given).map_or(to.at_us, |next| next.at_us.min(to.at_us));
+        to
+    }
+
     /// How far the branch has been played.
     #[must_use]
     pub const fn head(&self) -> Moment {

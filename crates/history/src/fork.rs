@@ -185,19 +185,26 @@ impl History {
     /// Opens another branch at the same time, or at its head if it is shorter. Returns whether the branch
     /// exists.
     pub fn switch(&mut self, id: BranchId) -> bool {
-        let Some(place) = self.place_of(id) else { return false };
-        if place != self.current {
-            let shared = self.shared_with(place);
-            let now = self.moment();
-            // If both branches share the moment, it is the same moment in both. Otherwise only the time can
-            // be the same.
-            let to = if now <= shared { now } else { Moment::after(now.at_us) };
-            self.current = place;
-            let branch = self.branch();
-            let cursor = branch.cursor_at(to.min(branch.head));
-            self.go(cursor);
-        }
+        let Some(other) = self.get(id) else { return false };
+        self.open_at(id, self.same_moment_in(other));
         true
+    }
+
+    /// If another branch shares the moment of the cursor, it is the same moment in both. Otherwise only the time can be the same.
+    pub(crate) fn same_moment_in(&self, other: &Branch) -> Moment {
+        let now = self.moment();
+        if now <= common(self.branch(), other) { now } else { Moment::after(now.at_us) }
+    }
+
+    /// Opens a branch at a moment, or at its head if it is shorter.
+    pub(crate) fn open_at(&mut self, id: BranchId, moment: Moment) {
+        match self.place_of(id) {
+            Some(place) if place != self.current => {
+                self.current = place;
+                self.go(self.branch().cursor_at(self.branch().nearest(moment)));
+            }
+            _ => self.seek(moment),
+        }
     }
 
     /// Renames a branch. An empty name deletes the old name.
@@ -246,13 +253,8 @@ impl History {
         self.branches.iter().find(|branch| branch.id == id)
     }
 
-    fn place_of(&self, id: BranchId) -> Option<usize> {
+    pub(crate) fn place_of(&self, id: BranchId) -> Option<usize> {
         self.branches.iter().position(|branch| branch.id == id)
-    }
-
-    /// The last moment up to which the present branch and another one are the same.
-    fn shared_with(&self, place: usize) -> Moment {
-        common(self.branch(), &self.branches[place])
     }
 
     fn share_checkpoints(&mut self) {

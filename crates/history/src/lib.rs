@@ -23,8 +23,10 @@
 //!
 //! [`History::save`] turns all branches into plain data, and [`Restoring`] plays them again.
 //!
-//! Undo starts a branch before the last command, which continues without it. Redo returns to the other branch, until you
-//! give another command. So undo never deletes anything. At the limit of branches, the oldest one without a name goes.
+//! [`History::undo`] starts a branch before the last command, which continues without it. Redo returns to the other branch, until
+//! you give another command. So undo never deletes anything. At the limit of branches, the oldest one without a name goes. That is
+//! enough for a task, which has only commands. A user who can also edit, write notes and delete branches has an
+//! [undo stack](undo).
 //!
 //! # What it costs
 //!
@@ -64,8 +66,10 @@ mod marks;
 pub mod measure;
 mod measurement;
 mod note;
+mod revision;
 mod saved;
 mod search;
+pub mod undo;
 mod watch;
 
 use std::any::Any;
@@ -89,7 +93,8 @@ pub use fork::BRANCHES_MAX;
 pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, is_step, kind_of};
 pub use measurement::Measurement;
 pub use note::Note;
-pub use saved::{Restoring, SavedHistory};
+pub use revision::Revision;
+pub use saved::{Restoring, SavedBranch, SavedHistory};
 pub use search::Stop;
 pub use watch::{After, Watch};
 
@@ -286,9 +291,7 @@ impl History {
     /// Moves the cursor to a moment of the present branch, or to the head if the branch is shorter.
     pub fn seek(&mut self, to: Moment) {
         let branch = &self.branches[self.current];
-        let mut to = to.min(branch.head);
-        // A moment before a command cannot be later than the command.
-        to.at_us = branch.commands.get(to.given).map_or(to.at_us, |next| next.at_us.min(to.at_us));
+        let to = branch.nearest(to);
         let now = self.cursor.moment();
         if now == to {
             return;

@@ -2,7 +2,7 @@
 
 use recraft_sim::codec_of_record;
 
-/// A note belongs to a time, and not to a branch. So no edit and no undo can lose it.
+/// A note belongs to a time, and not to a branch. So no edit can lose it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
     pub id: u32,

@@ -27,21 +27,38 @@ pub struct SavedHistory {
     pub at: Moment,
 }
 
+/// A branch as plain data, without the states that follow from its commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct SavedBranch {
-    id: BranchId,
-    name: Option<String>,
-    fork: Option<Fork>,
-    undone: u32,
-    edits: EditLinks,
-    commands: Commands,
-    head_us: u64,
-    pins: SavedPins,
+pub struct SavedBranch {
+    pub(crate) id: BranchId,
+    pub(crate) name: Option<String>,
+    pub(crate) fork: Option<Fork>,
+    pub(crate) undone: u32,
+    pub(crate) edits: EditLinks,
+    pub(crate) commands: Commands,
+    pub(crate) head_us: u64,
+    pub(crate) pins: SavedPins,
 }
 
 /// Commands in order of time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Commands(Vec<TimedCommand>);
+pub(crate) struct Commands(pub Vec<TimedCommand>);
+
+impl Branch {
+    #[must_use]
+    pub fn save(&self) -> SavedBranch {
+        SavedBranch {
+            id: self.id,
+            name: self.name.clone(),
+            fork: self.fork.clone(),
+            undone: self.undone as u32,
+            edits: self.edits,
+            commands: Commands(self.commands().cloned().collect()),
+            head_us: self.head.at_us,
+            pins: self.pins.clone(),
+        }
+    }
+}
 
 impl History {
     /// Saves all branches. This plays nothing.
@@ -58,20 +75,23 @@ impl History {
 
     fn save_where(&self, is_wanted: impl Fn(BranchId) -> bool) -> SavedHistory {
         let open = self.branch().id;
-        let save = |branch: &Branch| SavedBranch {
-            id: branch.id,
-            name: branch.name.clone(),
-            fork: branch.fork.clone(),
-            undone: branch.undone as u32,
-            edits: branch.edits,
-            commands: Commands(branch.commands().cloned().collect()),
-            head_us: branch.head.at_us,
-            pins: branch.pins.clone(),
-        };
         let wanted = self.branches().filter(|branch| branch.id == open || is_wanted(branch.id));
-        let branches: Vec<SavedBranch> = wanted.map(save).collect();
+        let branches: Vec<SavedBranch> = wanted.map(Branch::save).collect();
         let current = branches.iter().position(|branch| branch.id == open).unwrap_or(0);
         SavedHistory { setup: self.setup.clone(), branches, current, at: self.moment() }
+    }
+
+    /// Starts a branch with the commands and pins of a saved one, and opens it. It begins on the branch with which it has most in
+    /// common, so that both share their past again.
+    pub(crate) fn start_saved_branch(&mut self, saved: &SavedBranch) {
+        let shared = self.branches().map(|branch| saved.same_until(branch)).zip(0..);
+        let (at, base) = shared.max().unwrap_or_default();
+        self.current = base;
+        self.go(self.branch().cursor_at(at));
+        self.push_branch(None);
+        let branch = &mut self.branches[self.current];
+        branch.set_commands(saved.commands.0.iter().cloned());
+        branch.pins = saved.pins.clone();
     }
 }
 
@@ -168,16 +188,8 @@ impl Restoring {
         self.history
     }
 
-    /// Starts a branch from the one with which it has most in common, so that both share their past again.
     fn start_branch(&mut self, place: usize) {
-        let saved = &self.saved.branches[place];
-        let history = &mut self.history;
-        let shared = history.branches().map(|branch| saved.same_until(branch)).zip(0..);
-        let (at, base) = shared.max().unwrap_or_default();
-        history.current = base;
-        history.go(history.branch().cursor_at(at));
-        history.push_branch(None);
-        history.branches[place].set_commands(saved.commands.0.iter().cloned());
+        self.history.start_saved_branch(&self.saved.branches[place]);
         self.describe_branch();
     }
 
@@ -199,8 +211,13 @@ impl Restoring {
 }
 
 impl SavedBranch {
+    /// Whether a branch has the same commands and pins.
+    pub(crate) fn has_run_of(&self, branch: &Branch) -> bool {
+        self.pins == branch.pins && self.commands.0.iter().eq(branch.commands())
+    }
+
     /// The last moment up to which this branch is the same as the played part of another.
-    fn same_until(&self, other: &Branch) -> Moment {
+    pub(crate) fn same_until(&self, other: &Branch) -> Moment {
         let end_us = self.head_us.min(other.head.at_us);
         let both = self.commands.0.iter().zip(other.commands());
         let given = both.take_while(|(own, theirs)| own == theirs && own.at_us <= end_us).count();

@@ -7,10 +7,9 @@ use crate::app::App;
 use crate::input::Intent;
 use crate::msg::Msg;
 use crate::page::{lesson_closed, run_is_back};
-use crate::session::notes::note_removed;
 use crate::session::{Travel, question_counts};
 use crate::ui::element::button;
-use crate::ui::notice::{notice, way_home};
+use crate::ui::notice::{UNDO_DELETION, notice, way_home};
 use crate::ui::press::{intend, press};
 
 impl App {
@@ -34,10 +33,10 @@ impl App {
                     .into(),
             );
         }
-        if text == note_removed() && self.page.session.can_restore_note() {
+        if self.page.session.latest_deletion().is_some_and(|deletion| deletion == text) {
             return Some(
                 button("button")
-                    .id("restore-note")
+                    .id(UNDO_DELETION)
                     .on_click(intend(on, Intent::Seek(Travel::Undo)))
                     .child(t!("Undo"))
                     .into(),

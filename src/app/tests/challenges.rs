@@ -159,3 +159,11 @@ fn half_a_guided_move_brings_no_note_about_the_hold() {
     assert!(lab.session().is_in_attempt() && lab.session().hold().is_some());
     assert_eq!(lab.session().hold_to_explain(), None);
 }
+
+#[test]
+fn a_double_enter_does_not_play_the_solution() {
+    let mut lab = Lab::open("?scenario=chapter-1&step=23");
+    lab.run("Enter! Enter");
+    let state = lab.session().reader_state();
+    assert_eq!(state, crate::session::ReaderState::Challenge { has_begun: false, can_show: true });
+}

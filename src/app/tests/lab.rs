@@ -233,7 +233,7 @@ impl Lab {
     /// Waits as a calm reader does: until everything has loaded and the run has arrived, and a second more.
     pub fn wait(&mut self) {
         self.receive_responses();
-        while self.app.page.activities.is_returning() || self.session().has_busy_aids() {
+        while self.app.page.activities.is_returning() || self.session().is_busy() {
             self.send(Msg::Frame(now_ms()));
         }
         self.play_frames(FRAMES_MAX);

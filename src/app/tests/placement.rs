@@ -130,3 +130,19 @@ fn only_the_sandbox_places_clients() {
         assert_eq!(lab.session().places_clients(), places, "{url}");
     }
 }
+
+#[test]
+fn a_cut_also_places_a_client_that_the_stage_had_no_room_for_and_new_ones_after_a_reload() {
+    let mut lab = Lab::led("five");
+    lab.send(Msg::Act(Action::DrawCut { groups: vec![[1, 2].into()], placements: Vec::new() }));
+    lab.run("reload");
+    write(&mut lab, None);
+    assert!(beside(&lab, 1).is_some());
+
+    let mut lab = Lab::led("five");
+    write(&mut lab, None);
+    write(&mut lab, None);
+    let placements = vec![(Clients::One(K1), NodeId(1))];
+    lab.send(Msg::Act(Action::DrawCut { groups: vec![[1, 2].into()], placements }));
+    assert_eq!([beside(&lab, 1), beside(&lab, 2)].map(|node| node.is_some()), [true, true]);
+}

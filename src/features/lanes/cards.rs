@@ -23,6 +23,7 @@ use crate::session::{Action, PinAction, Selection, Session};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, act_button, acting, icon_button, press, send, unless};
+use crate::ui::typed_time;
 use crate::ui::words::milliseconds;
 
 pub const CARD: &str = "lane-card";
@@ -102,15 +103,10 @@ fn of_pin(NamedPin { pin, label, title }: &NamedPin, lanes: &Lanes, page: &Page)
 fn time_field(pin: &Pin, page: &Page) -> Element {
     let id = pin.id;
     let last_ms = page.session.lanes_now().end_us.max(pin.at_us).div_ceil(1_000);
-    let change =
-        page.on.reform(move |event: Event| match value_of(&event).trim().replace(',', ".").parse::<f64>() {
-            Ok(ms) if (0.0..=last_ms as f64).contains(&ms) => Msg::Act(Action::Pin(PinAction::Adjust {
-                pin: id,
-                at_us: (ms * 1_000.0).round() as u64,
-                node: None,
-            })),
-            _ => Msg::Complain(t!("Enter a time from 0 to {last} ms.", last = last_ms)),
-        });
+    let change = page.on.reform(move |event: Event| match typed_time::read_us(&value_of(&event), last_ms) {
+        Ok(at_us) => Msg::Act(Action::Pin(PinAction::Adjust { pin: id, at_us, node: None })),
+        Err(why_not) => Msg::Complain(why_not),
+    });
     // With another key, the field gets the new time. Otherwise it keeps what the user types.
     let field = el("input").class("input").id("pin-time").key(pin.at_us).attr("inputmode", "decimal");
     let field = field.first_value((pin.at_us as f64 / 1_000.0).to_string()).on_change(change);

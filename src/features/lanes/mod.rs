@@ -38,7 +38,6 @@ use crate::msg::{LaneItem, LanesMsg, Msg};
 use crate::page::Page;
 use crate::page::device::Width;
 use crate::session::aids::{FaultKind, Subject};
-use crate::session::notes::note_removed;
 use crate::session::{Action, PinAction, Travel};
 use pointer::Press;
 
@@ -147,7 +146,7 @@ impl Lanes {
             }
             LanesMsg::RemoveNote(id) => {
                 page.session.remove_note(id);
-                page.complain(note_removed());
+                page.pass_on_complaint();
                 self.selected = None;
                 page.places.focus(view::SLIDER);
             }
@@ -213,6 +212,7 @@ impl Lanes {
     fn select(&mut self, item: Option<LaneItem>, page: &mut Page) {
         self.aimed_at = None;
         self.map_kind = None;
+        page.session.end_note_edit();
         if let Some(item) = &item {
             page.session.pause();
             page.session.act(Action::Select(None));
@@ -274,7 +274,11 @@ impl Lanes {
     /// Closes a card that has lost its item or its room, and tells the session which aids are in view.
     fn follow_selection(&mut self, page: &mut Page) {
         let session = &page.session;
-        let is_gone = matches!(self.selected, Some(LaneItem::Pin(id)) if session.pin(id).is_none());
+        let is_gone = match self.selected {
+            Some(LaneItem::Pin(id)) => session.pin(id).is_none() && !session.is_reading_pins(),
+            Some(LaneItem::Note(id)) => session.note(id).is_none(),
+            Some(LaneItem::Lane(_) | LaneItem::Step(_)) | None => false,
+        };
         if is_gone || !is_editable(page) || session.selection().is_some() || page.places.more {
             self.selected = None;
             self.map_kind = None;

@@ -1,4 +1,4 @@
-//! The card of a note, and the keys that move it.
+//! The card of a note, and the keys that move and remove it.
 
 use recraft_history::Note;
 use recraft_scene::lanes::Picture;
@@ -22,7 +22,7 @@ pub(super) fn card(note: &Note, picture: &Picture, page: &Page) -> Element {
     let field = el("input")
         .class("input")
         .id(TEXT)
-        .key(id)
+        .key(format!("{id} {}", page.session.restored_notes()))
         .attr("maxlength", NOTE_MAX.to_string())
         .attr("autocomplete", "off")
         .first_value(note.text.clone())
@@ -62,13 +62,14 @@ pub(super) fn keys(note: &Note, picture: &Picture, page: &Page) -> Callback<Keyb
     let id = note.id;
     let [earlier_us, later_us] = neighbours_us(note, picture);
     send(&page.on, move |event: KeyboardEvent| {
-        let at_us = match event.key().as_str() {
-            "ArrowLeft" => earlier_us,
-            "ArrowRight" => later_us,
+        let msg = match event.key().as_str() {
+            "ArrowLeft" => LanesMsg::MoveNote(id, earlier_us),
+            "ArrowRight" => LanesMsg::MoveNote(id, later_us),
+            "Delete" | "Backspace" => LanesMsg::RemoveNote(id),
             _ => return None,
         };
         event.prevent_default();
-        Some(Msg::Lanes(LanesMsg::MoveNote(id, at_us)))
+        Some(Msg::Lanes(msg))
     })
 }
 

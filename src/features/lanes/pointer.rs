@@ -64,6 +64,7 @@ impl Lanes {
                 return false;
             }
             Phase::Down => {
+                page.session.end_note_edit();
                 let pin = self.picture.pin_at(pointer.at, slop(pointer));
                 let pin = pin.map(|(pin, frame)| PressedPin { id: pin.id, at_us: pin.at_us, frame });
                 self.press = Some(Press { start: pointer, pin, is_dragging: false, is_swipe: false });
@@ -175,6 +176,7 @@ impl Lanes {
 
     fn release(&mut self, page: &mut Page) {
         let Some(press) = self.press.take() else { return };
+        page.session.end_note_edit();
         if let Some(edit) = page.session.let_go() {
             page.act(Action::Pin(PinAction::Edit(edit)));
             self.dropped = Some((page.session.history().branch().id(), page.session.world().now_us()));

@@ -105,10 +105,9 @@ impl Sharing {
         self.patience = None;
         page.notice.take_if(|notice| *notice == playing());
         match news {
-            Ok(Answer::Written(text)) if self.form.has_captions => {
-                self.say_saved(save(page, &with_title(&text, page)));
+            Ok(Answer::Written(text)) => {
+                self.say_saved(save(page, &file_text(text, self.form.has_captions, page)));
             }
-            Ok(Answer::Written(text)) => self.say_saved(save(page, &text)),
             Ok(Answer::Played(played)) => {
                 page.open_scenario(played, Asker::Reader, self.start);
                 if std::mem::take(&mut self.plays_on) && page.embedded.is_none() {
@@ -164,6 +163,11 @@ fn is_run_file(text: &str) -> bool {
 }
 
 /// Saves a scenario to the downloads. Returns whether the browser allows it.
+/// A written run with its title, unless that is only the name of a preset.
+pub fn file_text(run: String, has_captions: bool, page: &Page) -> String {
+    if has_captions || page.session.origin.title.is_some() { with_title(&run, page) } else { run }
+}
+
 fn save(page: &Page, text: &str) -> bool {
     browser::save(&format!("{}.scenario", file_name(page)), "text/plain", text)
 }

@@ -1,7 +1,7 @@
 //! Links, files, pictures and recordings of the run, and shared runs that are opened. See `recraft_share`.
 
 pub mod address;
-mod files;
+pub mod files;
 pub mod html;
 pub mod model;
 mod notes;

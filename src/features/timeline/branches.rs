@@ -127,7 +127,11 @@ fn name_field(
         let writing = writing.clone();
         let keep = keep.clone();
         move |event: KeyboardEvent| match event.key().as_str() {
-            "Enter" => keep(&event),
+            "Enter" => {
+                // Otherwise, the key would press the button that gets the focus.
+                event.prevent_default();
+                keep(&event);
+            }
             "Escape" => {
                 event.prevent_default();
                 writing.set(None);

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use recraft_history::edit::{Edit, EditError, Pin, PinId};
+use recraft_history::undo::RunChange;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
@@ -12,6 +13,7 @@ use recraft_sim::command::{Command, CommandKind, TimedCommand};
 use recraft_sim::tracks::{NodeState, Status, Tracks};
 
 use crate::session::Session;
+use crate::session::pins::editing::{EditRequest, Sequel};
 use crate::session::pins::twins::{companions_of, with_repairs};
 
 /// How far a map reaches before and after a fault that comes long after the request.
@@ -142,7 +144,6 @@ impl Session {
     /// Adds a fault of the map at the cursor, and switches off what its replay did not have. So the run ends as the map says.
     pub(in crate::session) fn try_fault(&mut self, node: NodeId) -> Result<(), EditError> {
         let Some(MapChoice::Request(_, kind)) = self.map_choice() else { return Ok(()) };
-        let at_us = self.world().now_us();
         let mut edits: Vec<Edit> =
             self.replaced_by_fault().into_iter().map(|pin| Edit::Switch { pin, on: false }).collect();
         if self.fault_map().is_some_and(|map| map.stops_load)
@@ -151,20 +152,26 @@ impl Session {
             let command = Command::Load { clients: 0, pause_us: self.world().load().pause_us };
             edits.push(Edit::Add(TimedCommand { at_us: request.at_us, command }));
         }
-        let has_edits = !edits.is_empty();
-        self.history.edit(&Edit::All(edits))?;
-        // The command for a cut depends on the partition that is left now.
-        let command = match kind {
+        let mut request =
+            EditRequest::new(Edit::All(edits), RunChange::Command(self.fault_command(kind, node)));
+        request.sequel = Some(Sequel::Fault(kind, node));
+        self.begin_edit(request)
+    }
+
+    /// The second half of [`Self::try_fault`], because the command for a cut depends on the partition that the first one leaves.
+    pub(in crate::session) fn add_mapped_fault(&mut self, kind: FaultKind, node: NodeId, amends: bool) {
+        let command = self.fault_command(kind, node);
+        let edit = Edit::Add(TimedCommand { at_us: self.world().now_us(), command: command.clone() });
+        let begun =
+            self.begin_edit(EditRequest { amends, ..EditRequest::new(edit, RunChange::Command(command)) });
+        self.explain_edit(begun);
+    }
+
+    fn fault_command(&self, kind: FaultKind, node: NodeId) -> Command {
+        match kind {
             FaultKind::Crash => Command::Crash { node },
             FaultKind::CutOff => self.world().isolation(node),
-        };
-        let addition = Edit::Add(TimedCommand { at_us, command });
-        if has_edits {
-            self.history.amend(&addition)?;
-        } else {
-            self.history.edit(&addition)?;
         }
-        Ok(())
     }
 
     pub fn map_choice(&self) -> Option<MapChoice> {

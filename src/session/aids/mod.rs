@@ -36,14 +36,14 @@ pub struct Aids {
 
 /// Each change of a run starts a branch or adds a command.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) struct Version {
+struct Version {
     branch: BranchId,
     commands: usize,
 }
 
 impl Session {
     /// `None` if the run has no aids.
-    pub(super) fn version(&self) -> Option<Version> {
+    fn version(&self) -> Option<Version> {
         if !self.has_pins() || self.awaits_pins() {
             return None;
         }
@@ -105,8 +105,8 @@ impl Session {
         self.is_shortening() || self.is_mapping() || self.why().is_some_and(Why::is_busy)
     }
 
-    /// Works for as long as there is time. Returns what the page must tell the user.
-    pub fn work_on_aids(&mut self, has_time: impl Fn() -> bool) -> Option<String> {
+    /// Works for as long as there is time.
+    pub fn work_on_aids(&mut self, has_time: impl Fn() -> bool) {
         self.drop_outdated_aids();
         while self.has_busy_aids() && has_time() {
             for _ in 0..BATCH {
@@ -118,10 +118,9 @@ impl Session {
                     mapping.advance();
                 }
                 if let Some(shortened) = aids.shortening.as_mut().and_then(Shortening::advance) {
-                    return Some(self.finish_shortening(shortened));
+                    return self.finish_shortening(shortened);
                 }
             }
         }
-        None
     }
 }

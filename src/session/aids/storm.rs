@@ -1,6 +1,7 @@
 //! Random faults add pins, and Shorten removes those that a failed check does not need. Each is one edit.
 
 use recraft_history::edit::{Edit, EditError};
+use recraft_history::undo::RunChange;
 use recraft_search::explore::shrink::{Shortened, Shortening};
 use recraft_search::explore::{random_faults, seed_of};
 use recraft_telling::words::lists::all_of;
@@ -9,6 +10,7 @@ use recraft_words::{t, tn};
 
 use crate::session::Session;
 use crate::session::acts::client::key_in;
+use crate::session::pins::editing::{EditRequest, Sequel};
 use crate::session::pins::words::edit_error;
 
 impl Session {
@@ -18,7 +20,7 @@ impl Session {
         // Each edit has a new branch. So after Undo, the next press gives other faults.
         let newest = self.history.branches().map(|branch| branch.id().0).max().unwrap_or(0);
         let commands = random_faults(world, &keys, seed_of(self.seed(), newest.into()));
-        self.edit_run(&Edit::AddAll(commands), None)
+        self.begin_edit(EditRequest::new(Edit::AddAll(commands), RunChange::RandomFaults))
     }
 
     /// When a check fails first, as far as the lanes reach.
@@ -42,20 +44,34 @@ impl Session {
         Ok(())
     }
 
-    /// Removes the pins, and goes to the failure. Returns a sentence about the result.
-    pub(super) fn finish_shortening(&mut self, Shortened { removed, violation_us }: Shortened) -> String {
+    /// Removes the pins, and goes to the failure.
+    pub(super) fn finish_shortening(&mut self, Shortened { removed, violation_us }: Shortened) {
         self.record.aids.shortening = None;
         if removed.is_empty() {
-            return t!("No single pin can be removed. The failure needs each of them.").into();
+            self.shortened = Some(t!("No single pin can be removed. The failure needs each of them.").into());
+            return;
         }
-        let count = removed.len();
         self.let_go();
         self.pause();
-        if let Err(error) = self.edit_run(&Edit::Remove(removed), None) {
-            return edit_error(error);
+        let sequel = Some(Sequel::Shortened(removed.len()));
+        let request = EditRequest::new(Edit::Remove(removed), RunChange::Shortening);
+        if let Err(error) = self.begin_edit(EditRequest { cursor_us: Some(violation_us), sequel, ..request })
+        {
+            self.shortened = Some(edit_error(error));
         }
-        self.reach(violation_us);
+    }
+
+    pub(in crate::session) fn tell_of_shortening(&mut self, count: usize) {
         self.refresh_overview();
+        self.shortened = Some(self.words_for_shortening(count));
+    }
+
+    /// The sentence about the result of Shorten, once.
+    pub const fn take_shortened(&mut self) -> Option<String> {
+        self.shortened.take()
+    }
+
+    fn words_for_shortening(&self, count: usize) -> String {
         let needed = self.lanes_of_run().pins.iter().map(|named| &named.label);
         let removal = tn!(
             count,

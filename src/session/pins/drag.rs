@@ -13,7 +13,7 @@ use recraft_words::NodeNames;
 
 use super::twins::with_companions;
 use super::words::{edit_error, named};
-use crate::session::Session;
+use crate::session::{Action, PinAction, Session};
 
 pub(super) struct HeldPin {
     id: PinId,
@@ -45,6 +45,10 @@ impl Session {
     pub fn pick_up(&mut self, id: PinId, time: &Range<u64>) {
         self.pause();
         self.complaint = None;
+        // The trials would lack the unfinished change, unless the drag replaces it.
+        if self.must_wait(&Action::Pin(PinAction::Nudge { pin: id, later: true })) {
+            return;
+        }
         match self.held(id, time) {
             Ok(held) => self.record.pins.held = Some(held),
             Err(error) => self.complaint = Some(edit_error(error)),

@@ -1,7 +1,9 @@
 //! The commands of the run as pins, which the user can move, switch off and add. [`recraft_history::edit`] does the replays.
 
 mod drag;
+pub(super) mod editing;
 mod overview;
+mod reading;
 pub(super) mod twins;
 pub mod words;
 
@@ -9,10 +11,12 @@ use recraft_history::BranchId;
 use recraft_history::edit::{Edit, EditError, PinId};
 use recraft_scene::lanes::NamedPin;
 use recraft_sim::command::Command;
+use recraft_words::t;
 
 use super::{PinAction, ReaderState, Session};
 use drag::{HeldPin, snap_targets};
 use overview::Overview;
+use reading::Reading;
 use words::edit_error;
 
 /// Earlier and Later move a pin this far if no step begins on the way.
@@ -23,6 +27,7 @@ pub struct Pins {
     /// Whether the page has lanes in which the user could edit.
     are_allowed: bool,
     overview: Option<Overview>,
+    reading: Option<Box<Reading>>,
     held: Option<HeldPin>,
     /// The branch that the user has unfolded. It may have been deleted or opened since.
     pub(super) compared: Option<BranchId>,
@@ -35,11 +40,14 @@ impl Session {
         self.record.pins.are_allowed = are_allowed;
     }
 
+    pub(super) fn allows_pins(&self) -> bool {
+        let has_captions = self.player.as_ref().is_some_and(|player| !player.lesson.script.beats.is_empty());
+        self.record.pins.are_allowed && !has_captions
+    }
+
     /// Whether the lanes have pins and a future. In a lesson or a task, they would give the answers away.
     pub fn has_pins(&self) -> bool {
-        let has_captions = self.player.as_ref().is_some_and(|player| !player.lesson.script.beats.is_empty());
-        self.record.pins.are_allowed
-            && !has_captions
+        self.allows_pins()
             && matches!(
                 self.reader_state(),
                 ReaderState::Free | ReaderState::OffScript | ReaderState::End { .. }
@@ -53,7 +61,7 @@ impl Session {
     /// Whether a new command becomes an edit, so that the commands after it stay.
     pub(super) fn inserts(&self, command: &Command) -> bool {
         let branch = self.history.branch();
-        let has_later = branch.commands().next_back().is_some_and(|last| last.at_us > self.world().now_us());
+        let has_later = branch.last_pin_us().is_some_and(|last_us| last_us > self.world().now_us());
         if !has_later || (self.history.is_at_head() && !branch.is_edited()) || self.awaits_pins() {
             return false;
         }
@@ -67,9 +75,12 @@ impl Session {
 
     pub(super) fn act_on_pin(&mut self, action: &PinAction) {
         self.playback.pause();
+        if self.has_pins() && self.awaits_pins() {
+            self.complaint = Some(t!("The last command is far ahead. Play on until the pins appear.").into());
+            return;
+        }
         let done = match *action {
             _ if !self.has_pins() => Err(EditError::InTask),
-            _ if self.awaits_pins() => Err(EditError::TooLong),
             PinAction::Remove(pin) => self.history.editor().and_then(|editor| {
                 self.edit_run(&Edit::Remove(twins::with_repairs(pin, editor.pins())), None)
             }),
@@ -84,35 +95,27 @@ impl Session {
                 .next_stop(pin, later)
                 .and_then(|at_us| self.edit_run(&Edit::Move { pin, at_us, node: None }, Some(pin))),
         };
-        self.complaint = done.err().map(edit_error);
+        self.explain_edit(done);
         self.catch_up_with_cursor();
     }
 
-    /// Several edits in a row with the same `nudged` pin become one.
-    pub(super) fn edit_run(&mut self, edit: &Edit, nudged: Option<PinId>) -> Result<(), EditError> {
-        let branch = self.history.branch().id();
-        let whole = twins::with_companions(edit, self.history.editor()?.pins());
-        if nudged.is_some_and(|pin| self.record.pins.nudged == Some((pin, branch))) {
-            self.history.amend(&whole)?;
-        } else {
-            self.history.edit(&whole)?;
+    /// Says why an edit could not begin.
+    pub(super) fn explain_edit(&mut self, begun: Result<(), EditError>) {
+        if let Err(error) = begun {
+            self.complaint = Some(edit_error(error));
         }
-        if self.history.branch().id() != branch {
-            self.record.pins.nudged = nudged.map(|pin| (pin, self.history.branch().id()));
-        }
-        // The stage stays at the moment that it has shown during the drag.
-        if let Edit::Move { at_us, .. } = *edit {
-            self.history.seek_us(at_us);
-            self.history.play_to(at_us);
-        }
-        Ok(())
     }
 
     /// The beginning of the next or previous step, if it is near.
     fn next_stop(&self, id: PinId, later: bool) -> Result<u64, EditError> {
         let at_us = self.pin(id).ok_or(EditError::UnknownPin(id))?.pin.at_us;
         let time = at_us.saturating_sub(NUDGE_US)..at_us + NUDGE_US;
-        let targets = snap_targets(&self.history.editor()?, id, &time, self.names())?;
+        // Beyond the lanes, finding the steps would take a long replay.
+        let targets = if at_us <= self.lanes_of_run().end_us {
+            snap_targets(&self.history.editor()?, id, &time, self.names())?
+        } else {
+            Vec::new()
+        };
         let times = targets.iter().map(|target| target.at_us);
         Ok(if later {
             times.filter(|&us| us > at_us).fold(time.end, u64::min)

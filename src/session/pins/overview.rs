@@ -8,6 +8,7 @@ use recraft_scene::lanes::{NamedPin, Source};
 use recraft_sim::tracks::Tracks;
 use recraft_telling::difference::differences;
 
+use super::reading::Attempt;
 use super::words::named;
 use crate::session::Session;
 
@@ -30,24 +31,34 @@ struct Key {
 
 struct BranchOverview {
     forecast: Tracks,
-    /// `None` while the last command is further ahead than a forecast reaches.
+    /// `None` while the last command is further ahead than a forecast reaches, and while the pins are being read.
     pins: Option<Vec<NamedPin>>,
 }
 
 impl Session {
+    fn key_of_overview(&self) -> Key {
+        let branch = self.history.branch();
+        Key {
+            branch: branch.id(),
+            commands: branch.commands().count(),
+            before: self.before_branch().map(Branch::id),
+            has_pins: self.has_pins(),
+        }
+    }
+
+    pub(super) fn has_current_overview(&self) -> bool {
+        self.record.pins.overview.as_ref().is_some_and(|known| known.key == self.key_of_overview())
+    }
+
     pub(in crate::session) fn refresh_overview(&mut self) {
         let branch = self.history.branch();
         let before = self.before_branch();
-        let key = Key {
-            branch: branch.id(),
-            commands: branch.commands().count(),
-            before: before.map(Branch::id),
-            has_pins: self.has_pins(),
-        };
+        let key = self.key_of_overview();
         let until_us = if key.has_pins { self.end_of_overview_us(before) } else { 0 };
         if let Some(known) = &self.record.pins.overview {
-            let must_look_for_pins =
-                known.now.pins.is_none() && branch.head().at_us >= known.now.forecast.end_us();
+            let must_look_for_pins = known.now.pins.is_none()
+                && !self.is_reading_pins()
+                && branch.head().at_us >= known.now.forecast.end_us();
             let can_compare_more =
                 known.before.as_ref().is_some_and(|before| before.forecast.end_us() >= known.until_us);
             // A sentence that changed while the run plays could not be read.
@@ -57,13 +68,41 @@ impl Session {
                 return;
             }
         }
-        let now = self.overview_of(branch, until_us);
-        let before = before.map(|before| self.overview_of(before, until_us));
+        let overview_of =
+            |branch: &Branch| BranchOverview { forecast: branch.forecast(until_us), pins: None };
+        let now = overview_of(branch);
+        let before = before.map(overview_of);
         let differences = before.as_ref().map_or_else(Vec::new, |before| {
             let end_us = before.forecast.end_us().min(now.forecast.end_us());
             differences(&before.forecast, &now.forecast, end_us)
         });
         self.record.pins.overview = Some(Overview { key, until_us, now, before, differences });
+        self.add_pins_to_overview();
+    }
+
+    /// Finds the pins that the overview lacks. If that takes a long replay, this only begins it.
+    pub(super) fn add_pins_to_overview(&mut self) {
+        let Some(mut overview) = self.record.pins.overview.take() else { return };
+        let mut reading = None;
+        let now = Some((self.history.branch(), &mut overview.now));
+        for (branch, part) in now.into_iter().chain(self.before_branch().zip(overview.before.as_mut())) {
+            // An editor replays to the last command, and in a link this can be a day ahead.
+            let is_in_reach = branch.is_edited() || horizon_us(branch) <= part.forecast.end_us() + PREVIEW_US;
+            if !self.has_pins() {
+                part.pins = Some(Vec::new());
+            } else if part.pins.is_none() && is_in_reach && reading.is_none() {
+                match self.try_reading_pins(branch) {
+                    Attempt::Known => {
+                        let editor = self.history.editor_of(branch).ok();
+                        part.pins = editor.map(|editor| named(editor.pins(), self.names()));
+                    }
+                    Attempt::Unfinished(unfinished) => reading = Some(unfinished),
+                    Attempt::TooLong => {}
+                }
+            }
+        }
+        self.record.pins.overview = Some(overview);
+        self.record.pins.reading = reading;
     }
 
     /// Two runs are compared as far as the user has seen one of them, up to a whole second.
@@ -72,17 +111,6 @@ impl Session {
         let Some(before) = before else { return own_us };
         let seen_us = self.history.furthest_us().max(before.head().at_us);
         own_us.max(horizon_us(before)).max(seen_us).next_multiple_of(1_000_000)
-    }
-
-    fn overview_of(&self, branch: &Branch, until_us: u64) -> BranchOverview {
-        let forecast = branch.forecast(until_us);
-        if !self.has_pins() {
-            return BranchOverview { forecast, pins: Some(Vec::new()) };
-        }
-        // An editor replays to the last command, and in a link this can be a day ahead.
-        let is_in_reach = branch.is_edited() || horizon_us(branch) <= forecast.end_us() + PREVIEW_US;
-        let editor = if is_in_reach { self.history.editor_of(branch).ok() } else { None };
-        BranchOverview { forecast, pins: editor.map(|editor| named(editor.pins(), self.names())) }
     }
 
     /// The branch whose lanes the user has unfolded above those of the present one.
@@ -105,7 +133,7 @@ impl Session {
         self.record.pins.overview.as_ref().map_or(&[], |overview| &overview.differences)
     }
 
-    /// Whether the pins are missing because the last command is too far ahead.
+    /// Whether the pins are missing because the last command is too far ahead, or because they are still being read.
     pub fn awaits_pins(&self) -> bool {
         self.record.pins.overview.as_ref().is_some_and(|overview| overview.now.pins.is_none())
     }
@@ -122,10 +150,11 @@ impl Session {
                 end_us: tracks.end_us(),
             };
         }
-        self.lanes_of_run()
+        let source = self.lanes_of_run();
+        Source { pins: self.pins_of_unfinished_edit().unwrap_or(source.pins), ..source }
     }
 
-    /// The same without the effect of a held pin.
+    /// The same without the effect of a held pin or of an unfinished edit.
     pub fn lanes_of_run(&self) -> Source<'_> {
         self.source(self.history.branch(), self.record.pins.overview.as_ref().map(|overview| &overview.now))
     }

@@ -12,7 +12,7 @@ use recraft_words::{NodeNames, t};
 
 use crate::session::branches::{network_changes, protocol_changes};
 
-pub(super) fn named(pins: &[Pin], names: &NodeNames) -> Vec<NamedPin> {
+pub fn named(pins: &[Pin], names: &NodeNames) -> Vec<NamedPin> {
     pins.iter().map(|pin| name(pin, names)).collect()
 }
 

@@ -62,6 +62,7 @@ mod tasks;
 mod texts;
 mod time;
 mod trace;
+mod undo;
 mod views;
 mod what_if;
 mod why;

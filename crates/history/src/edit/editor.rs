@@ -50,8 +50,6 @@ pub(super) struct Position {
 
 impl Editor {
     pub(super) fn new(branch: &Branch, steps_max: u64) -> Result<Self, EditError> {
-        // A full history can be a little longer than its limit.
-        let steps_max = steps_max.max(branch.happenings.1);
         let (pins, next_id) = pins_of(branch, steps_max)?;
         Ok(Self { branch: branch.clone(), pins, next_id, steps_max })
     }
@@ -167,16 +165,6 @@ impl Editor {
         Ok(())
     }
 
-    /// What becomes of all `wanted` pins. Before `start`, they must have the commands of the editor.
-    pub(super) fn resolve(&self, wanted: &[Pin], start: Position) -> Result<Vec<Pin>, EditError> {
-        let mut replay = self.replay_at(start)?;
-        replay.pins.clone_from_slice(&wanted[..start.pins_before]);
-        for pin in &wanted[start.pins_before..] {
-            replay.play(pin)?;
-        }
-        Ok(replay.pins)
-    }
-
     /// Where a run with the `wanted` pins can begin to differ. `None` if they are the pins of the editor.
     pub(super) fn first_difference(&self, wanted: &[Pin]) -> Option<Position> {
         let pins_before = self.pins.iter().zip(wanted).take_while(|(own, other)| own == other).count();
@@ -194,7 +182,7 @@ impl Editor {
         Moment { at_us: position.at_us, given }
     }
 
-    fn replay_at(&self, position: Position) -> Result<Replay, EditError> {
+    pub(super) fn replay_at(&self, position: Position) -> Result<Replay, EditError> {
         let moment = self.moment_of(position);
         // Up to the head and up to the last pin, the run is known to be short enough.
         let known_us = self.pins.last().map_or(0, |pin| pin.at_us).max(self.branch.head.at_us);

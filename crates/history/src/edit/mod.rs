@@ -42,7 +42,8 @@
 //!
 //! [`History::editor`] replays to each new command from the checkpoint before it. A preview replays from the checkpoint before the
 //! change. [`History::edit`] makes an editor, and replays to the last pin and to the cursor. On an edited branch, so does each
-//! command or undo before the last pin, because it can change what the later pins refer to.
+//! command or undo before the last pin, because it can change what the later pins refer to. In a long run, this takes seconds. So a
+//! page uses a [`Revision`](crate::Revision) and a [`PinReader`], which do the same work in slices.
 
 mod change;
 mod editor;
@@ -52,6 +53,7 @@ mod pin;
 mod read;
 mod replay;
 mod rerun;
+mod resolution;
 mod saved;
 mod undo;
 
@@ -59,11 +61,29 @@ pub use change::{Edit, EditError};
 pub use editor::{Editor, Outlook, PREVIEW_US, Preview};
 pub(crate) use pin::commands_of;
 pub use pin::{Misfit, Pin, PinId};
+pub use read::PinReader;
 pub use rerun::{Played, Rerun};
-pub(crate) use saved::SavedPins;
+pub(crate) use saved::{SavedPin, SavedPins};
 pub(crate) use undo::EditLinks;
 
-use crate::{Branch, History};
+use crate::{Branch, History, Moment};
+use resolution::Resolution;
+
+/// An edit whose replay has begun. The history does not have it yet.
+pub(crate) struct PendingEdit {
+    editor: Editor,
+    edited: PinId,
+    /// Where its branch will begin.
+    pub fork_at: Moment,
+    pub resolution: Resolution,
+}
+
+impl PendingEdit {
+    /// The moment of the edited run that corresponds to this moment of the present one.
+    pub(crate) fn moment_like(&self, moment: Moment) -> Moment {
+        if moment < self.fork_at { moment } else { Moment::after(moment.at_us) }
+    }
+}
 
 impl History {
     /// The pins of the present branch, ready for previews. Their ids are valid until the branch gets another command.
@@ -82,7 +102,18 @@ impl History {
         if self.cursor.watcher.is_some() {
             return Err(EditError::InTask);
         }
-        Editor::new(branch, self.kept_max)
+        Editor::new(branch, self.steps_max(branch))
+    }
+
+    /// Does the replay of [`Self::editor_of`] in slices. `None` if none is needed.
+    #[must_use]
+    pub fn pin_reader(&self, branch: &Branch) -> Option<PinReader> {
+        PinReader::new(branch, self.steps_max(branch))
+    }
+
+    /// A full history can be a little longer than its limit.
+    fn steps_max(&self, branch: &Branch) -> u64 {
+        self.kept_max.max(branch.happenings.1)
     }
 
     /// Starts a branch with the edited run, and opens it at the same time. Returns its pins, which keep their ids. An edit that
@@ -91,15 +122,31 @@ impl History {
     /// # Errors
     /// Says why the edit is not possible. Nothing has changed then.
     pub fn edit(&mut self, edit: &Edit) -> Result<Vec<Pin>, EditError> {
+        let Some(pending) = self.begin_edit(edit)? else { return Ok(self.editor()?.pins().to_vec()) };
+        let cursor = pending.moment_like(self.moment());
+        let pins = self.branch_off_with(pending)?;
+        self.play_to(cursor.at_us);
+        self.seek(cursor);
+        Ok(pins)
+    }
+
+    /// `None` if the edit changes nothing.
+    pub(crate) fn begin_edit(&self, edit: &Edit) -> Result<Option<PendingEdit>, EditError> {
         let editor = self.editor()?;
         let wanted = editor.pins_after(edit)?;
-        let Some(start) = editor.first_difference(&wanted) else { return Ok(wanted) };
-        let pins = editor.resolve(&wanted, start)?;
+        let Some(start) = editor.first_difference(&wanted) else { return Ok(None) };
+        let resolution = Resolution::new(&editor, wanted, start)?;
+        let fork_at = editor.moment_of(start).min(self.branch().head);
+        Ok(Some(PendingEdit { edited: editor.edited_pin(edit), editor, fork_at, resolution }))
+    }
+
+    /// Starts the branch of an edit, and opens it where it begins. Returns its pins.
+    pub(crate) fn branch_off_with(&mut self, pending: PendingEdit) -> Result<Vec<Pin>, EditError> {
+        let PendingEdit { editor, edited, fork_at, resolution } = pending;
+        let pins = resolution.finish()?;
         self.make_room().map_err(|_| EditError::TooManyBranches)?;
 
-        let now = self.moment();
-        self.seek(editor.moment_of(start));
-        let fork_at = self.moment();
+        self.seek(fork_at);
         let before = Some(self.branch().id);
         self.branches[self.current].edits.undone = None;
         self.push_branch(None);
@@ -109,7 +156,6 @@ impl History {
         branch.set_pins(&pins);
         branch.edits = EditLinks { before, commands: branch.commands.len(), undone: None };
         if let Some(fork) = &mut branch.fork {
-            let edited = editor.edited_pin(edit);
             let command_in = |pins: &[Pin]| {
                 pins.iter().find(|pin| pin.id == edited && pin.is_in_run).map(|pin| pin.command.clone())
             };
@@ -118,11 +164,6 @@ impl History {
         }
         // The head of a branch is after all commands of its time.
         self.play_to(fork_at.at_us);
-        if now < fork_at {
-            self.seek(now);
-        } else {
-            self.play_to(now.at_us);
-        }
         Ok(pins)
     }
 
@@ -143,7 +184,8 @@ impl History {
                 pin.is_on = false;
             }
         }
-        if let Ok(pins) = editor.resolve(&wanted, editor.position_after(now_us)) {
+        let resolution = Resolution::new(&editor, wanted, editor.position_after(now_us));
+        if let Ok(pins) = resolution.and_then(Resolution::finish) {
             self.branches[self.current].set_pins(&pins);
         }
     }

@@ -12,6 +12,9 @@ use super::intent::Intent;
 use super::ledger::Ledger;
 use super::pin::{Made, Misfit, Pin, PinId};
 
+/// A pin is tried on a copy of the world, which is about as much work as this many steps.
+const STEPS_OF_PIN: u64 = 16;
+
 pub(super) struct Replay {
     pub world: World,
     /// The pins up to the present moment of the world.
@@ -30,16 +33,30 @@ impl Replay {
     }
 
     pub(super) fn run_until(&mut self, us: u64) -> Result<(), EditError> {
+        let mut steps_left = u64::MAX;
+        self.approach_pin(us, &mut steps_left).map(drop)
+    }
+
+    /// Plays towards the time of a pin, and counts the work down in `steps_left`. Returns whether it has arrived.
+    pub(super) fn approach_pin(&mut self, us: u64, steps_left: &mut u64) -> Result<bool, EditError> {
         while self.world.next_event_us().is_some_and(|due_us| due_us <= us) {
             if self.world.statistics().events >= self.steps_max {
                 return Err(EditError::TooLong);
             }
+            if *steps_left == 0 {
+                return Ok(false);
+            }
+            *steps_left -= 1;
             self.world.step();
             self.extend_tracks();
         }
+        if *steps_left == 0 {
+            return Ok(false);
+        }
+        *steps_left = steps_left.saturating_sub(STEPS_OF_PIN);
         self.world.run_until(us);
         self.extend_tracks();
-        Ok(())
+        Ok(true)
     }
 
     fn extend_tracks(&mut self) {

@@ -15,13 +15,13 @@ const ID_MAX: u32 = 1 << 30;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct SavedPins {
     /// In order of time.
-    pub(super) list: Vec<SavedPin>,
+    pub list: Vec<SavedPin>,
     /// An id is never used again, because a pin can refer to one that has stayed on another branch.
-    pub(super) next_id: PinId,
+    pub next_id: PinId,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct SavedPin {
+pub(crate) struct SavedPin {
     id: PinId,
     pub at_us: u64,
     is_on: bool,

@@ -2,7 +2,7 @@
 
 use recraft_sim::codec_of_record;
 
-use super::{Edit, EditError, Pin};
+use super::{EditError, PendingEdit};
 use crate::{Branch, BranchId, History};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -30,6 +30,12 @@ impl Branch {
     /// Whether this branch or one that it came from was made by an edit.
     pub fn is_edited(&self) -> bool {
         !self.pins.is_empty()
+    }
+
+    /// The time of the last command, or of a later pin that is hollow or off.
+    pub fn last_pin_us(&self) -> Option<u64> {
+        let idle = self.pins.list.iter().rfind(|pin| pin.given.is_none()).map(|pin| pin.at_us);
+        self.commands().next_back().map(|last| last.at_us).max(idle)
     }
 }
 
@@ -66,22 +72,16 @@ impl History {
         self.branch().edits.undone.is_some()
     }
 
-    /// Like [`Self::edit`], but joins the edit with the one that has just been made. So many small moves leave one branch.
-    ///
-    /// # Errors
-    /// Says why the edit is not possible. Nothing has changed then.
-    pub fn amend(&mut self, edit: &Edit) -> Result<Vec<Pin>, EditError> {
+    /// Like [`Self::branch_off_with`], but joins the edit with the one that has just been made. So many small moves leave one branch.
+    pub(crate) fn amend_with(&mut self, pending: PendingEdit) -> Result<(), EditError> {
         let can_join = self.undoes_edit() && self.branch().name.is_none();
         let replaced = self.branch().id;
-        let pins = self.edit(edit)?;
-        if can_join
-            && self.branch().id != replaced
-            && let Some(before) = self.get(replaced).and_then(|branch| branch.edits.before)
-        {
+        self.branch_off_with(pending)?;
+        if can_join && let Some(before) = self.get(replaced).and_then(|branch| branch.edits.before) {
             self.branches[self.current].edits.before = Some(before);
             self.remove(replaced);
         }
-        Ok(pins)
+        Ok(())
     }
 
     pub(crate) fn undo_edit(&mut self) -> bool {

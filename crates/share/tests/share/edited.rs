@@ -158,7 +158,11 @@ fn edits_mix_with_commands_undo_and_time_travel() {
                 2 => _ = history.act(pin.command.clone()),
                 3 => _ = history.undo().unwrap(),
                 4 => _ = history.redo().unwrap(),
-                5 => _ = history.amend(&random_edit(&editor, rng)[0]).unwrap(),
+                5 => {
+                    let mut revision = history.revise(&random_edit(&editor, rng)[0], true, None).unwrap();
+                    while !revision.go_on(50).unwrap() {}
+                    history = revision.finish();
+                }
                 _ => {
                     let before = history.run();
                     let [edit, reverse] = random_edit(&editor, rng);

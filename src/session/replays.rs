@@ -1,0 +1,183 @@
+//! The replays that an edit or an Undo needs. In a long run they take seconds, so they are done in slices between the frames.
+//!
+//! The history stays as it is until a replay has finished. Meanwhile, a newer edit of the same pin replaces it, Undo gives it up, and
+//! other actions wait in their order.
+
+use std::collections::VecDeque;
+
+use recraft_history::Revision;
+use recraft_history::undo::{Direction, RunChange};
+use recraft_scene::lanes::NamedPin;
+use recraft_words::t;
+
+use super::pins::editing::EditRequest;
+use super::pins::words::{edit_error, named};
+use super::{Action, Session, Travel};
+
+/// A replay with at most this many steps is done at once, so that nothing flickers.
+pub(super) const STEPS_AT_ONCE: u64 = 8_000;
+/// How many steps are played between two looks at the clock.
+pub(super) const SLICE: u64 = 500;
+
+#[derive(Default)]
+pub struct Replays {
+    running: Option<Running>,
+    waiting: VecDeque<Action>,
+}
+
+struct Running {
+    revision: Revision,
+    purpose: Purpose,
+    /// The pins as the edit wants them.
+    pins: Option<Vec<NamedPin>>,
+}
+
+pub(super) enum Purpose {
+    Edit(Box<EditRequest>),
+    /// Undo or Redo.
+    Step(Direction),
+}
+
+impl Session {
+    /// Whether a change of the run is unfinished.
+    pub const fn is_revising(&self) -> bool {
+        self.replays.running.is_some()
+    }
+
+    pub(super) fn is_editing(&self) -> bool {
+        self.running_edit().is_some()
+    }
+
+    pub fn is_replaying(&self) -> bool {
+        self.is_revising() || self.is_reading_pins() || !self.replays.waiting.is_empty()
+    }
+
+    /// Whether there is work to do between the frames.
+    pub fn is_busy(&self) -> bool {
+        self.is_replaying() || self.has_busy_aids()
+    }
+
+    pub(super) fn running_edit(&self) -> Option<&EditRequest> {
+        match &self.replays.running.as_ref()?.purpose {
+            Purpose::Edit(request) => Some(request),
+            Purpose::Step(_) => None,
+        }
+    }
+
+    pub(super) fn unfinished_edit(&self) -> Option<&RunChange> {
+        Some(&self.running_edit()?.what)
+    }
+
+    pub(super) fn pins_of_unfinished_edit(&self) -> Option<&[NamedPin]> {
+        self.replays.running.as_ref()?.pins.as_deref()
+    }
+
+    /// Says how far the replay has come, if an action waits for it.
+    pub fn progress(&self) -> Option<String> {
+        let share = match &self.replays.running {
+            Some(running) => running.revision.percent(),
+            None if self.replays.waiting.is_empty() => return None,
+            None => self.percent_of_pins()?,
+        };
+        Some(t!("Replaying the run for your change: {share} %. Close this message to stop.", share))
+    }
+
+    /// Whether an action can only be carried out after the present replay.
+    pub(super) fn must_wait(&self, action: &Action) -> bool {
+        if !self.is_replaying() || action.changes_only_view() {
+            return false;
+        }
+        if !self.replays.waiting.is_empty() {
+            return true;
+        }
+        match action {
+            Action::Travel(Travel::Undo) => self.is_revising() && !self.is_editing(),
+            Action::Pin(action) => !self.running_edit().is_some_and(|edit| edit.is_replaced_by(action)),
+            _ => self.is_revising() || action.gives_commands(),
+        }
+    }
+
+    pub(super) fn postpone(&mut self, action: Action) {
+        // Of a drag through time, only the end matters.
+        let is_seek = |action: &Action| matches!(action, Action::Travel(Travel::To(_)));
+        if is_seek(&action) && self.replays.waiting.back().is_some_and(is_seek) {
+            self.replays.waiting.pop_back();
+        }
+        self.replays.waiting.push_back(action);
+    }
+
+    /// Replaces the running replay, and finishes the new one if it is short.
+    pub(super) fn begin_replay(&mut self, revision: Revision, purpose: Purpose) {
+        let mut wanted = revision.wanted_pins().map(<[_]>::to_vec);
+        self.replays.running = Some(Running { revision, purpose, pins: None });
+        self.continue_revision(STEPS_AT_ONCE);
+        for pin in wanted.iter_mut().flatten() {
+            pin.is_in_run &= pin.is_on;
+        }
+        // A sequel of the edit can have begun, with pins of its own.
+        if let Some(running) = &mut self.replays.running {
+            let pins = wanted.map(|pins| named(&pins, self.history.world().names()));
+            running.pins = running.pins.take().or(pins);
+        }
+    }
+
+    fn continue_revision(&mut self, steps: u64) {
+        let Some(mut running) = self.replays.running.take() else { return };
+        match running.revision.go_on(steps) {
+            Ok(false) => self.replays.running = Some(running),
+            Ok(true) => {
+                let before = self.history.snapshot();
+                self.history = running.revision.finish();
+                match running.purpose {
+                    Purpose::Edit(request) => self.finish_edit(*request, &before),
+                    Purpose::Step(direction) => self.finish_step(direction),
+                }
+                self.catch_up_with_cursor();
+            }
+            Err(error) => self.complaint = Some(edit_error(error)),
+        }
+    }
+
+    /// Works for as long as there is time, and at least for one slice.
+    pub fn work_on_replays(&mut self, has_time: impl Fn() -> bool) {
+        while self.is_replaying() {
+            if self.is_revising() {
+                self.continue_revision(SLICE);
+                // The last slice takes long, because it moves the cursor.
+                if !self.is_revising() {
+                    return;
+                }
+            } else if self.is_reading_pins() {
+                self.read_pins(SLICE);
+            } else {
+                self.carry_out_waiting();
+            }
+            if !has_time() {
+                return;
+            }
+        }
+    }
+
+    /// If one of the actions begins another replay, those after it replace that or wait again.
+    fn carry_out_waiting(&mut self) {
+        // An action can refer to the pins as the last edit has left them.
+        self.refresh_overview();
+        for action in std::mem::take(&mut self.replays.waiting) {
+            self.act(action);
+            self.refresh_overview();
+        }
+    }
+
+    /// Finishes at once everything that the user has asked for. Call this before the run leaves the page or the stage.
+    pub fn finish_replays(&mut self) {
+        while self.is_revising() || !self.replays.waiting.is_empty() {
+            self.work_on_replays(|| true);
+        }
+    }
+
+    /// Gives the unfinished change up, and the actions that wait for it.
+    pub fn stop_replay(&mut self) {
+        self.replays = Replays::default();
+        self.report = Some(t!("You have stopped the replay. The run is unchanged.").into());
+    }
+}
