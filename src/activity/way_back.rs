@@ -16,7 +16,7 @@ use super::opening::Begun;
 use super::{Activities, Activity, Opening, Setting, StartAt, Visit};
 
 /// How many steps of the simulator are played at once on the way back. The page must stay responsive.
-const STEPS_AT_ONCE: u64 = 20_000;
+const STEPS_AT_ONCE: u64 = 8_000;
 
 pub struct Kept {
     pub visit: Visit,

@@ -12,7 +12,7 @@ const STORE_EVERY_MS: f64 = 1_000.0;
 /// How much of a frame the replays for Why?, the fault map and Shorten may take.
 const AIDS_MS: f64 = 12.0;
 /// The same for the replay of an edit, which the user waits for.
-const REPLAYS_MS: f64 = 30.0;
+const REPLAYS_MS: f64 = 25.0;
 
 pub struct Clock {
     /// The time of the last frame, while there is one frame after the other.

@@ -5,8 +5,9 @@
 
 use std::collections::VecDeque;
 
-use recraft_history::Revision;
+use recraft_history::edit::EditError;
 use recraft_history::undo::{Direction, RunChange};
+use recraft_history::{Forecast, History, Revision};
 use recraft_scene::lanes::NamedPin;
 use recraft_words::t;
 
@@ -26,10 +27,17 @@ pub struct Replays {
 }
 
 struct Running {
-    revision: Revision,
+    phase: Phase,
     purpose: Purpose,
     /// The pins as the edit wants them.
     pins: Option<Vec<NamedPin>>,
+}
+
+enum Phase {
+    Revising(Box<Revision>),
+    /// The changed history is ready, but the lanes still need its future.
+    Forecasting(Box<History>, Vec<Forecast>),
+    Done(Box<History>, Vec<Forecast>),
 }
 
 pub(super) enum Purpose {
@@ -75,7 +83,8 @@ impl Session {
     /// Says how far the replay has come, if an action waits for it.
     pub fn progress(&self) -> Option<String> {
         let share = match &self.replays.running {
-            Some(running) => running.revision.percent(),
+            Some(Running { phase: Phase::Revising(revision), .. }) => revision.percent().min(99),
+            Some(_) => 99,
             None if self.replays.waiting.is_empty() => return None,
             None => self.percent_of_pins()?,
         };
@@ -109,8 +118,11 @@ impl Session {
     /// Replaces the running replay, and finishes the new one if it is short.
     pub(super) fn begin_replay(&mut self, revision: Revision, purpose: Purpose) {
         let mut wanted = revision.wanted_pins().map(<[_]>::to_vec);
-        self.replays.running = Some(Running { revision, purpose, pins: None });
-        self.continue_revision(STEPS_AT_ONCE);
+        let running = Running { phase: Phase::Revising(Box::new(revision)), purpose, pins: None };
+        let is_known_to_be_long = self.replays.running.replace(running).is_some();
+        if !is_known_to_be_long {
+            self.continue_revision(STEPS_AT_ONCE);
+        }
         for pin in wanted.iter_mut().flatten() {
             pin.is_in_run &= pin.is_on;
         }
@@ -122,19 +134,42 @@ impl Session {
     }
 
     fn continue_revision(&mut self, steps: u64) {
-        let Some(mut running) = self.replays.running.take() else { return };
-        match running.revision.go_on(steps) {
-            Ok(false) => self.replays.running = Some(running),
-            Ok(true) => {
-                let before = self.history.snapshot();
-                self.history = running.revision.finish();
-                match running.purpose {
+        let Some(Running { phase, purpose, pins }) = self.replays.running.take() else { return };
+        match self.next_phase(phase, steps) {
+            Ok(Phase::Done(history, forecasts)) => {
+                let before = std::mem::replace(&mut self.history, *history).snapshot();
+                self.refresh_overview_with(forecasts);
+                match purpose {
                     Purpose::Edit(request) => self.finish_edit(*request, &before),
                     Purpose::Step(direction) => self.finish_step(direction),
                 }
                 self.catch_up_with_cursor();
             }
+            Ok(phase) => self.replays.running = Some(Running { phase, purpose, pins }),
             Err(error) => self.complaint = Some(edit_error(error)),
+        }
+    }
+
+    /// Plays about this many steps of each part of the work, as long as the parts get finished.
+    fn next_phase(&self, phase: Phase, steps: u64) -> Result<Phase, EditError> {
+        match phase {
+            Phase::Revising(mut revision) => {
+                if !revision.go_on(steps)? {
+                    return Ok(Phase::Revising(revision));
+                }
+                let history = revision.finish();
+                let forecasts = self.forecasts_for(&history);
+                self.next_phase(Phase::Forecasting(Box::new(history), forecasts), steps)
+            }
+            Phase::Forecasting(history, mut forecasts) => {
+                for forecast in &mut forecasts {
+                    if history.get(forecast.branch()).is_some_and(|branch| !forecast.go_on(branch, steps)) {
+                        return Ok(Phase::Forecasting(history, forecasts));
+                    }
+                }
+                Ok(Phase::Done(history, forecasts))
+            }
+            Phase::Done(..) => Ok(phase),
         }
     }
 
@@ -143,7 +178,7 @@ impl Session {
         while self.is_replaying() {
             if self.is_revising() {
                 self.continue_revision(SLICE);
-                // The last slice takes long, because it moves the cursor.
+                // The page has much to draw now.
                 if !self.is_revising() {
                     return;
                 }

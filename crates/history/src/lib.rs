@@ -89,6 +89,7 @@ pub use branch::{Branch, BranchId, Fork};
 pub use checkpoints::{ALL_CHECKPOINTS_MAX, CHECKPOINTS_MAX, SPACING};
 pub use cursor::STORY_KEPT;
 pub use edit::Misfit;
+pub use forecast::Forecast;
 pub use fork::BRANCHES_MAX;
 pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, is_step, kind_of};
 pub use measurement::Measurement;

@@ -62,7 +62,6 @@ impl Session {
     }
 
     pub(in crate::session) fn tell_of_shortening(&mut self, count: usize) {
-        self.refresh_overview();
         self.shortened = Some(self.words_for_shortening(count));
     }
 

@@ -3,7 +3,7 @@
 //! All this takes replays. So it is made again when the commands change, and not while time passes.
 
 use recraft_history::edit::PREVIEW_US;
-use recraft_history::{Branch, BranchId};
+use recraft_history::{Branch, BranchId, Forecast, History};
 use recraft_scene::lanes::{NamedPin, Source};
 use recraft_sim::tracks::Tracks;
 use recraft_telling::difference::differences;
@@ -51,10 +51,15 @@ impl Session {
     }
 
     pub(in crate::session) fn refresh_overview(&mut self) {
+        self.refresh_overview_with(Vec::new());
+    }
+
+    /// `forecasts` must be complete, and of the present history.
+    pub(in crate::session) fn refresh_overview_with(&mut self, mut forecasts: Vec<Forecast>) {
         let branch = self.history.branch();
         let before = self.before_branch();
         let key = self.key_of_overview();
-        let until_us = if key.has_pins { self.end_of_overview_us(before) } else { 0 };
+        let until_us = if key.has_pins { end_of_overview_us(&self.history, before) } else { 0 };
         if let Some(known) = &self.record.pins.overview {
             let must_look_for_pins = known.now.pins.is_none()
                 && !self.is_reading_pins()
@@ -68,8 +73,13 @@ impl Session {
                 return;
             }
         }
-        let overview_of =
-            |branch: &Branch| BranchOverview { forecast: branch.forecast(until_us), pins: None };
+        let mut overview_of = |branch: &Branch| {
+            let is_its =
+                |forecast: &mut Forecast| forecast.branch() == branch.id() && forecast.until_us() == until_us;
+            let prepared = forecasts.extract_if(.., is_its).next();
+            let forecast = prepared.map_or_else(|| branch.forecast(until_us), Forecast::into_tracks);
+            BranchOverview { forecast, pins: None }
+        };
         let now = overview_of(branch);
         let before = before.map(overview_of);
         let differences = before.as_ref().map_or_else(Vec::new, |before| {
@@ -105,12 +115,15 @@ impl Session {
         self.record.pins.reading = reading;
     }
 
-    /// Two runs are compared as far as the user has seen one of them, up to a whole second.
-    fn end_of_overview_us(&self, before: Option<&Branch>) -> u64 {
-        let own_us = horizon_us(self.history.branch());
-        let Some(before) = before else { return own_us };
-        let seen_us = self.history.furthest_us().max(before.head().at_us);
-        own_us.max(horizon_us(before)).max(seen_us).next_multiple_of(1_000_000)
+    /// Begins the forecasts that the overview of a changed history will need.
+    pub(in crate::session) fn forecasts_for(&self, history: &History) -> Vec<Forecast> {
+        if !self.has_pins() {
+            return Vec::new();
+        }
+        let before = self.before_in(history);
+        let until_us = end_of_overview_us(history, before);
+        let branches = before.into_iter().chain([history.branch()]);
+        branches.map(|branch| Forecast::new(branch, until_us)).collect()
     }
 
     /// The branch whose lanes the user has unfolded above those of the present one.
@@ -121,10 +134,14 @@ impl Session {
 
     /// The branch that the lanes call Before.
     pub fn before_branch(&self) -> Option<&Branch> {
-        match self.compared_branch() {
-            Some(other) => self.history.get(other),
-            None if self.has_pins() => self.history.before(),
-            None => None,
+        self.before_in(&self.history)
+    }
+
+    fn before_in<'a>(&self, history: &'a History) -> Option<&'a Branch> {
+        let compared = self.record.pins.compared.filter(|&id| id != history.branch().id());
+        match compared.and_then(|id| history.get(id)) {
+            None if self.has_pins() => history.before(),
+            compared => compared,
         }
     }
 
@@ -174,6 +191,14 @@ impl Session {
         let end_us = tracks.end_us().min(self.hidden_from_us().unwrap_or(u64::MAX));
         Source { tracks, pins, names: self.names(), played_us, end_us }
     }
+}
+
+/// Two runs are compared as far as the user has seen one of them, up to a whole second.
+fn end_of_overview_us(history: &History, before: Option<&Branch>) -> u64 {
+    let own_us = horizon_us(history.branch());
+    let Some(before) = before else { return own_us };
+    let seen_us = history.furthest_us().max(before.head().at_us);
+    own_us.max(horizon_us(before)).max(seen_us).next_multiple_of(1_000_000)
 }
 
 /// How far the lanes look ahead.

@@ -70,14 +70,15 @@ fn a_line_cuts_the_network_at_once_and_can_begin_in_the_text_above_the_stage() {
 }
 
 #[test]
-fn a_line_in_the_sandbox_places_the_client_on_its_side() {
+fn a_line_in_the_sandbox_places_each_client() {
     in_each_browser(|page| {
         let place = open(page, Size::DESKTOP)?;
         page.find("#offer-write")?.click()?;
-        page.wait_for_text("Answer after")?;
+        page.wait_for_text("k3: put plum = blue. Answer after")?;
         page.find("#scissors")?.click()?;
         page.drag(at(place, 0.45, 0.1), at(place, 0.45, 0.9))?;
-        page.wait_for_text("k1 is beside")
+        // The stage has had room for only two of them.
+        ["k1", "k2", "k3"].iter().try_for_each(|client| page.wait_for_text(&format!("{client} is beside")))
     });
 }
 

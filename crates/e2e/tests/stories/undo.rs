@@ -6,7 +6,7 @@ use recraft_e2e::{Outcome, Page, in_each_browser, key};
 fn open_with_branches(page: &Page) -> Outcome {
     page.open_as_is("preset=five&seed=3&chance=keyed&speed=1&play=1&panels=0")?;
     page.leader("c1")?;
-    page.find("#offer-crash:not([aria-disabled])")?.click()?;
+    page.find("#offer-fault:not([aria-disabled])")?.click()?;
     page.find("#play")?.click()?;
     page.find("#pin-0")?.focus()?;
     for count in 2..=4 {
