@@ -106,7 +106,9 @@ pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
     let title = scenario.title.clone().unwrap_or_else(|| "A scenario".into());
     let style = Style::default();
     let end_us = report.world.now_us();
-    let at = moment_or_end(&report, if options.animate { Some(0) } else { options.at });
+    let at_us = if options.animate { Some(0) } else { options.at };
+    let shared = if at_us.is_none() { crate::link::moment_of_run(&options.file) } else { None };
+    let at = shared.unwrap_or_else(|| moment_or_end(&report, at_us));
     let svg = if let Some(chart) = recraft_figure::experiment(&scenario)? {
         chart
     } else if options.animate {

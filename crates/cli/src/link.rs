@@ -96,6 +96,12 @@ pub(crate) fn moment(link: &Path, report: &Report) -> Option<Moment> {
     Some(Moment { given: given.filter(|&given| given >= earlier).unwrap_or(at.given), ..at })
 }
 
+/// The moment that a link shows, if it contains a run.
+pub(crate) fn moment_of_run(link: &Path) -> Option<Moment> {
+    let (_, fragment) = parts(link.to_str()?);
+    Some(shared(fragment.strip_prefix("r=")?).ok()?.at)
+}
+
 /// The address with its query, and the part after `#`. A link without an address can begin with either part.
 fn parts(link: &str) -> (&str, &str) {
     let link = link.trim().trim_matches(['<', '>', '"', '\'']);
@@ -123,10 +129,14 @@ fn written(link: &str) -> Result<Source, String> {
     Ok(Source { text, edition: Some(link.edition) })
 }
 
+fn shared(code: &str) -> Result<Shared, String> {
+    let library = recraft_share::library::read(include_str!("../../../assets/library-runs.txt"));
+    Shared::read(&unpacked(code)?, &library).map_err(|bad| cannot_open(&bad))
+}
+
 /// The run of a link as a scenario.
 fn run(code: &str, extent: Extent) -> Result<String, String> {
-    let library = recraft_share::library::read(include_str!("../../../assets/library-runs.txt"));
-    let shared = Shared::read(&unpacked(code)?, &library).map_err(|bad| cannot_open(&bad))?;
+    let shared = shared(code)?;
     if shared.compared.is_some() {
         eprintln!("recraft: This link compares two branches. The command line uses the one that was open.");
     }

@@ -72,6 +72,9 @@ fn a_link_is_played_beyond_its_moment_but_its_picture_is_not() {
     assert_eq!(output.status.code(), Some(1));
     assert!(out(&output).contains("nothing-lost is violated"), "{}", out(&output));
     assert_eq!(recraft(&["render", link]).status.code(), Some(0));
+    let embedded =
+        |at: &[&str]| out(&recraft(&[&["embed", link, "--lab", "https://lab.example/"], at].concat()));
+    assert!(embedded(&[]) == embedded(&["--at", "0s"]) && embedded(&[]) != embedded(&["--at", "3s"]));
     assert_eq!(recraft(&["render", link, "--at", "3s"]).status.code(), Some(1));
 }
 

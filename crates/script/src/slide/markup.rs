@@ -8,12 +8,12 @@ pub(super) const ESCAPED_BAR: &str = "¦";
 /// Word and PowerPoint write bullets as characters of their own fonts.
 const BULLETS: &str = "•◦▪▫■□●○‣·*+>\u{f0a7}\u{f0b7}\u{f0d8}";
 
-/// Where the comment of a line begins. The `#` of `Server #1`, of the title of a column, or of a spreadsheet's error begins none.
+/// Where the comment of a line begins. The `#` of `Server #1`, and one that is the title of a column, begin none.
 pub(super) fn comment_start(line: &str) -> Option<usize> {
     if is_separator_hint(line) {
         return Some(0);
     }
-    let (at, _) = line.match_indices(['#', '＃']).find(|(at, _)| !is_error_cell(&line[*at..]))?;
+    let at = line.find(['#', '＃'])?;
     let (before, rest) = line.split_at(at);
     let after = rest.strip_prefix('#').unwrap_or(rest);
     let is_in_name = after.starts_with(|c: char| c.is_ascii_digit())
@@ -26,16 +26,25 @@ pub(super) fn comment_start(line: &str) -> Option<usize> {
 
 /// Excel's first line `sep=,`, which says what separates the cells.
 fn is_separator_hint(line: &str) -> bool {
-    let hint = line.trim_matches(['"', ' ', '\r']).strip_prefix("sep=");
+    let hint = line.trim_matches(['"', ' ', '\r', '\u{feff}']).strip_prefix("sep=");
     hint.is_some_and(|separator| [",", ";", "\t", "|"].contains(&separator))
 }
 
-/// Whether a text begins with what a spreadsheet shows in place of a value, such as `#N/A`, `#DIV/0!` or `#¿NOMBRE?`.
-fn is_error_cell(text: &str) -> bool {
-    let Some(rest) = text.strip_prefix('#') else { return false };
-    let word = rest.split([' ', '\t', ',', ';', '|', '"', '\r']).next().unwrap_or_default();
-    let is_shouted = word.contains(char::is_uppercase) && !word.contains(char::is_lowercase);
-    ["N/A", "N/D", "NV"].contains(&word) || (is_shouted && word.ends_with(['!', '?']))
+/// What a spreadsheet shows in place of a value, if it would otherwise begin a comment. In a cell, that is a word in capitals of
+/// any language, or the `###` of a narrow column. Between spaces, only the usual English errors differ from a comment.
+pub(super) fn error_cell(line: &str) -> Option<&str> {
+    const SEPARATORS: [char; 5] = ['\t', ',', ';', '|', '"'];
+    const ERRORS: [&str; 7] = ["#N/A", "#DIV/0!", "#REF!", "#VALUE!", "#NAME?", "#NUM!", "#NULL!"];
+    let (before, rest) = line.split_at(comment_start(line)?);
+    if let Some(error) = ERRORS.into_iter().find(|error| rest.starts_with(error)) {
+        return Some(error);
+    }
+    let cell = rest.split(SEPARATORS).next()?.trim();
+    let is_in_capitals =
+        cell.contains(char::is_uppercase) && !cell.contains(|c: char| c.is_lowercase() || c == ' ');
+    let is_too_narrow = cell.len() > 1 && cell.bytes().all(|byte| byte == b'#');
+    let is_cell = before.trim_end_matches(' ').ends_with(SEPARATORS);
+    if is_cell && (is_in_capitals || is_too_narrow) { Some(cell) } else { None }
 }
 
 /// The line with narrow characters, and without its comment and its markup. Tabs, bars and `&` stay.

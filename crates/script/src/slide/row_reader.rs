@@ -324,6 +324,6 @@ fn is_before_colon(word: &Word<'_>, rest: &[Word<'_>]) -> bool {
         || (word.followed_by == Some('(') && after_remark.is_some_and(|next| next.preceded_by == Some(':')))
 }
 
-fn not_a_term(word: &str) -> String {
+pub(super) fn not_a_term(word: &str) -> String {
     t!("“{word}” is not a term. Write a number for each entry.", word = shortened(word))
 }

@@ -5,6 +5,7 @@ use recraft_words::t;
 use crate::typed;
 
 use super::grid::{self, Line};
+use super::markup::error_cell;
 use super::name::Shape;
 use super::reading::Reading;
 use super::row::{Part, Row};
@@ -36,6 +37,7 @@ impl Sheet {
 
     /// If pairs fit in both orders, `is_swapped` takes the less likely one.
     pub(super) fn read_pairs(text: &str, is_swapped: bool) -> Result<Self, Unreadable> {
+        check_error_cells(text)?;
         check_comments(text)?;
         let mut readings = Vec::new();
         let mut lines = match stacked::as_rows(text) {
@@ -235,6 +237,16 @@ fn check_comments(text: &str) -> Result<(), Unreadable> {
             let what = t!("A # begins a comment. Remove it if this line is a log.").into();
             let right = if correction::valid_row(rest).is_some() { Some(rest) } else { None };
             return Err(Unreadable::new(line, written, what, right));
+        }
+    }
+    Ok(())
+}
+
+/// A spreadsheet's `#N/A` would begin a comment, and so hide the rest of its row.
+fn check_error_cells(text: &str) -> Result<(), Unreadable> {
+    for (written, number) in typed::lines(text).into_iter().zip(1..) {
+        if let Some(cell) = error_cell(written) {
+            return Err(Unreadable::new(number, written, row_reader::not_a_term(cell), None));
         }
     }
     Ok(())

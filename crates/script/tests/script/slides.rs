@@ -411,14 +411,17 @@ fn a_paste_that_can_mean_something_else_is_refused_or_gets_a_note() {
 
 #[test]
 fn an_error_in_a_cell_of_a_spreadsheet_is_refused_and_begins_no_comment() {
-    for error in ["#N/A", "#DIV/0!", "#REF!", "#VALUE!", "#NAME?", "#¡VALOR!", "#N/D"] {
+    for error in ["#N/A", "#DIV/0!", "#REF!", "#VALUE!", "#NAME?", "#¡VALOR!", "#Н/Д", "###", "#GETTING_DATA"]
+    {
         for row in ["S1\t1\t1\tE\t2", "S1\tE\t1\t2", "S1,1,E,2", "S1\t1\t1\tE", "| S1 | 1 | E | 2 |"] {
             let other = row.replace("S1", "S2").replace('E', "1");
             let text = format!("{}\n{other}", row.replace('E', error));
-            assert!(Slide::read(&text).is_err(), "{text}");
+            let refusal = Slide::read(&text).err().map(|unreadable| (unreadable.line, unreadable.what));
+            let what = format!("“{error}” is not a term. Write a number for each entry.");
+            assert_eq!(refusal, Some((1, what)), "{text}");
         }
     }
-    assert_eq!(setup("1 1 # N/A, really!\n1 #see above?"), setup("1 1\n1"));
+    assert_eq!(setup("1 1 #TODO! N/A, really!\n1 #see above?"), setup("1 1\n1"));
 }
 
 #[test]
