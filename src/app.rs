@@ -299,7 +299,7 @@ impl App {
             Msg::GoBack(number) => self.go_back(number),
             Msg::Entry(entry) => self.go_to_entry(&entry),
             Msg::OtherTab => self.take_stored_work(),
-            Msg::Leave => page.finish_replays(),
+            Msg::Leave => _ = page.store(),
             Msg::Open(dialog) => _ = self.open_dialog(dialog),
             Msg::OpenAt(dialog, control) => self.open_dialog_at(dialog, control),
             Msg::Theme(theme) => page.device.choose_theme(theme),

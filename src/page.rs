@@ -168,7 +168,7 @@ impl Page {
         self.notice = text.map(AttrValue::from);
     }
 
-    /// Finishes an edit at once, because the page needs its result: to share it, or to store it before the tab closes.
+    /// Finishes an edit at once, because the page is about to pass its result on.
     pub fn finish_replays(&mut self) {
         if self.session.progress().is_some() {
             self.session.finish_replays();

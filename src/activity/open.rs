@@ -159,7 +159,6 @@ impl Activities {
 
     /// Puts a visit with its session on the stage, and the present one on the stack.
     pub(super) fn exchange(&mut self, mut visit: Visit, next: Session, session: &mut Session) {
-        session.finish_replays();
         self.keep_displaced(session);
         if !visit.activity.has_run() {
             // The way back from a log leads to the last run, past any other logs.

@@ -75,7 +75,10 @@ impl App {
     }
 
     fn hear_dialog(&mut self, event: DialogEvent) {
-        if matches!(event, DialogEvent::Opened(dialog) if !matches!(dialog, Dialog::Help | Dialog::Search)) {
+        if matches!(
+            event,
+            DialogEvent::Opened(Dialog::Share | Dialog::Code | Dialog::Worksheet | Dialog::WhatIf)
+        ) {
             self.page.finish_replays();
         }
         self.sharing.stop_recording(&mut self.page);

@@ -132,8 +132,12 @@ impl App {
     }
 
     fn escape(&mut self) {
+        // Closing the notice would keep a drag, or stop a replay.
+        let spares_notice = self.lanes.is_pressed() || self.page.session.progress().is_some();
         if self.page.places.dialog.is_some() {
             self.page.places.open(None);
+        } else if spares_notice && self.lanes.escape(&mut self.page) {
+            // The drag is cancelled, or the card is closed.
         } else if self.page.notice.is_some() {
             self.dismiss();
         } else if self.stage.give_up(&mut self.page) || self.lanes.escape(&mut self.page) {

@@ -39,6 +39,7 @@ impl App {
     }
 
     pub fn add_to_lecture(&mut self) {
+        self.page.finish_replays();
         if self.lectures.shows(&self.page).is_some_and(Shows::hides_the_stage) {
             return self.lectures.say(t!("This slide is already in the lecture.").into(), &self.page);
         }

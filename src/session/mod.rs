@@ -41,6 +41,7 @@ mod speed;
 mod task;
 mod time;
 mod undo;
+mod unfinished;
 mod you;
 
 pub use action::{Action, Editor, LessonStep, PinAction, Selection, TaskStep, Travel, YouStep};

@@ -4,6 +4,7 @@ use recraft_history::Note;
 use recraft_words::t;
 
 use super::Session;
+use super::unfinished::Unfinished;
 
 const NOTES_MAX: usize = 50;
 /// The longest note, in characters.
@@ -56,8 +57,9 @@ impl Session {
     pub fn remove_note(&mut self, id: u32) {
         let is_written = self.written_note(id).is_some();
         self.replace_note(id, None, None);
-        self.complaint = None;
-        self.report = if is_written { self.latest_deletion() } else { None };
+        if is_written {
+            self.report = self.latest_deletion();
+        }
     }
 
     /// The next change of a note is one of its own for Undo.
@@ -70,8 +72,12 @@ impl Session {
     }
 
     fn replace_note(&mut self, id: u32, new: Option<Note>, edit: Option<NoteEdit>) {
-        // Undo must find the changes in the order in which the user has made them.
-        self.finish_replays();
+        // An Undo that is still to come is not meant for this change.
+        if self.unfinished().iter().any(|change| matches!(change, Unfinished::Undo | Unfinished::Redo)) {
+            self.finish_replays();
+        }
+        self.complaint = None;
+        self.report = None;
         let before = self.written_note(id);
         self.notes.retain(|note| note.id != id);
         self.notes.extend(new);

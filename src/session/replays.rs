@@ -5,15 +5,16 @@
 
 use std::collections::VecDeque;
 
-use recraft_history::edit::EditError;
+use recraft_history::edit::{Edit, EditError};
 use recraft_history::undo::{Direction, RunChange};
 use recraft_history::{Forecast, History, Revision};
 use recraft_scene::lanes::NamedPin;
 use recraft_words::t;
 
-use super::pins::editing::EditRequest;
+use super::pins::editing::{EditRequest, Sequel};
 use super::pins::words::{edit_error, named};
-use super::{Action, Session, Travel};
+use super::unfinished::Unfinished;
+use super::{Action, PinAction, Session, Travel};
 
 /// A replay with at most this many steps is done at once, so that nothing flickers.
 pub(super) const STEPS_AT_ONCE: u64 = 8_000;
@@ -23,7 +24,7 @@ pub(super) const SLICE: u64 = 500;
 #[derive(Default)]
 pub struct Replays {
     running: Option<Running>,
-    waiting: VecDeque<Action>,
+    pub(super) waiting: VecDeque<Action>,
 }
 
 struct Running {
@@ -80,6 +81,18 @@ impl Session {
         self.replays.running.as_ref()?.pins.as_deref()
     }
 
+    /// What the user has asked for, but the history does not have yet.
+    pub(super) fn unfinished(&self) -> Vec<Unfinished> {
+        let running = self.replays.running.as_ref().and_then(|running| match &running.purpose {
+            // Its first half alone is not what the user wants.
+            Purpose::Edit(request) if matches!(request.sequel, Some(Sequel::Fault(..))) => None,
+            Purpose::Edit(request) => Some(Unfinished::Edit(request.edit.clone())),
+            Purpose::Step(Direction::Undo) => Some(Unfinished::Undo),
+            Purpose::Step(Direction::Redo) => Some(Unfinished::Redo),
+        });
+        running.into_iter().chain(self.replays.waiting.iter().cloned().filter_map(Unfinished::of)).collect()
+    }
+
     /// Says how far the replay has come, if an action waits for it.
     pub fn progress(&self) -> Option<String> {
         let share = match &self.replays.running {
@@ -112,7 +125,13 @@ impl Session {
         if is_seek(&action) && self.replays.waiting.back().is_some_and(is_seek) {
             self.replays.waiting.pop_back();
         }
-        self.replays.waiting.push_back(action);
+        // A pin does not show a switch that waits. So a second press asks for the same, but means the opposite.
+        let is_switch = matches!(action, Action::Pin(PinAction::Edit(Edit::Switch { .. })));
+        if is_switch && self.replays.waiting.back() == Some(&action) {
+            self.replays.waiting.pop_back();
+        } else {
+            self.replays.waiting.push_back(action);
+        }
     }
 
     /// Replaces the running replay, and finishes the new one if it is short.
@@ -139,6 +158,7 @@ impl Session {
             Ok(Phase::Done(history, forecasts)) => {
                 let before = std::mem::replace(&mut self.history, *history).snapshot();
                 self.refresh_overview_with(forecasts);
+                self.renew_held_pin();
                 match purpose {
                     Purpose::Edit(request) => self.finish_edit(*request, &before),
                     Purpose::Step(direction) => self.finish_step(direction),
@@ -184,6 +204,9 @@ impl Session {
                 }
             } else if self.is_reading_pins() {
                 self.read_pins(SLICE);
+            } else if self.holds_pin() {
+                // An action would end the drag.
+                return;
             } else {
                 self.carry_out_waiting();
             }
@@ -197,14 +220,18 @@ impl Session {
     fn carry_out_waiting(&mut self) {
         // An action can refer to the pins as the last edit has left them.
         self.refresh_overview();
+        let mut complaint = self.complaint.take();
         for action in std::mem::take(&mut self.replays.waiting) {
             self.act(action);
+            complaint = complaint.or_else(|| self.complaint.take());
             self.refresh_overview();
         }
+        self.complaint = complaint;
     }
 
-    /// Finishes at once everything that the user has asked for. Call this before the run leaves the page or the stage.
+    /// Finishes at once everything that the user has asked for. Call this before the run is shared or replaced.
     pub fn finish_replays(&mut self) {
+        self.let_go();
         while self.is_revising() || !self.replays.waiting.is_empty() {
             self.work_on_replays(|| true);
         }
@@ -213,6 +240,6 @@ impl Session {
     /// Gives the unfinished change up, and the actions that wait for it.
     pub fn stop_replay(&mut self) {
         self.replays = Replays::default();
-        self.report = Some(t!("You have stopped the replay. The run is unchanged.").into());
+        self.report = Some(t!("You have stopped the replay. Your unfinished changes are dropped.").into());
     }
 }

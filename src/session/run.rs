@@ -363,7 +363,8 @@ impl Session {
 
     /// Whether the user has changed the run or written a note since it was opened.
     pub fn is_changed(&self) -> bool {
-        !self.notes.is_empty() || !self.undo.stack.is_empty() || self.has_other_commands()
+        let has_acted = !self.undo.stack.is_empty() || !self.unfinished().is_empty();
+        has_acted || !self.notes.is_empty() || self.has_other_commands()
     }
 
     fn has_other_commands(&self) -> bool {

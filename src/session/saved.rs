@@ -20,6 +20,7 @@ use super::moves::Attempt;
 use super::preset::{Preset, named, title};
 use super::record::Record;
 use super::task::TaskProgress;
+use super::unfinished::Unfinished;
 use super::you::SavedChoice;
 use super::{Playback, Session, Speed, TaskStep, Travel, selection_numbers, selection_of};
 
@@ -51,6 +52,7 @@ pub struct Saved {
     postponed: Vec<usize>,
     notes: Vec<Note>,
     undo: UndoStack,
+    unfinished: Vec<Unfinished>,
     has_drawn_cut: bool,
 }
 
@@ -75,6 +77,7 @@ codec_of_record!(Saved {
     postponed,
     notes,
     undo,
+    unfinished,
     has_drawn_cut,
 });
 
@@ -102,6 +105,7 @@ impl Saved {
             postponed: Vec::new(),
             notes: Vec::new(),
             undo: UndoStack::default(),
+            unfinished: Vec::new(),
             has_drawn_cut: false,
         })
     }
@@ -216,6 +220,7 @@ impl Session {
             attempt: self.attempt_to_save(),
             notes: self.written_notes(),
             undo: self.undo.stack.clone(),
+            unfinished: self.unfinished(),
             has_drawn_cut: self.requests.has_drawn_cut,
             postponed: home
                 .or(player)
@@ -291,6 +296,9 @@ impl Session {
         self.select(selection_of(&saved.selection));
         self.selected.leap(self.history.world());
         self.travel(Travel::Compare(saved.compared));
+        for change in saved.unfinished {
+            self.replays.waiting.push_back(change.into_action());
+        }
         // All this has happened before.
         self.outbox.events.clear();
     }

@@ -2,28 +2,24 @@
 
 use recraft_words::t;
 
-/// Each unit with its microseconds. A unit that is the end of another one comes after it.
-const UNITS: [(&str, f64); 9] = [
-    ("ms", 1e3),
-    ("us", 1.0),
-    ("µs", 1.0),
-    ("μs", 1.0),
-    ("min", 6e7),
-    ("sec", 1e6),
-    ("s", 1e6),
-    ("毫秒", 1e3),
-    ("秒", 1e6),
+/// The names of each unit, with its microseconds.
+const UNITS: [(&[&str], f64); 4] = [
+    (&["us", "µs", "μs", "微秒"], 1.0),
+    (&["", "ms", "msec", "millisecond", "milliseconds", "milisegundo", "milisegundos", "毫秒"], 1e3),
+    (&["s", "sec", "secs", "seg", "second", "seconds", "segundo", "segundos", "秒"], 1e6),
+    (&["min", "minute", "minutes", "minuto", "minutos", "分钟"], 6e7),
 ];
 
 /// The time in microseconds, or else what the user should type.
 pub fn read_us(text: &str, last_ms: u64) -> Result<u64, String> {
     let refusal = || t!("Enter a time from 0 to {last} ms.", last = last_ms);
     let text: String = text.trim().to_lowercase().chars().map(narrow).collect();
-    let with_unit = UNITS.iter().find_map(|&(unit, us)| Some((text.strip_suffix(unit)?.trim_end(), us)));
-    let (number, unit_us) = with_unit.unwrap_or((&text, 1e3));
+    let number = text.trim_end_matches(char::is_alphabetic).trim_end();
+    let unit = &text[number.len()..];
+    let &(_, unit_us) = UNITS.iter().find(|(names, _)| names.contains(&unit.trim())).ok_or_else(refusal)?;
     if is_ambiguous(number, unit_us) {
-        let whole = number.replace([',', '.'], "");
-        let fraction = number.replace(',', ".").trim_end_matches('0').trim_end_matches('.').to_owned();
+        let whole = number.replace([',', '.'], "") + unit;
+        let fraction = number.replace(',', ".").trim_end_matches('0').trim_end_matches('.').to_owned() + unit;
         return Err(t!(
             "“{number}” can mean {whole} or {fraction}. Enter one of these.",
             number,
@@ -90,8 +86,17 @@ mod tests {
         for (us, texts) in [
             (
                 1_200_000,
-                &["1200", " 1 200 ", "1\u{202f}200 ms", "1200MS", "1.2 s", "1,2s", "1.200 s", "１２００毫秒"]
-                    [..],
+                &[
+                    "1200",
+                    " 1 200 ",
+                    "1\u{202f}200 ms",
+                    "1200MS",
+                    "1.2 s",
+                    "1,2s",
+                    "1.2 seconds",
+                    "1.200 s",
+                    "１２００毫秒",
+                ][..],
             ),
             (1_200_500, &["1200,5", "1,200.5", "1.200,5", "1 200.50", "1200500 µs"]),
             (500, &["0.5", ".5", "0,500", "500us"]),
@@ -111,7 +116,8 @@ mod tests {
             read_us("1,200", LAST_MS).unwrap_err(),
             "“1,200” can mean 1200 or 1.2. Enter one of these."
         );
-        for text in ["1.200", "12,345 ms", "10,000", "1,200 s"] {
+        assert!(read_us("1,200 s", LAST_MS).unwrap_err().contains("1200 s or 1.2 s"));
+        for text in ["1.200", "12,345 ms", "10,000"] {
             assert!(read_us(text, LAST_MS).unwrap_err().contains("can mean"), "{text}");
         }
     }

@@ -9,6 +9,7 @@ use super::lab::Lab;
 use crate::msg::{Dialog, Msg};
 use crate::session::{Action, PinAction, Preset, Saved, Session, Travel};
 
+const LOAD: PinId = PinId(0);
 const CRASH: PinId = PinId(1);
 const CRASH_US: u64 = 500_000;
 const RESTART: PinId = PinId(2);
@@ -123,8 +124,28 @@ fn an_unfinished_edit_can_be_stopped_but_is_not_lost_by_sharing_or_leaving() {
     assert_eq!(time_of_crash(lab.session()), 700_000);
     lab.run("Escape");
     lab.send(Msg::Act(moved(800_000)));
+    lab.send(Msg::Act(Action::Pin(PinAction::Edit(Edit::Switch { pin: RESTART, on: false }))));
     lab.run("reload");
-    assert_eq!(time_of_crash(lab.session()), 800_000);
+    assert_eq!((time_of_crash(lab.session()), lab.session().run().commands.len()), (800_000, 2));
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_pin_that_is_dragged_during_a_replay_moves_and_two_waiting_switches_cancel_out() {
+    let mut session = long_run();
+    session.act(moved(600_000));
+    for _ in 0..2 {
+        session.act(Action::Pin(PinAction::Edit(Edit::Switch { pin: RESTART, on: false })));
+    }
+    session.pick_up(LOAD, &(0..1_000_000));
+    session.hold_at(10_000, None);
+    session.work_on_replays(|| true);
+    assert_eq!(session.pin(CRASH).unwrap().pin.at_us, 600_000, "the drag shows the changed run");
+    let edit = session.let_go().expect("the pin is still held");
+    session.act(Action::Pin(PinAction::Edit(edit)));
+    session.finish_replays();
+    let times_us: Vec<u64> = session.run().commands.iter().map(|timed| timed.at_us).collect();
+    assert_eq!(times_us, [10_000, 600_000, 12_100_000]);
 }
 
 #[test]

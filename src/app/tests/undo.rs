@@ -12,7 +12,7 @@ use super::lab::Lab;
 use crate::features::sharing::files::file_text;
 use crate::msg::{LaneItem, LanesMsg, Msg};
 use crate::session::branches::branches;
-use crate::session::{Action, PinAction, Preset, Session, Travel};
+use crate::session::{Action, LessonStep, PinAction, Preset, Saved, Session, Travel};
 
 const FOUR_PINS: &str = include_str!("four-pins.scenario");
 const CRASH_OF_N4: PinId = PinId(1);
@@ -104,6 +104,26 @@ fn a_deleted_branch_comes_back_with_its_name_and_the_edits_before_it_can_be_undo
 }
 
 #[test]
+fn undo_of_an_edit_leaves_the_cursor_at_its_time() {
+    let mut lab = Lab::with_scenario(FOUR_PINS);
+    lab.drop_pin(CRASH_OF_N4, 900_000);
+    lab.run("Undo");
+    assert_eq!((lab.time_of(CRASH_OF_N4), lab.session().world().now_us()), (800_000, 900_000));
+}
+
+#[test]
+fn a_command_from_a_lesson_can_be_undone_after_the_lesson_is_closed() {
+    let mut lab = Lab::open("?scenario=chapter-1&step=8");
+    lab.command(Command::Crash { node: NodeId(2) });
+    lab.send(Msg::Act(Action::Lesson(LessonStep::Close)));
+    lab.command(Command::Crash { node: NodeId(3) });
+    for said in ["Undone: crash n3.", "Undone: crash n2.", "There is nothing to undo."] {
+        lab.run("Undo");
+        assert_eq!(lab.notice(), said);
+    }
+}
+
+#[test]
 fn a_button_with_several_commands_is_undone_at_once() {
     let mut lab = Lab::led("five");
     let crashes = [1, 2].map(|node| Action::Do(Command::Crash { node: NodeId(node) }));
@@ -138,7 +158,7 @@ fn sandbox(seed: u64) -> Session {
 }
 
 fn reloaded(session: &Session) -> Session {
-    let saved: crate::session::Saved = code::read_own(&code::write(&session.save())).expect("it can be read");
+    let saved: Saved = code::read_own(&code::write(&session.save())).expect("it can be read");
     let mut again = session.blank();
     let history = saved.replay(None).finish();
     again.restore(saved, history);

@@ -44,11 +44,11 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
     let explains_map = session.fault_map().is_some()
         && (!has_before || matches!(session.map_choice(), Some(MapChoice::Request(..))));
     let text = match landing {
+        _ if session.is_revising() => t!("The lanes still show the run before your change.").into(),
         Some(landing) => landing,
         None if session.is_reading_pins() && session.awaits_pins() => {
             t!("Replaying the run to find its pins…").into()
         }
-        None if session.is_revising() => t!("The lanes still show the run before your change.").into(),
         None if explains_map => {
             t!("The outcome if the fault happens there, for this seed, without repairs.").into()
         }

@@ -139,9 +139,13 @@ impl Lanes {
                 page.places.focus(view::SLIDER);
             }
             LanesMsg::AddNote => self.add_note(page),
-            LanesMsg::WriteNote(id, text) => page.session.write_note(id, text),
+            LanesMsg::WriteNote(id, text) => {
+                page.session.write_note(id, text);
+                page.pass_on_complaint();
+            }
             LanesMsg::MoveNote(id, us) => {
                 page.session.move_note(id, us);
+                page.pass_on_complaint();
                 go_to(us, page);
             }
             LanesMsg::RemoveNote(id) => {
@@ -226,6 +230,10 @@ impl Lanes {
             page.places.focus(view::id_of(closed));
         }
         self.selected = item;
+    }
+
+    pub const fn is_pressed(&self) -> bool {
+        self.press.is_some()
     }
 
     /// Cancels a drag, or else closes the card. Returns whether there was one of them.

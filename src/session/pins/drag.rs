@@ -13,7 +13,7 @@ use recraft_words::NodeNames;
 
 use super::twins::with_companions;
 use super::words::{edit_error, named};
-use crate::session::{Action, PinAction, Session};
+use crate::session::Session;
 
 pub(super) struct HeldPin {
     id: PinId,
@@ -45,10 +45,6 @@ impl Session {
     pub fn pick_up(&mut self, id: PinId, time: &Range<u64>) {
         self.pause();
         self.complaint = None;
-        // The trials would lack the unfinished change, unless the drag replaces it.
-        if self.must_wait(&Action::Pin(PinAction::Nudge { pin: id, later: true })) {
-            return;
-        }
         match self.held(id, time) {
             Ok(held) => self.record.pins.held = Some(held),
             Err(error) => self.complaint = Some(edit_error(error)),
@@ -62,6 +58,20 @@ impl Session {
         let editor = self.history.editor()?;
         let targets = snap_targets(&editor, id, time, self.names())?;
         Ok(HeldPin { id, editor, until_us: time.end, targets, trial: None })
+    }
+
+    pub(in crate::session) const fn holds_pin(&self) -> bool {
+        self.record.pins.held.is_some()
+    }
+
+    /// A replay has finished during the drag. From now on, the pin is tried in the changed run.
+    pub(in crate::session) fn renew_held_pin(&mut self) {
+        let Some(held) = &mut self.record.pins.held else { return };
+        let Ok(editor) = self.history.editor() else { return };
+        held.editor = editor;
+        if let Some(Trial { edit: Edit::Move { at_us, node, .. }, .. }) = held.trial.take() {
+            self.hold_at(at_us, node);
+        }
     }
 
     /// Tries the held pin at another time or node. If that is not possible, it stays where it was.

@@ -4,8 +4,8 @@
 mod commands;
 mod words;
 
-use recraft_history::BranchId;
 use recraft_history::undo::{Change, Direction, RunChange, Snapshot, UndoStack};
+use recraft_history::{BranchId, Fork};
 use recraft_sim::command::Command;
 use recraft_words::t;
 
@@ -88,11 +88,22 @@ impl Session {
     fn unrecorded_change(&self) -> Option<RunChange> {
         if self.history.undoes_edit() {
             Some(RunChange::Edit)
-        } else if self.history.branch().commands().count() > self.origin.commands {
+        } else if self.has_own_command() {
             self.command_to_undo().cloned().map(RunChange::Command)
         } else {
             None
         }
+    }
+
+    /// Whether the run has more commands than at first, or one that has replaced the rest of a script.
+    fn has_own_command(&self) -> bool {
+        let branch = self.history.branch();
+        let mut forks = std::iter::successors(branch.fork(), |fork| self.history.get(fork.parent)?.fork());
+        let has_its_command = |fork: &Fork| {
+            let command = branch.commands().nth(fork.at.given).map(|timed| &timed.command);
+            command.is_some() && command == fork.with.as_ref()
+        };
+        branch.commands().count() > self.origin.commands || forks.any(has_its_command)
     }
 
     fn undo_unrecorded(&mut self) {

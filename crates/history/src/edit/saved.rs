@@ -4,6 +4,7 @@ use recraft_sim::code::{Codec, LASTS_US_MAX, Reader, Unreadable};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::{codec_of_choice, codec_of_record};
 
+use super::change::Edit;
 use super::intent::{Context, Intent};
 use super::ledger::Maker;
 use super::pin::{Pin, PinId};
@@ -64,6 +65,14 @@ impl SavedPin {
     }
 }
 
+codec_of_choice!(Edit {
+    0 => Move { pin, at_us, node },
+    1 => Switch { pin, on },
+    2 => Add(timed),
+    3 => AddAll(commands),
+    4 => Remove(pins),
+    5 => All(edits),
+});
 codec_of_record!(SavedPin { id, at_us, is_on, given, intent });
 codec_of_record!(Intent { command, context, makers, fault, was_refused });
 codec_of_record!(Maker { pin, index });

@@ -47,7 +47,7 @@ impl History {
             Some(branch) => self.same_moment_in(branch),
             None => Moment::after(self.moment().at_us),
         });
-        Ok(Revision::playing(history, version.head_us, id, cursor))
+        Ok(Revision::playing(history, version.head_us.max(cursor.at_us), id, cursor))
     }
 
     /// Gives a branch the name of this version.
