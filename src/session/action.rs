@@ -10,6 +10,7 @@ use recraft_sim::placement::Clients;
 use super::draft::{Draft, Redraft};
 use super::moves::MoveStep;
 use super::past::LookAt;
+use super::pins::editing::EditRequest;
 use super::speed::Speed;
 
 /// The selected item on the stage.
@@ -74,6 +75,8 @@ pub enum PinAction {
     RandomFaults,
     /// Remove the pins that a failed check does not need, or stop looking for them.
     Shorten,
+    /// Begin again with an edit whose replay a reload has interrupted.
+    Resume(Box<EditRequest>),
 }
 
 /// A request to the player of a lesson.

@@ -4,7 +4,6 @@ use recraft_history::Note;
 use recraft_words::t;
 
 use super::Session;
-use super::unfinished::Unfinished;
 
 const NOTES_MAX: usize = 50;
 /// The longest note, in characters.
@@ -72,10 +71,8 @@ impl Session {
     }
 
     fn replace_note(&mut self, id: u32, new: Option<Note>, edit: Option<NoteEdit>) {
-        // An Undo that is still to come is not meant for this change.
-        if self.unfinished().iter().any(|change| matches!(change, Unfinished::Undo | Unfinished::Redo)) {
-            self.finish_replays();
-        }
+        // Undo must find the changes in the order in which the user has made them.
+        self.finish_replays();
         self.complaint = None;
         self.report = None;
         let before = self.written_note(id);

@@ -9,6 +9,7 @@ use recraft_history::edit::{Edit, EditError};
 use recraft_history::undo::{Direction, RunChange};
 use recraft_history::{Forecast, History, Revision};
 use recraft_scene::lanes::NamedPin;
+use recraft_sim::command::TimedCommand;
 use recraft_words::t;
 
 use super::pins::editing::{EditRequest, Sequel};
@@ -35,7 +36,8 @@ struct Running {
 }
 
 enum Phase {
-    Revising(Box<Revision>),
+    /// The sequel is still to come.
+    Revising(Box<Revision>, Option<Sequel>),
     /// The changed history is ready, but the lanes still need its future.
     Forecasting(Box<History>, Vec<Forecast>),
     Done(Box<History>, Vec<Forecast>),
@@ -83,12 +85,10 @@ impl Session {
 
     /// What the user has asked for, but the history does not have yet.
     pub(super) fn unfinished(&self) -> Vec<Unfinished> {
-        let running = self.replays.running.as_ref().and_then(|running| match &running.purpose {
-            // Its first half alone is not what the user wants.
-            Purpose::Edit(request) if matches!(request.sequel, Some(Sequel::Fault(..))) => None,
-            Purpose::Edit(request) => Some(Unfinished::Edit(request.edit.clone())),
-            Purpose::Step(Direction::Undo) => Some(Unfinished::Undo),
-            Purpose::Step(Direction::Redo) => Some(Unfinished::Redo),
+        let running = self.replays.running.as_ref().map(|running| match &running.purpose {
+            Purpose::Edit(request) => Unfinished::Request(EditRequest::clone(request)),
+            Purpose::Step(Direction::Undo) => Unfinished::Undo,
+            Purpose::Step(Direction::Redo) => Unfinished::Redo,
         });
         running.into_iter().chain(self.replays.waiting.iter().cloned().filter_map(Unfinished::of)).collect()
     }
@@ -96,7 +96,7 @@ impl Session {
     /// Says how far the replay has come, if an action waits for it.
     pub fn progress(&self) -> Option<String> {
         let share = match &self.replays.running {
-            Some(Running { phase: Phase::Revising(revision), .. }) => revision.percent().min(99),
+            Some(Running { phase: Phase::Revising(revision, _), .. }) => revision.percent().min(99),
             Some(_) => 99,
             None if self.replays.waiting.is_empty() => return None,
             None => self.percent_of_pins()?,
@@ -137,7 +137,11 @@ impl Session {
     /// Replaces the running replay, and finishes the new one if it is short.
     pub(super) fn begin_replay(&mut self, revision: Revision, purpose: Purpose) {
         let mut wanted = revision.wanted_pins().map(<[_]>::to_vec);
-        let running = Running { phase: Phase::Revising(Box::new(revision)), purpose, pins: None };
+        let sequel = match &purpose {
+            Purpose::Edit(request) => request.sequel,
+            Purpose::Step(_) => None,
+        };
+        let running = Running { phase: Phase::Revising(Box::new(revision), sequel), purpose, pins: None };
         let is_known_to_be_long = self.replays.running.replace(running).is_some();
         if !is_known_to_be_long {
             self.continue_revision(STEPS_AT_ONCE);
@@ -145,10 +149,8 @@ impl Session {
         for pin in wanted.iter_mut().flatten() {
             pin.is_in_run &= pin.is_on;
         }
-        // A sequel of the edit can have begun, with pins of its own.
         if let Some(running) = &mut self.replays.running {
-            let pins = wanted.map(|pins| named(&pins, self.history.world().names()));
-            running.pins = running.pins.take().or(pins);
+            running.pins = wanted.map(|pins| named(&pins, self.history.world().names()));
         }
     }
 
@@ -173,11 +175,18 @@ impl Session {
     /// Plays about this many steps of each part of the work, as long as the parts get finished.
     fn next_phase(&self, phase: Phase, steps: u64) -> Result<Phase, EditError> {
         match phase {
-            Phase::Revising(mut revision) => {
+            Phase::Revising(mut revision, sequel) => {
                 if !revision.go_on(steps)? {
-                    return Ok(Phase::Revising(revision));
+                    return Ok(Phase::Revising(revision, sequel));
                 }
                 let history = revision.finish();
+                if let Some(Sequel::Fault { kind, node }) = sequel {
+                    let world = history.world();
+                    let fault = TimedCommand { at_us: world.now_us(), command: kind.command(node, world) };
+                    let amends = history.branch().id() != self.history.branch().id();
+                    let revision = history.revise(&Edit::Add(fault), amends, None)?;
+                    return self.next_phase(Phase::Revising(Box::new(revision), None), steps);
+                }
                 let forecasts = self.forecasts_for(&history);
                 self.next_phase(Phase::Forecasting(Box::new(history), forecasts), steps)
             }

@@ -7,6 +7,7 @@ use recraft_sim::codec_of_choice;
 use recraft_sim::command::Command;
 use recraft_sim::placement::Clients;
 
+use super::pins::editing::EditRequest;
 use super::{Action, PinAction, Travel};
 
 /// An [`Action`] that changes the run, or decides where later ones take effect.
@@ -30,6 +31,7 @@ pub(super) enum Unfinished {
     Switch(BranchId),
     Rename { branch: BranchId, name: String },
     RemoveBranch(BranchId),
+    Request(EditRequest),
 }
 
 impl Unfinished {
@@ -53,6 +55,7 @@ impl Unfinished {
             Action::Travel(Travel::Switch(branch)) => Self::Switch(branch),
             Action::Travel(Travel::Rename(branch, name)) => Self::Rename { branch, name },
             Action::Travel(Travel::Remove(branch)) => Self::RemoveBranch(branch),
+            Action::Pin(PinAction::Resume(request)) => Self::Request(*request),
             _ => return None,
         })
     }
@@ -71,6 +74,7 @@ impl Unfinished {
             Self::Nudge { pin, later } => Action::Pin(PinAction::Nudge { pin, later }),
             Self::RemovePin(pin) => Action::Pin(PinAction::Remove(pin)),
             Self::RandomFaults => Action::Pin(PinAction::RandomFaults),
+            Self::Request(request) => Action::Pin(PinAction::Resume(Box::new(request))),
             Self::Undo => Action::Travel(Travel::Undo),
             Self::Redo => Action::Travel(Travel::Redo),
             Self::Seek(us) => Action::Travel(Travel::To(us)),
@@ -100,4 +104,5 @@ codec_of_choice!(Unfinished {
     15 => Switch(branch),
     16 => Rename { branch, name },
     17 => RemoveBranch(branch),
+    18 => Request(request),
 });

@@ -149,6 +149,18 @@ fn a_pin_that_is_dragged_during_a_replay_moves_and_two_waiting_switches_cancel_o
 }
 
 #[test]
+#[ignore = "slow"]
+fn a_note_that_is_written_during_a_replay_is_undone_before_the_edit() {
+    let mut session = long_run();
+    session.act(moved(600_000));
+    let id = session.add_note().unwrap();
+    session.write_note(id, "look".into());
+    session.act(Action::Travel(Travel::Undo));
+    session.finish_replays();
+    assert_eq!((session.notes().len(), time_of_crash(&session)), (0, 600_000));
+}
+
+#[test]
 fn an_edit_whose_last_command_is_far_ahead_asks_to_play_on() {
     let mut lab = Lab::with_scenario("recraft scenario 1\nnodes 5\nat 300s\ncrash n1\n");
     lab.send(Msg::Act(Action::Pin(PinAction::RandomFaults)));

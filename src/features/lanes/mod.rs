@@ -195,6 +195,7 @@ impl Lanes {
     }
 
     fn add_note(&mut self, page: &mut Page) {
+        page.finish_replays();
         match page.session.add_note() {
             Ok(id) => {
                 self.unfold(page);

@@ -2,6 +2,7 @@
 
 use recraft_protocol::edition::Edition;
 use recraft_script::with_edition;
+use recraft_script::write::quoted;
 use recraft_share::hand_in::MARK;
 use recraft_words::punctuation::{ends_sentence, signs};
 use recraft_words::t;
@@ -165,7 +166,11 @@ fn is_run_file(text: &str) -> bool {
 /// Saves a scenario to the downloads. Returns whether the browser allows it.
 /// A written run with its title, unless that is only the name of a preset.
 pub fn file_text(run: String, has_captions: bool, page: &Page) -> String {
-    if has_captions || page.session.origin.title.is_some() { with_title(&run, page) } else { run }
+    match &page.session.origin.title {
+        _ if has_captions => with_title(&run, page),
+        Some(title) => run.replacen('\n', &format!("\ntitle {}\n", quoted(title)), 1),
+        None => run,
+    }
 }
 
 fn save(page: &Page, text: &str) -> bool {

@@ -11,6 +11,7 @@ use recraft_scene::lanes::NODES_MAX;
 use recraft_search::fault_map::{Fault, FaultMap, Plan, Survey};
 use recraft_sim::command::{Command, CommandKind, TimedCommand};
 use recraft_sim::tracks::{NodeState, Status, Tracks};
+use recraft_sim::world::World;
 
 use crate::session::Session;
 use crate::session::pins::editing::{EditRequest, Sequel};
@@ -68,6 +69,16 @@ pub fn can_be_mapped(pin: &Pin) -> bool {
 pub fn has_map(pin: &Pin) -> bool {
     matches!(pin.command, Command::Crash { .. } | Command::Partition { .. } | Command::CutLink { .. })
         && pin.cuts_off() != Some(false)
+}
+
+impl FaultKind {
+    /// The command for a cut depends on the partition that the world already has.
+    pub(in crate::session) fn command(self, node: NodeId, world: &World) -> Command {
+        match self {
+            Self::Crash => Command::Crash { node },
+            Self::CutOff => world.isolation(node),
+        }
+    }
 }
 
 impl Session {
@@ -153,25 +164,9 @@ impl Session {
             edits.push(Edit::Add(TimedCommand { at_us: request.at_us, command }));
         }
         let mut request =
-            EditRequest::new(Edit::All(edits), RunChange::Command(self.fault_command(kind, node)));
-        request.sequel = Some(Sequel::Fault(kind, node));
+            EditRequest::new(Edit::All(edits), RunChange::Command(kind.command(node, self.world())));
+        request.sequel = Some(Sequel::Fault { kind, node });
         self.begin_edit(request)
-    }
-
-    /// The second half of [`Self::try_fault`], because the command for a cut depends on the partition that the first one leaves.
-    pub(in crate::session) fn add_mapped_fault(&mut self, kind: FaultKind, node: NodeId, amends: bool) {
-        let command = self.fault_command(kind, node);
-        let edit = Edit::Add(TimedCommand { at_us: self.world().now_us(), command: command.clone() });
-        let begun =
-            self.begin_edit(EditRequest { amends, ..EditRequest::new(edit, RunChange::Command(command)) });
-        self.explain_edit(begun);
-    }
-
-    fn fault_command(&self, kind: FaultKind, node: NodeId) -> Command {
-        match kind {
-            FaultKind::Crash => Command::Crash { node },
-            FaultKind::CutOff => self.world().isolation(node),
-        }
     }
 
     pub fn map_choice(&self) -> Option<MapChoice> {

@@ -4,6 +4,7 @@ use recraft_history::edit::{Edit, EditError, Pin, PinId};
 use recraft_history::undo::{RunChange, Snapshot};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
+use recraft_sim::{codec_of_choice, codec_of_record};
 
 use super::twins::with_companions;
 use crate::session::aids::FaultKind;
@@ -11,6 +12,7 @@ use crate::session::replays::Purpose;
 use crate::session::undo::change_of_commands;
 use crate::session::{PinAction, Session};
 
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EditRequest {
     pub edit: Edit,
     pub what: RunChange,
@@ -24,13 +26,17 @@ pub struct EditRequest {
 }
 
 /// What needs the edited run, and so can only follow the replay.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sequel {
-    /// Add this fault at the cursor.
-    Fault(FaultKind, NodeId),
+    /// Add this fault at the cursor, as a part of the same change.
+    Fault { kind: FaultKind, node: NodeId },
     /// Say that Shorten has removed this many pins.
     Shortened(usize),
 }
+
+codec_of_record!(EditRequest { edit, what, nudged, amends, cursor_us, sequel });
+codec_of_choice!(Sequel { 0 => Fault { kind, node }, 1 => Shortened(count) });
+codec_of_choice!(FaultKind { 0 => Crash, 1 => CutOff });
 
 impl EditRequest {
     pub const fn new(edit: Edit, what: RunChange) -> Self {
@@ -90,17 +96,14 @@ impl Session {
 
     /// The history has the edit now.
     pub(in crate::session) fn finish_edit(&mut self, request: EditRequest, before: &Snapshot) {
-        let has_changed = !before.is_of(&self.history);
-        if has_changed {
+        if !before.is_of(&self.history) {
             self.record.pins.nudged = request.nudged.map(|pin| (pin, self.history.branch().id()));
             if self.has_undo_stack() {
                 self.undo.stack.record_run(request.what, before, &self.history, request.amends);
             }
         }
-        match request.sequel {
-            Some(Sequel::Fault(kind, node)) => self.add_mapped_fault(kind, node, has_changed),
-            Some(Sequel::Shortened(count)) => self.tell_of_shortening(count),
-            None => {}
+        if let Some(Sequel::Shortened(count)) = request.sequel {
+            self.tell_of_shortening(count);
         }
     }
 }

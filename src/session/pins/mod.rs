@@ -15,6 +15,7 @@ use recraft_words::t;
 
 use super::{PinAction, ReaderState, Session};
 use drag::{HeldPin, snap_targets};
+use editing::EditRequest;
 use overview::Overview;
 use reading::Reading;
 use words::edit_error;
@@ -87,6 +88,7 @@ impl Session {
             PinAction::TryFault(node) => self.try_fault(node),
             PinAction::RandomFaults => self.add_random_faults(),
             PinAction::Shorten => self.toggle_shortening(),
+            PinAction::Resume(ref request) => self.begin_edit(EditRequest::clone(request)),
             PinAction::Edit(ref edit) => self.edit_run(edit, None),
             PinAction::Adjust { pin, at_us, node } => {
                 self.edit_run(&Edit::Move { pin, at_us, node }, Some(pin))

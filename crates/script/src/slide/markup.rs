@@ -31,13 +31,16 @@ fn is_separator_hint(line: &str) -> bool {
 }
 
 /// What a spreadsheet shows in place of a value, if it would otherwise begin a comment. In a cell, that is a word in capitals of
-/// any language, or the `###` of a narrow column. Between spaces, only the usual English errors differ from a comment.
+/// any language, or the `###` of a narrow column. Between spaces, only the usual errors differ from a comment.
 pub(super) fn error_cell(line: &str) -> Option<&str> {
     const SEPARATORS: [char; 5] = ['\t', ',', ';', '|', '"'];
-    const ERRORS: [&str; 7] = ["#N/A", "#DIV/0!", "#REF!", "#VALUE!", "#NAME?", "#NUM!", "#NULL!"];
+    const ERRORS: &str = "#N/A #N/D #NV #DIV/0! #REF! #VALUE! #NAME? #NUM! #NULL! #SPILL! #CALC! #ERROR!";
     let (before, rest) = line.split_at(comment_start(line)?);
-    if let Some(error) = ERRORS.into_iter().find(|error| rest.starts_with(error)) {
-        return Some(error);
+    let word = rest.split(SEPARATORS).next()?.split_whitespace().next()?;
+    let is_spanish_error =
+        word.contains(['¡', '¿']) && word.ends_with(['!', '?']) && !word.contains(char::is_lowercase);
+    if ERRORS.split(' ').any(|error| error == word) || is_spanish_error {
+        return Some(word);
     }
     let cell = rest.split(SEPARATORS).next()?.trim();
     let is_in_capitals =

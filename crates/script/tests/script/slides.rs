@@ -421,6 +421,9 @@ fn an_error_in_a_cell_of_a_spreadsheet_is_refused_and_begins_no_comment() {
             assert_eq!(refusal, Some((1, what)), "{text}");
         }
     }
+    for error in ["#N/A", "#NV", "#¿NOMBRE?", "#SPILL!"] {
+        assert!(Slide::read(&format!("S1 1 {error} 2\nS2 1")).is_err(), "{error}");
+    }
     assert_eq!(setup("1 1 #TODO! N/A, really!\n1 #see above?"), setup("1 1\n1"));
 }
 
