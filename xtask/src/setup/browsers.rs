@@ -34,7 +34,7 @@ const SCREEN: &str = "Xvfb";
 const CHROMIUM_PACKAGES: &[&str] =
     &["chromium", "chromium-driver", "chromium-headless-shell", "fonts-liberation"];
 const FIREFOX_PACKAGES: &[&str] = &["firefox-esr"];
-const WEBKIT_PACKAGES: &[&str] = &["webkit2gtk-driver", "xvfb", "fonts-liberation"];
+const WEBKIT_PACKAGES: &[&str] = &[debian::WEBKIT_DRIVER, "xvfb", "fonts-liberation"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Browser {
