@@ -22,7 +22,10 @@ jobs:
       SOAK_SEED: ${{ inputs.seed || github.run_id }}
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
+      - uses: ./.github/actions/rust
+        with:
+          # Most users have the latest Rust, and a failure here does not stop publishing.
+          version: stable
       - uses: taiki-e/install-action@v2
         with:
           tool: cargo-nextest

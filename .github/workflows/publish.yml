@@ -37,11 +37,7 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
-      - uses: actions/cache@v5
-        with:
-          path: target/tools
-          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/*') }}
+      - uses: ./.github/actions/rust
       - id: pages
         uses: actions/configure-pages@v5
       - run: cargo xtask book
@@ -70,9 +66,9 @@ jobs:
             packages: npm page file
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
+      - uses: ./.github/actions/rust
         with:
-          key: ${{ matrix.packages }}
+          cache-key: ${{ matrix.packages }}
       - run: cargo xtask package ${{ matrix.packages }} --tag="$TAG"
         shell: bash
         env:

@@ -33,13 +33,9 @@ jobs:
           - e2e --browser firefox
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
+      - uses: ./.github/actions/rust
         with:
-          key: ${{ matrix.parts }}
-      - uses: actions/cache@v5
-        with:
-          path: target/tools
-          key: tools-${{ matrix.parts }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/*') }}
+          cache-key: ${{ matrix.parts }}
       - uses: taiki-e/install-action@v2
         with:
           tool: cargo-nextest
@@ -59,9 +55,9 @@ jobs:
           - soak e2e --browser firefox
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
+      - uses: ./.github/actions/rust
         with:
-          key: ${{ matrix.tests }}
+          cache-key: ${{ matrix.tests }}
       - uses: taiki-e/install-action@v2
         with:
           tool: cargo-nextest
@@ -75,7 +71,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
+      - uses: ./.github/actions/rust
       - uses: actions/setup-node@v6
         with:
           node-version: 24
@@ -89,7 +85,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
+      - uses: ./.github/actions/rust
       - run: sudo apt-get update && sudo apt-get install --yes etcd-server
       - run: cargo xtask test etcd
 
@@ -99,7 +95,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
+      - uses: ./.github/actions/rust
       - uses: taiki-e/install-action@v2
         with:
           tool: trunk@0.21.14
@@ -115,10 +111,6 @@ jobs:
         system: [macos-latest, windows-latest]
     steps:
       - uses: actions/checkout@v7
-      - uses: Swatinem/rust-cache@v2
-      - uses: actions/cache@v5
-        with:
-          path: target/tools
-          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/*') }}
+      - uses: ./.github/actions/rust
       - run: cargo xtask build
       - run: cargo xtask test tidy native slow

@@ -46,3 +46,18 @@ fn rustup(arguments: &[&str]) -> Outcome {
         ))
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use yaml_rust2::YamlLoader;
+
+    /// Otherwise no workflow would test the oldest version that the project claims to support.
+    #[test]
+    fn the_workflows_use_the_oldest_supported_rust() {
+        let action =
+            YamlLoader::load_from_str(include_str!("../../../.github/actions/rust/action.yml")).unwrap();
+        let pinned = action[0]["inputs"]["version"]["default"].as_str().unwrap();
+        let (without_patch, _) = pinned.rsplit_once('.').unwrap_or_default();
+        assert_eq!(without_patch, env!("CARGO_PKG_RUST_VERSION"), "the workflows use Rust {pinned}");
+    }
+}

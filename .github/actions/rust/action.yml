@@ -1,0 +1,26 @@
+name: Set up Rust
+description: Installs Rust for the rest of the job, and restores the compiled dependencies
+
+inputs:
+  version:
+    # A fixed version, because warnings are errors here, and a new release of Rust often brings new ones.
+    description: The toolchain. The default is the oldest version that Cargo.toml allows
+    default: 1.95.0
+  cache-key:
+    description: Separates the caches of the jobs in a matrix
+    default: ""
+
+runs:
+  using: composite
+  steps:
+    # RUSTUP_TOOLCHAIN overrides all of rust-toolchain.toml, including its components and its target.
+    - name: Install Rust
+      shell: bash
+      env:
+        VERSION: ${{ inputs.version }}
+      run: |
+        rustup toolchain install "$VERSION" --no-self-update --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown
+        echo "RUSTUP_TOOLCHAIN=$VERSION" >> "$GITHUB_ENV"
+    - uses: Swatinem/rust-cache@v2
+      with:
+        key: ${{ inputs.cache-key }}
