@@ -16,8 +16,8 @@ permissions:
 
 jobs:
   soak:
-    runs-on: ubuntu-latest
-    timeout-minutes: 180
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
     env:
       SOAK_SEED: ${{ inputs.seed || github.run_id }}
     steps:

@@ -26,8 +26,8 @@ jobs:
   page:
     needs: test
     if: github.event_name != 'release'
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
     permissions:
       pages: write
       id-token: write
@@ -56,13 +56,13 @@ jobs:
   build:
     name: ${{ matrix.packages }} on ${{ matrix.system }}
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       matrix:
-        system: [ubuntu-latest, macos-latest, windows-latest]
+        system: [ubuntu-24.04, macos-26, windows-2025]
         packages: [recraft]
         include:
-          - system: ubuntu-latest
+          - system: ubuntu-24.04
             packages: npm page file
     steps:
       - uses: actions/checkout@v7
@@ -84,7 +84,7 @@ jobs:
     needs: [test, build, page]
     # It waits for the page only to link to it. A repository without GitHub Pages still gets its packages.
     if: ${{ !cancelled() && needs.test.result == 'success' && needs.build.result == 'success' }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
       pages: read
@@ -126,7 +126,7 @@ jobs:
     name: publish to npm
     needs: [test, build]
     if: startsWith(github.event.release.tag_name, 'v') && !github.event.repository.fork
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # Trusted publishing: npm accepts this workflow itself, without a token, but only for a package that already exists.
     permissions:
       id-token: write
@@ -136,7 +136,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with:
-          name: npm page file on ubuntu-latest
+          name: npm page file on ubuntu-24.04
       - uses: actions/setup-node@v6
         with:
           # Trusted publishing needs npm 11.5.1 or later, which comes with this version.

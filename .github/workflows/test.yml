@@ -1,4 +1,7 @@
 # Runs the tests on each push and for each pull request. On main, the workflow Publish calls this one before it publishes.
+#
+# Runners are named by version, because the tests use their browsers and packages. Ubuntu 24.04 comes with Chromium, its driver, Firefox,
+# Go and Java, and its packages have Hugo 0.123 and etcd 3.4. The timeouts allow for the slower runners of a private repository.
 name: Test
 
 on:
@@ -22,8 +25,8 @@ concurrency:
 jobs:
   test:
     name: ${{ matrix.parts }}
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
@@ -45,8 +48,8 @@ jobs:
   soak:
     name: ${{ matrix.tests }}
     if: inputs.release
-    runs-on: ubuntu-latest
-    timeout-minutes: 180
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
@@ -67,8 +70,8 @@ jobs:
   sites:
     name: the lab in the sites of other generators
     if: inputs.release
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/rust
@@ -81,8 +84,8 @@ jobs:
   etcd:
     name: the logs of a real etcd
     if: inputs.release
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/rust
@@ -91,8 +94,8 @@ jobs:
 
   trunk:
     name: the page that Trunk builds
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/rust
@@ -101,14 +104,22 @@ jobs:
           tool: trunk@0.21.14
       - run: cargo xtask test trunk
 
+  # The part `scripts` has an older actionlint, from npm. This one also checks the inputs of actions and runs ShellCheck.
+  workflows:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+      - uses: docker://rhysd/actionlint:1.7.12
+
   other-systems:
     name: page and native tests on ${{ matrix.system }}
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        system: [macos-latest, windows-latest]
+        system: [macos-26, windows-2025]
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/rust
