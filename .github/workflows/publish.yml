@@ -1,21 +1,25 @@
-# Publishes each push to main after all tests have passed: the lab and its book on GitHub Pages, and the packages as the release "Latest
-# build". A fork gets its own lab in this way. Once, in the settings of the repository: Pages, Source, "GitHub Actions".
+# Publishes each push to main or master after all tests have passed: the lab and its book on GitHub Pages, and the packages as the release
+# "Latest build". It needs one setting of the repository: Pages, Source, "GitHub Actions".
 #
-# A release that you make by hand gets the packages, too. CONTRIBUTING.md says how to publish its npm package.
+# A tag gets a release of its own, and a tag such as v1.2.0 is also published on npm: see CONTRIBUTING.md.
 name: Publish
 
 on:
   push:
-    branches: [main]
-  release:
-    types: [published]
+    branches: [main, master]
+    # This workflow makes the excluded tags itself.
+    tags: ["**", "!build-[0-9]+.[0-9]+"]
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: publish-${{ github.event_name }}
+  group: publish-${{ github.ref }}
+
+env:
+  # Empty for a branch.
+  TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
 
 jobs:
   test:
@@ -25,7 +29,7 @@ jobs:
 
   page:
     needs: test
-    if: github.event_name != 'release'
+    if: github.ref_type == 'branch'
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     permissions:
@@ -35,23 +39,36 @@ jobs:
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
+    env:
+      # A repeated job uploads the site again, and the deployment fails if two artifacts have the same name.
+      ARTIFACT: github-pages-${{ github.run_attempt }}
     steps:
+      # A workflow's token is not allowed to switch GitHub Pages on.
+      - name: Find the URL of the lab
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          if ! lab=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq 'select(.build_type == "workflow") | .html_url') || [ -z "$lab" ]; then
+            echo "::error title=GitHub Pages is not set up::Under Settings > Pages, set the source to GitHub Actions." \
+              "Then choose 'Re-run failed jobs' here, which does not repeat the tests. On a free plan, the repository must be public."
+            exit 1
+          fi
+          echo "RECRAFT_LAB=$lab" >> "$GITHUB_ENV"
       - uses: actions/checkout@v7
       - uses: ./.github/actions/rust
-      - id: pages
-        uses: actions/configure-pages@v5
       - run: cargo xtask book
-        env:
-          RECRAFT_LAB: ${{ steps.pages.outputs.base_url }}
       - name: Put the lab at the root, and the book under book/
         run: |
           cp -r dist site
           cp -r target/book site/book
       - uses: actions/upload-pages-artifact@v5
         with:
+          name: ${{ env.ARTIFACT }}
           path: site
       - id: deployment
         uses: actions/deploy-pages@v5
+        with:
+          artifact_name: ${{ env.ARTIFACT }}
 
   build:
     name: ${{ matrix.packages }} on ${{ matrix.system }}
@@ -71,48 +88,58 @@ jobs:
           cache-key: ${{ matrix.packages }}
       - run: cargo xtask package ${{ matrix.packages }} --tag="$TAG"
         shell: bash
-        env:
-          TAG: ${{ github.event.release.tag_name }}
       - uses: actions/upload-artifact@v7
         with:
-          name: ${{ matrix.packages }} on ${{ matrix.system }}
+          name: packages ${{ matrix.packages }} on ${{ matrix.system }}
           path: target/package/*
           if-no-files-found: error
 
-  # In the same workflow, because a release that a workflow makes does not start another one.
+  # A repository can make its releases immutable, which locks their files and tags once they are published. So each release is created
+  # together with its files, and no tag is used twice.
   release:
     needs: [test, build, page]
     # It waits for the page only to link to it. A repository without GitHub Pages still gets its packages.
     if: ${{ !cancelled() && needs.test.result == 'success' && needs.build.result == 'success' }}
     runs-on: ubuntu-24.04
+    timeout-minutes: 20
     permissions:
       contents: write
       pages: read
     env:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
-      TAG: ${{ github.event.release.tag_name }}
+      BUILD: build-${{ github.run_number }}.${{ github.run_attempt }}
     steps:
       - uses: actions/download-artifact@v8
         with:
+          # The site for GitHub Pages is an artifact, too.
+          pattern: packages *
           path: packages
           merge-multiple: true
-      # The release stays, and its tag moves. GitHub deletes a tag with a delay, so a new release with the same tag can become a draft.
-      - name: Update the latest build
-        if: github.event_name != 'release'
+      - name: Replace the latest build
+        if: github.ref_type == 'branch'
         run: |
-          gh release view latest-build > /dev/null ||
-            gh release create latest-build --target "$GITHUB_SHA" --title "Latest build" --notes "The packages of the last push to main. recraft-lab.html is the whole lab: download it, and open it."
-          gh release upload latest-build packages/* --clobber
-          gh release edit latest-build --target "$GITHUB_SHA" --draft=false --latest
-          gh api --method PATCH "repos/$GH_REPO/git/refs/tags/latest-build" --raw-field sha="$GITHUB_SHA" --field force=true
-      - name: Attach the packages to the release
-        if: github.event_name == 'release'
-        run: gh release upload "$TAG" packages/* --clobber
-      # The release links to the hosted lab, because a README cannot know the address of its fork.
+          earlier=$(gh release list --exclude-drafts --json tagName --jq '.[].tagName | select(test("^build-[0-9]+[.][0-9]+$"))')
+          gh release create "$BUILD" packages/* --target "$GITHUB_SHA" --latest --title "Latest build" \
+            --notes "The packages of the latest push to $GITHUB_REF_NAME. recraft-lab.html is the whole lab: download it and open it."
+          for build in $earlier; do
+            gh release delete "$build" --cleanup-tag --yes
+          done
+      - name: Release the tag
+        if: github.ref_type == 'tag'
+        run: |
+          if gh release view "$TAG" > /dev/null; then
+            # The release was made on GitHub's website. This fails if it is immutable.
+            gh release upload "$TAG" packages/* --clobber
+          elif [[ "$TAG" == v[0-9]*-* ]]; then
+            gh release create "$TAG" packages/* --verify-tag --generate-notes --prerelease
+          else
+            gh release create "$TAG" packages/* --verify-tag --generate-notes
+          fi
+      # The release links to the hosted lab, because a README cannot know the URL of its fork.
       - name: Begin the notes with a link to the lab, if it answers
         run: |
-          release="${TAG:-latest-build}"
+          release="${TAG:-$BUILD}"
           gh release view "$release" --json body --jq .body > earlier.md
           {
             if lab=$(gh api "repos/$GH_REPO/pages" --jq .html_url) && curl --fail --silent --location --retry 3 --retry-all-errors "$lab" > /dev/null; then
@@ -125,18 +152,18 @@ jobs:
   npm:
     name: publish to npm
     needs: [test, build]
-    if: startsWith(github.event.release.tag_name, 'v') && !github.event.repository.fork
+    if: startsWith(github.ref, 'refs/tags/v') && !github.event.repository.fork
     runs-on: ubuntu-24.04
+    timeout-minutes: 20
     # Trusted publishing: npm accepts this workflow itself, without a token, but only for a package that already exists.
     permissions:
       id-token: write
     env:
-      TAG: ${{ github.event.release.tag_name }}
-      CHANNEL: ${{ github.event.release.prerelease && 'next' || 'latest' }}
+      CHANNEL: ${{ contains(github.ref_name, '-') && 'next' || 'latest' }}
     steps:
       - uses: actions/download-artifact@v8
         with:
-          name: npm page file on ubuntu-24.04
+          name: packages npm page file on ubuntu-24.04
       - uses: actions/setup-node@v6
         with:
           # Trusted publishing needs npm 11.5.1 or later, which comes with this version.
@@ -144,5 +171,5 @@ jobs:
       - name: Make sure that the package has the version of the tag
         run: |
           version=$(tar -xOf recraft-lab.tgz package/package.json | jq --raw-output .version)
-          if [ "$version" != "${TAG#v}" ]; then echo "The tag $TAG is no version. Use a tag such as v1.2.0."; exit 1; fi
+          if [ "$version" != "${TAG#v}" ]; then echo "The tag $TAG is not a version. Use a tag such as v1.2.0."; exit 1; fi
       - run: npm publish ./recraft-lab.tgz --access public --tag "$CHANNEL"

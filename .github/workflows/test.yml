@@ -1,4 +1,4 @@
-# Runs the tests on each push and for each pull request. On main, the workflow Publish calls this one before it publishes.
+# Runs the tests on each push and for each pull request. On main or master, the workflow Publish calls this one before it publishes.
 #
 # Runners are named by version, because the tests use their browsers and packages. Ubuntu 24.04 comes with Chromium, its driver, Firefox,
 # Go and Java, and its packages have Hugo 0.123 and etcd 3.4. The timeouts allow for the slower runners of a private repository.
@@ -6,7 +6,7 @@ name: Test
 
 on:
   push:
-    branches-ignore: [main]
+    branches-ignore: [main, master]
   pull_request:
   workflow_call:
     inputs:
