@@ -39,18 +39,23 @@ pub fn parse(texts: &[String]) -> Vec<Document> {
 }
 
 /// Lets `**` work between punctuation and a letter. CommonMark needs a space there, but Chinese has none: `**选举：**节点`.
+/// Text without a wide character beside the stars stays as it is, so that `(n+1)**2` is not bold.
 fn pad_bold(text: &str) -> String {
     let is_punctuation =
         |sign: char| !sign.is_alphanumeric() && !sign.is_whitespace() && !"*_\\".contains(sign);
+    // Chinese also has narrow punctuation, such as its quotation marks.
+    let is_narrow_punctuation = |sign: char| is_punctuation(sign) && !is_wide(sign);
     let mut parts = text.split("**");
     let mut padded = parts.next().unwrap_or_default().to_owned();
     for after in parts {
+        let is_beside_wide = padded.trim_end_matches(is_narrow_punctuation).ends_with(is_wide)
+            || after.trim_start_matches(is_narrow_punctuation).starts_with(is_wide);
         let follows_letter = padded.ends_with(char::is_alphanumeric);
-        if padded.ends_with(is_punctuation) && after.starts_with(char::is_alphanumeric) {
+        if is_beside_wide && padded.ends_with(is_punctuation) && after.starts_with(char::is_alphanumeric) {
             padded += PADDING;
         }
         padded += "**";
-        if follows_letter && after.starts_with(is_punctuation) {
+        if is_beside_wide && follows_letter && after.starts_with(is_punctuation) {
             padded += PADDING;
         }
         padded += after;

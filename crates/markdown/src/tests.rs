@@ -26,7 +26,12 @@ fn ordinary_markdown_keeps_its_structure() {
             "**选举：**节点选出**“领导者”**和，**任期**。",
             "Strong(选举：)节点选出Strong(“领导者”)和，Strong(任期)。",
         ),
-        ("(**a**), **b**: **`c`**s `d**(e)`", "(Strong(a)), Strong(b): Strong(Code(c))s Code(d**(e))"),
+        ("n1**“领导者”**n2，**`c`**是 `节**(e)`", "n1Strong(“领导者”)n2，Strong(Code(c))是 Code(节**(e))"),
+        ("(**a**), **b**: `d**(e)`", "(Strong(a)), Strong(b): Code(d**(e))"),
+        ("(n+1)**2 is less than (n+2)**2", "(n+1)**2 is less than (n+2)**2"),
+        // Examples 380 and 392 of CommonMark.
+        ("a**\"foo\"**", "a**\"foo\"**"),
+        ("**(**foo)", "**(**foo)"),
         ("- 节点投\n  票，\n  **任期**\n  n1", "BulletList(ListItem(节点投票，Strong(任期) n1))"),
         ("选出\n“领导者”", "选出“领导者”"),
         ("리더\n선출", "리더 선출"),
