@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// The folders in the project. A name that is in several folders means the first one.
+/// The folders in the project. No two of their scenarios have the same name.
 const FOLDERS: [&str; 10] = [
     "scenarios",
     "scenarios/mistakes",

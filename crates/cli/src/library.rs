@@ -16,10 +16,15 @@ use crate::verdict::Verdict;
 #[derive(Debug, Args)]
 pub(crate) struct Options {}
 
+/// Earlier versions listed this scenario by its path, because another one had the same name.
+const EARLIER_PATH: &str = "scenarios/baseline/merge.scenario";
+const PRESENT_NAME: &str = "manager-merges";
+
 /// The text of a scenario. It can be named as in the lab (`merge`), or by its path in the project
 /// (`lessons/02-leader-election.scenario`).
 pub(crate) fn text(path: &Path) -> Option<&'static str> {
     let asked = path.to_str()?.replace('\\', "/");
+    let asked = if asked == EARLIER_PATH { PRESENT_NAME } else { &asked };
     let is_asked = |(path, _): &&(&str, &str)| *path == asked || name(path) == asked || title(path) == asked;
     SCENARIOS.iter().chain(EXPERIMENTS).find(is_asked).map(|(_, text)| *text)
 }
@@ -75,28 +80,29 @@ fn title(path: &str) -> &str {
     name(path).trim_start_matches(|letter: char| letter.is_ascii_digit()).trim_start_matches('-')
 }
 
-/// Prints the names and titles of all scenarios and lessons.
+/// The paths and texts of the scenarios that `recraft list` shows. The others are kept only for old links.
+fn listed() -> impl Iterator<Item = &'static (&'static str, &'static str)> {
+    SCENARIOS.iter().chain(EXPERIMENTS).filter(|(path, _)| !path.starts_with("scenarios/earlier/"))
+}
+
+/// Prints the names and titles of all scenarios and lessons, and then the kinds of questions.
 pub(crate) fn list(_: &Options) -> Verdict {
+    let title_of = |text: &str| parse(text).ok().and_then(|scenario| scenario.title).unwrap_or_default();
     let mut folder = "";
-    for (path, text) in SCENARIOS.iter().chain(EXPERIMENTS).chain(PRACTICE) {
+    for (path, text) in listed() {
         let own = path.rsplit_once('/').map_or("", |(folder, _)| folder);
-        // These are kept only for old links.
-        if own == "scenarios/earlier" {
-            continue;
-        }
         if own != folder {
             print(&format!("{}{own}:\n", if folder.is_empty() { "" } else { "\n" }));
             folder = own;
         }
-        let title = parse(text).ok().and_then(|scenario| scenario.title).unwrap_or_default();
-        // A name that an earlier folder has, too, needs its path.
-        let name =
-            if self::text(Path::new(name(path))).is_none_or(|own| own == *text) { name(path) } else { path };
-        print(&format!("  {name:<44} {title}\n"));
+        print(&format!("  {:<44} {}\n", name(path), title_of(text)));
     }
     print(
-        "  These are the kinds of questions. `practice-10:1-8` is a quiz with ten questions of the kinds 1 to 8. `practice-10` has the kinds 1 to 17.\n",
+        "\nThe quiz `practice-10:1-8` has ten questions of the kinds 1 to 8. `practice-10` has the kinds 1 to 17.\n",
     );
+    for ((_, text), number) in PRACTICE.iter().zip(1..) {
+        print(&format!("Kind {number}: {}\n", title_of(text)));
+    }
     Verdict::Held
 }
 
@@ -104,14 +110,28 @@ pub(crate) fn list(_: &Options) -> Verdict {
 mod tests {
     use std::path::Path;
 
-    use recraft_script::library::SCENARIOS;
+    use recraft_script::library::{Entry, SCENARIOS, course, experiments, library};
+    use recraft_translations::scenarios::{COURSE, LIBRARY, Translations, file};
 
-    use super::text;
+    use super::{listed, name, text};
+
+    /// The page, its element and the npm package find a name in these files.
+    #[test]
+    fn each_listed_name_means_the_same_scenario_here_and_on_the_page() {
+        let read = |folders: &[&str]| Entry::read(&file(folders, &Translations::new()).unwrap());
+        let mut on_page = library(read(&LIBRARY));
+        on_page.extend(course(read(&COURSE)));
+        on_page.extend(experiments(read(&COURSE)));
+        for (path, own) in listed() {
+            assert_eq!(text(Path::new(name(path))), Some(*own), "{path}");
+            assert_eq!(on_page.iter().filter(|entry| entry.name() == name(path)).count(), 1, "{path}");
+        }
+    }
 
     #[test]
     fn scenarios_are_found_by_name_and_by_path() {
         assert_eq!(text(Path::new("merge")), text(Path::new("scenarios/merge.scenario")));
-        assert_ne!(text(Path::new("merge")), text(Path::new("scenarios/baseline/merge.scenario")));
+        assert!(text(Path::new("scenarios/baseline/merge.scenario")).unwrap().contains("outside manager"));
         assert_eq!(
             text(Path::new("leader-election")),
             text(Path::new("lessons/02-leader-election.scenario"))

@@ -306,6 +306,8 @@ impl Entry {
             ("scenarios", name) => {
                 SHELVES.into_iter().find(|(beginning, _)| name.starts_with(beginning)).map(|(_, shelf)| shelf)
             }
+            ("scenarios/baseline", "manager-merges") => Some(Shelf::Merges),
+            ("scenarios/baseline", _) => Some(Shelf::Splits),
             ("scenarios/mistakes", _) => Some(Shelf::Mistakes),
             ("scenarios/famous", _) => Some(Shelf::Famous),
             ("scenarios/runbooks", _) => Some(Shelf::Runbooks),

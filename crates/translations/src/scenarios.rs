@@ -9,8 +9,9 @@ use std::path::Path;
 use crate::{Error, files};
 
 /// The folders of each text.
-pub const LIBRARY: [&str; 8] = [
+pub const LIBRARY: [&str; 9] = [
     "scenarios",
+    "scenarios/baseline",
     "scenarios/earlier",
     "scenarios/edition-3",
     "scenarios/edition-4",

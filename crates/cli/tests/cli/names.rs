@@ -41,10 +41,11 @@ const OTHER_OPTIONS: [&str; 10] = [
     "--throttling.cpuSlowdownMultiplier",
 ];
 /// Files that readers make, and files of other programs.
-const OTHER_FILES: [&str; 10] = [
+const OTHER_FILES: [&str; 11] = [
     "conf.py",
     "config.mjs",
     "crash.scenario",
+    "results.js",
     "docusaurus.config.js",
     "recraft.html",
     "stop-it.scenario",

@@ -212,7 +212,8 @@ fn the_library_still_plays_its_runs_of_edition_3() {
     let entries = Entry::all();
     let mut changed = Vec::new();
     for row in rows(include_str!("../saved/library.txt")) {
-        let place = SCENARIOS.iter().position(|(path, _)| *path == row[0]).expect(row[0]);
+        let present = row[0].replace("baseline/merge.", "baseline/manager-merges.");
+        let place = SCENARIOS.iter().position(|(path, _)| *path == present).expect(row[0]);
         let earlier = entries[place].with_earlier_start();
         let entry = earlier.as_ref().unwrap_or(&entries[place]).in_edition(Edition::RECOVERY);
         let mut moments: Vec<Moment> = entry.lesson().script.beats.iter().map(|beat| beat.at).collect();
@@ -226,8 +227,8 @@ fn the_library_still_plays_its_runs_of_edition_3() {
         let hashes =
             [code::write_run(entry.run()), code::write(&moments)].map(|code| format!("{:016x}", hash(&code)));
         let is_guided = entry.beats() > 0 || entry.scenario().task.is_some();
-        let is_on_the_page = !row[0].starts_with("scenarios/baseline/");
-        if is_guided && is_on_the_page && hashes != row[1..] {
+        let was_on_the_page = !row[0].starts_with("scenarios/baseline/");
+        if is_guided && was_on_the_page && hashes != row[1..] {
             changed.push(row[0]);
         }
     }

@@ -14,10 +14,8 @@ fn every_scenario_can_be_read_and_has_its_place() {
     }
     for entry in Entry::all() {
         let name = entry.name();
-        let is_baseline =
-            SCENARIOS.iter().any(|(path, _)| *path == format!("scenarios/baseline/{name}.scenario"));
         let is_listed = entry.shelf().is_some() || entry.part().is_some();
-        assert!(is_listed || is_baseline || entry.is_earlier(), "{name} has no place");
+        assert!(is_listed || entry.is_earlier(), "{name} has no place");
         assert_eq!(entry.part() == Some(Part::Tasks), entry.scenario().task.is_some(), "{name}");
         assert!(!entry.text().contains("\nsolution"), "{name}");
         if entry.shelf() != Some(Shelf::Mistakes) {

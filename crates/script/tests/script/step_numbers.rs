@@ -129,8 +129,7 @@ fn each_step_number_keeps_its_kind_and_its_answer_in_the_latest_edition() {
 fn every_scenario_with_steps_is_recorded() {
     let mut missing = Vec::new();
     for ((path, _), entry) in SCENARIOS.iter().zip(Entry::all()) {
-        let is_on_the_page = !path.starts_with("scenarios/baseline/");
-        if is_on_the_page && entry.beats() > 0 && !rows().any(|row| row.path == *path) {
+        if entry.beats() > 0 && !rows().any(|row| row.path == *path) {
             missing.push(format!("{path} {} - {}", Edition::LATEST, steps(&entry.lesson().script).join(" ")));
         }
     }
