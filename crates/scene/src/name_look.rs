@@ -9,8 +9,18 @@ use recraft_sim::world::World;
 use recraft_telling::doing::Joint;
 use recraft_telling::facts::Facts;
 use recraft_words::t;
+use recraft_words::wide::columns;
 
 use crate::kin::Kin;
+
+/// The most columns of a name that surely fit into one line of a caption.
+const WHOLE_MAX: usize = 18;
+
+/// Whether these words are a short name with a hyphen, such as `infra-3`. A browser would break the line at the hyphen.
+#[must_use]
+pub fn stays_whole(words: &str) -> bool {
+    words.contains('-') && !words.contains(' ') && columns(words) <= WHOLE_MAX
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {

@@ -30,6 +30,12 @@ impl Facts<'_> {
         membership
     }
 
+    /// Whether a committed entry or a forced recovery has ever removed this node from a cluster. It may have been added again.
+    #[must_use]
+    pub fn was_removed(&self, node: NodeId) -> bool {
+        self.lineage.iter().any(|record| self.checks.members().removal(record.cluster, node).is_some())
+    }
+
     /// Whether some nodes have left a cluster at an N whose index already had another committed entry, and others have stayed.
     #[must_use]
     pub fn is_end_disputed(&self, cluster: ClusterId) -> bool {

@@ -3,17 +3,14 @@
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_words::{t, tn};
 
-use crate::geometry::{Rect, pt};
-use crate::layout::{Head, Home, SMALL, is_wide};
+use crate::geometry::Rect;
+use crate::layout::{Head, Home};
 use crate::motion::Motion;
 use crate::order::Order;
-use crate::palette::Ink;
-use crate::scene::{KeyGrip, KeyThing, Keys, Mark, Scene, Words};
-use crate::subject::{Group, KeyValue, Role, Service, Subject};
+use crate::scene::{KeyGrip, KeyThing, Keys, Mark, Scene};
+use crate::subject::{Group, KeyValue, Service, Subject};
 use crate::text::width;
 use crate::view::{Grip, View};
-
-use super::labels::{Placer, Rank};
 
 /// A longer key is shortened, so that it leaves room for others. Relative to the text size.
 const KEY_EMS: f32 = 8.0;
@@ -189,23 +186,4 @@ fn add_values(piece: &mut Keys, service: &Service) {
         aside: 0.0,
     };
     piece.things = shown.into_iter().map(thing).collect();
-}
-
-/// A name for the spare nodes: above the first, or else below the last.
-pub(super) fn title_of_spares(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
-    if !is_wide((view.width, view.height)) || view.width < SMALL {
-        return;
-    }
-    let places = motion.seen();
-    let spares = subject.nodes.iter().filter(|node| node.role == Role::Spare && node.member_of.is_none());
-    let mut spots: Vec<_> = spares.filter_map(|node| places.spot(node.id)).collect();
-    spots.order_by(|a, b| a.at.y.total_cmp(&b.at.y));
-    let (Some(first), Some(last)) = (spots.first(), spots.last()) else { return };
-    let size = places.word_size;
-    let above = pt(first.at.x, first.at.y - first.radius - size * 1.2);
-    let below = pt(last.at.x, last.at.y + last.radius + size * 1.2);
-    placer.offer(
-        Rank::Status,
-        [above, below].map(|at| Mark::Words(Words::new(t!("spare"), at, size, Ink::Muted))),
-    );
 }

@@ -23,6 +23,7 @@ mod ring;
 mod rooms;
 mod row;
 mod spacing;
+pub(crate) mod spares;
 
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
@@ -232,8 +233,7 @@ struct Scale {
     ring: f32,
     title: f32,
     word: f32,
-    /// The width of the area for spare nodes.
-    spare: f32,
+    strip: spares::Strip,
     margin: f32,
 }
 
@@ -244,11 +244,12 @@ impl Scale {
         let share_of_height = if view.large && plan.is_ring() { 0.15 } else { 0.118 };
         let ring = (share_of_height * height)
             .min(width * if width < 600.0 || !plan.is_ring() { 0.118 } else { 0.1 });
+        let word = (0.22 * ring).max(LEAST_LETTERS);
         Self {
             ring,
             title: (0.3 * ring).clamp(15.0, 24.0),
-            word: (0.22 * ring).max(LEAST_LETTERS),
-            spare: if plan.has_unaware_spare { 2.5 } else { 1.02 } * ring,
+            word,
+            strip: spares::Strip::of(plan, (width, height), ring, word),
             margin: MARGIN.min(0.035 * width.min(height)),
         }
     }
@@ -262,7 +263,7 @@ fn areas(size: (f32, f32), covered: Covered, scale: &Scale, spares: bool) -> (Re
     let stage = Rect::new(scale.margin, top, size.0 - 2.0 * scale.margin, size.1 - top - scale.margin);
     let column = (covered.corner.0 - scale.margin).max(0.0);
     let row = (covered.corner.1 - scale.margin).max(0.0);
-    let side = if spares { scale.spare } else { 0.0 };
+    let side = if spares { scale.strip.breadth } else { 0.0 };
     if is_wide(size) {
         let right = side.max(column);
         let spares = Rect::new(stage.right() - right, stage.y, right, stage.h - row);
@@ -290,6 +291,7 @@ pub struct Plan {
     /// Whether one of them is running, and still believes that it is a member. It can disturb its cluster, so it needs room
     /// for its term and its log.
     has_unaware_spare: bool,
+    spare_labels: spares::LabelSize,
     /// The nodes of each column, if there are regions.
     regions: Vec<NodeSet>,
     /// The user's clients, each with the number of the group that it asks. Those that a caption names come first, then the latest request.
@@ -399,6 +401,7 @@ pub(crate) fn plan(subject: &Subject, view: &View) -> Plan {
         // Spare nodes, removed nodes, and nodes that a merge has left out.
         spares: subject.nodes.iter().map(|node| node.id).filter(|node| !members.contains(*node)).collect(),
         has_unaware_spare: subject.nodes.iter().any(Node::is_unaware_spare),
+        spare_labels: spares::LabelSize::of(subject),
         regions,
         clients: by_importance.map(|client| (client.id, door(client, shown))).collect(),
         waiting: clients().filter(|client| client.is_waiting).map(|client| client.id).collect(),
@@ -523,28 +526,10 @@ fn arrange(plan: &Plan, view: &View) -> Places {
         add_tiles(reach, &mut places);
         outlines::add_boxes(&plan.groups, reach, &mut places);
     }
-    add_spares(plan, beside, &scale, &mut places);
+    spares::add_spares(plan, beside, &scale, &mut places);
     places.spots.order_by_key(|spot| spot.node);
     places.seats = beside::all_seats(plan, &places, Rect { h: area.h - below, ..area });
     Places { ballots, manager, has_logs: reach == Reach::FULL, ..places }
-}
-
-/// Places the nodes that belong to no cluster in a strip beside the clusters.
-fn add_spares(plan: &Plan, strip: Rect, scale: &Scale, places: &mut Places) {
-    let count = plan.spares.len();
-    let length = if strip.h > strip.w { strip.h - 3.2 * scale.word } else { strip.w };
-    let breadth = strip.w.min(strip.h);
-    let mut radius = (0.62 * places.radius).max(11.0).min(0.4 * breadth);
-    let (mut least_pitch, mut pitch) = (2.2, 2.6);
-    if plan.has_unaware_spare {
-        radius = places.radius.min(0.29 * breadth);
-        (least_pitch, pitch) = (3.2, 3.8);
-    }
-    radius = radius.min((length / (least_pitch * count as f32)).max(6.0));
-    for (number, &node) in plan.spares.iter().enumerate() {
-        let at = along(strip, number, count, pitch * radius, scale.word * 1.6);
-        places.spots.push(Spot { node, at, radius });
-    }
 }
 
 /// The height below the clusters, for what they wait for or for their quorums.

@@ -107,6 +107,8 @@ pub(crate) struct Node<'a> {
     pub cluster: Option<ClusterId>,
     /// The cluster to which it belongs, even if it does not know this yet. It stands in the outline of this cluster.
     pub member_of: Option<ClusterId>,
+    /// Whether it belongs to no cluster because it has been removed from one.
+    pub is_removed: bool,
     pub epoch: Epoch,
     /// The terms of other programs can be larger than a [`Term`].
     pub term: Option<u64>,
@@ -153,6 +155,7 @@ impl Node<'_> {
             role: Role::Unknown,
             cluster: None,
             member_of: None,
+            is_removed: false,
             epoch: 0,
             term: None,
             follows: None,

@@ -33,6 +33,7 @@ mod places;
 mod plain;
 mod quorum;
 mod signs;
+mod spares;
 mod stage;
 mod stages;
 mod steps;

@@ -48,6 +48,7 @@ fn node<'a>(
         role: role(node),
         cluster: node.cluster,
         member_of: membership.get(&node.id).copied(),
+        is_removed: membership.get(&node.id).is_none() && facts.was_removed(node.id),
         epoch: node.at.epoch,
         term: Some(node.at.term.into()),
         follows: follows(facts, node),
