@@ -4,12 +4,12 @@
 
 /** @typedef {[light: string, dark: string]} Colour */
 /** @typedef {{ tag: string, attributes: Record<string, string>, text: string, children: Shape[] }} Shape */
-/** @typedef {{ text: string, bold?: boolean, code?: boolean, named?: string, tint?: Colour, hue?: Colour }} Words */
+/** @typedef {{ text: string, bold?: boolean, code?: boolean, named?: string, whole?: boolean, tint?: Colour, hue?: Colour }} Words */
 /** @typedef {{ text: string, icon: string, filled: boolean }} Sign */
 /** @typedef {{ sign: Sign, area: { x: number, y: number, width: number, height: number, round: boolean } | null }} Target */
 /**
- * @typedef {{ step: number, hash: string, reelMs: number, meanwhile: string, title?: string, says: Words[], learned?: Words[][], next: string,
- *   isLong?: boolean, isLast?: boolean, needsProgram?: "here" | "next", yourMove?: { how: Sign | null, targets: Target[] }, outline: string[] }} Stop
+ * @typedef {{ step: number, hash: string, reelMs: number, meanwhile: string, title?: string, count?: string, says: Words[], learned?: Words[][],
+ *   next: string, isLong?: boolean, isLast?: boolean, needsProgram?: "here" | "next", yourMove?: { how: Sign | null, targets: Target[] }, outline: string[] }} Stop
  */
 /**
  * @typedef {{ fingerprint: number, language: string, languageTag: string, direction: string, title: string, width: number, height: number,

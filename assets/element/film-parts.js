@@ -14,11 +14,12 @@ export const make = (tag, className, ...children) => {
 export const wantsNoMotion = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** @param {Words} words */
-export const wordsOf = ({ text, bold, code, named, tint, hue }) => {
+export const wordsOf = ({ text, bold, code, named, whole, tint, hue }) => {
   /** @type {HTMLElement | string} */
   let shown = text;
   if (named !== undefined) {
     shown = make("span", `named ${named}`, text);
+    if (whole) shown.classList.add("whole");
     if (tint) shown.style.setProperty("--tint", cssColour(tint));
     if (hue) shown.style.setProperty("--hue", cssColour(hue));
   }

@@ -74,6 +74,7 @@ export class FilmPlayer {
   #how = make("div", "");
   #meanwhile = make("p", "meanwhile");
   #back = make("button", "back");
+  #count = make("span", "count");
   #next = make("button", "next");
 
   /**
@@ -100,7 +101,7 @@ export class FilmPlayer {
     Object.assign(this.element, { role: "group", ariaLabel: film.title, dir: film.direction });
     this.element.addEventListener("keydown", (event) => this.#pressKey(event));
     // The author's captions have the language of the page, which the lab may lack.
-    for (const own of [this.#stage, this.#status, this.#how, this.#meanwhile, this.#back]) own.lang = film.languageTag;
+    for (const own of [this.#stage, this.#status, this.#how, this.#meanwhile, this.#back, this.#count]) own.lang = film.languageTag;
     new ResizeObserver(() => this.#fit()).observe(this.#stage);
     this.#start = film.stops.findIndex((stop) => stop.step === film.startStep);
     this.#show(film.stops.findIndex((stop) => stop.step === step));
@@ -210,7 +211,7 @@ export class FilmPlayer {
     onSingleClick(this.#back, () => this.#goBack());
     onSingleClick(this.#next, () => this.#goOn());
     change.addEventListener("click", () => this.#askForChange());
-    const ways = make("div", "ways", this.#back, this.#next);
+    const ways = make("div", "ways", this.#back, this.#count, this.#next);
     if (this.#onNeed) ways.append(change);
     const card = make("div", "card", rows, ways);
     card.style.minHeight = `min(100% - ${this.film.height}px, 100% - 160px)`;
@@ -242,6 +243,7 @@ export class FilmPlayer {
     this.#says.replaceChildren(...captionOf(stop, this.film));
     this.#how.replaceChildren(...howOf(stop, inCard));
     this.#back.ariaDisabled = String(place === 0);
+    this.#count.textContent = stop.count ?? "";
     this.#next.textContent = stop.next;
     if (!this.#onNeed) this.#status.textContent = this.#isDeadEnd() ? noSimulatorText(this.film.language) : "";
     this.#markNext();

@@ -1,5 +1,6 @@
 // A film looks like the lab that takes over from it. So these are the colours of styles/critical.css, and the sizes of styles/embed.css,
 // styles/lesson.css and styles/moves.css. crates/film/src/shape.rs counts on the sizes of the card.
+// The status lies on the line between the stage and the card, where both have an empty margin.
 export const FILM_STYLES = `
 .film, .hint { all: initial; position: absolute; inset: 0 0 auto; display: flex; flex-direction: column; box-sizing: border-box; height: 100%; overflow: hidden;
 container-type: inline-size; border: 1px solid rgb(127 127 127 / 35%); border-radius: 8px; background: var(--surface) padding-box; color: var(--ink); visibility: inherit;
@@ -13,8 +14,8 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 .stage { position: relative; flex: 1 1 0; min-height: 160px; overflow: hidden; direction: ltr; cursor: pointer; }
 .view { position: absolute; transform-origin: 0 0; }
 .view svg { display: block; }
-.status { position: absolute; inset: calc(var(--stage, 160px) - 8px) 8px auto; translate: 0 -100%; width: fit-content; pointer-events: none; }
-.status:not(:empty) { padding: 4px 12px; border: 1px solid var(--line); border-radius: 15px; background: var(--surface); font-size: 14px; }
+.status { position: absolute; z-index: 1; inset: calc(var(--stage, 160px) + 12px) 8px auto; translate: 0 -100%; width: fit-content; pointer-events: none; }
+.status:not(:empty) { padding: 1px 12px; border: 1px solid var(--line); border-radius: 15px; background: var(--surface); font-size: 14px; }
 .unseen { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }
 .card { display: flex; flex-direction: column; gap: 4px; padding: 12px; border-top: 1px solid var(--line); background: var(--surface); max-height: calc(100% - 160px); }
 .rows { display: grid; flex: 1 1 auto; grid-template-columns: minmax(0, 1fr); overflow: auto; }
@@ -26,6 +27,7 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 .film .title { font-size: 13px; font-weight: 600; }
 .film code { padding: 0.05em 0.25em; border-radius: 0.25em; background: var(--sunken); font: 0.9em ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace; font-weight: inherit; }
 .named { --tint: var(--line); --hue: var(--ink); padding: 0.03em 0.2em; border-radius: 0.35em; background: var(--tint); color: var(--hue); font-weight: 700; word-break: keep-all; }
+.whole { white-space: nowrap; }
 .as-lacking { --tint: light-dark(#fff0d2, #392c0c); --hue: light-dark(#694500, #f9d280); }
 .as-and { --tint: var(--ink); --hue: var(--surface); }
 .as-cell { --tint: none; padding-inline: 0.32em; box-shadow: inset 0 0 0 2px var(--ink); }
@@ -42,6 +44,7 @@ font: 15px/1.45 ui-sans-serif, system-ui, -apple-system, "Segoe UI", Roboto, "No
 .film .round { border-radius: 50%; }
 .round .sign { left: calc(50% + 0.41 * var(--wide) + 4px); top: calc(50% - 0.285 * var(--high) - 3px); }
 .ways { display: flex; flex: none; margin-inline: -10px; }
+.count { flex: none; align-self: center; padding-inline: 2px 8px; color: var(--ink-2); font-size: 13px; white-space: nowrap; }
 .film .next { min-width: min(150px, 24cqw); margin-inline: auto 2px; padding: 0 12px; background: var(--ink); color: var(--surface); font-weight: 600; }
 .film .next.second { background: none; color: var(--ink); box-shadow: inset 0 0 0 1px light-dark(#c5c7cd, #3e434c); }
 .film .change { flex: none; width: 88px; padding: 0 6px 0 10px; font-size: 13px; }

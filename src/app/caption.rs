@@ -83,6 +83,7 @@ impl App {
         let names = self.names();
         let steps = self.steps(card);
         let around = Around {
+            is_figure: self.page.embedded.as_ref().is_some_and(|options| options.bare),
             activity,
             state: context.state,
             forward: &main_button(context),

@@ -78,7 +78,9 @@ impl Names<'_> {
         // A finger leaves at once, and has covered the name meanwhile. So its thing pulses until the next touch.
         let leave =
             send(self.on, move |event: PointerEvent| (event.pointer_type() != "touch").then(stop_pointing));
+        let words = nodes_by_name(text, self.session.names());
         let name = span("named")
+            .class_if("whole", name_look::stays_whole(&words))
             .attr("tabindex", if is_stop { "0" } else { "-1" })
             .on_pointer_down(self.on.reform(move |_: PointerEvent| point()))
             .on_pointer_move(self.on.reform(move |_: PointerEvent| point()))
@@ -86,7 +88,7 @@ impl Names<'_> {
             .on_focus(self.on.reform(move |_: FocusEvent| point()))
             .on_blur(self.on.reform(move |_: FocusEvent| stop_pointing()))
             .on_key_down(go_to_other_name)
-            .child(nodes_by_name(text, self.session.names()));
+            .child(words);
         match look(text, shown, self.session) {
             Look::Hue(hue) => {
                 let colour = |tone| css(hue, 0, tone, self.theme);

@@ -6,7 +6,7 @@ use recraft_scene::icons;
 use recraft_scene::name_look::{self, Look};
 use recraft_scene::palette::{Ink, Theme, Tone, rgb};
 use recraft_scene::scene::Scene;
-use recraft_script::lesson::{is_long_caption, word_for_next};
+use recraft_script::lesson::{is_long_caption, step_count, word_for_next};
 use recraft_script::moves::{Choice, instruction, label};
 use recraft_sim::world::World;
 use recraft_telling::facts::Facts;
@@ -17,7 +17,7 @@ use recraft_words::t;
 use serde::Serialize;
 
 use crate::renderer::{FilmRenderer, Reel};
-use crate::story::{Need, Story};
+use crate::story::{Host, Need, Story};
 
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -32,6 +32,9 @@ pub(crate) struct Stop {
     meanwhile: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     title: Option<String>,
+    /// Such as “3 of 5”.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    count: Option<String>,
     says: Vec<Words>,
     /// Whether the caption gets smaller letters on the lab's own page.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -63,6 +66,9 @@ struct Words {
     /// If they name something on the stage: the class of their look.
     #[serde(skip_serializing_if = "Option::is_none")]
     named: Option<&'static str>,
+    /// Whether they are a name that must stay in one line.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    whole: bool,
     /// The colours behind the letters and of the letters, if they are those of a cluster.
     #[serde(skip_serializing_if = "Option::is_none")]
     tint: Option<Colour>,
@@ -125,6 +131,7 @@ impl Stop {
             reel_ms: reel.animation.length_once_ms(),
             meanwhile: meanwhile(reel.left_out_us),
             title: title(story, place).map(str::to_owned),
+            count: if story.host == Host::Figure { step_count(&story.lesson, place) } else { None },
             says: words_of(story.caption(place), story, place, world),
             is_long: is_long_caption(story.caption(place)),
             learned: story.learned_at(place).iter().map(|what| words_of(what, story, place, world)).collect(),
@@ -163,8 +170,10 @@ fn words_of(text: &str, story: &Story, place: usize, world: &World) -> Vec<Words
     };
     let reader = story.reader_at(place).map(|you| you.node);
     let words = |piece: &Piece<'_>| {
+        let text = with_whole_logs(&piece.shown(world.names()));
         let plain = Words {
-            text: with_whole_logs(&piece.shown(world.names())),
+            whole: piece.names.is_some() && name_look::stays_whole(&text),
+            text,
             bold: piece.emphasis.is_bold,
             code: piece.emphasis.is_code,
             ..Words::default()

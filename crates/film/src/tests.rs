@@ -54,6 +54,18 @@ fn a_film_has_the_words_the_buttons_and_the_states_of_its_captions() {
 }
 
 #[test]
+fn a_film_counts_the_steps_of_its_author() {
+    let counts = |code: &str| of_stops(&figure(&[("code", code)]), "count");
+    assert_eq!(counts(CRASH), ["1 of 2", "2 of 2"]);
+    let with_opening_and_end = CRASH.replace("nodes 3", "title \"A crash\"\nnodes 3") + "\nafter 1s";
+    assert_eq!(
+        counts(&with_opening_and_end),
+        [Value::Null, json!("1 of 2"), json!("2 of 2"), json!("2 of 2")]
+    );
+    assert_eq!(counts("recraft scenario 1\nnodes 3\nsay \"The only step.\""), [Value::Null]);
+}
+
+#[test]
 fn a_reel_says_how_much_time_it_leaves_out() {
     let meanwhile = |wait: &str| {
         let code = format!("recraft scenario 1\nnodes 1\nat 1s say \"One.\"\nafter {wait} say \"Two.\"");

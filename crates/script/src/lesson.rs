@@ -44,6 +44,19 @@ pub fn pages_before<Side: Deref<Target = Entry>>(
     script.beats.iter().take(place).map(with_side_road).sum()
 }
 
+/// Where a figure is among its author's steps, such as “3 of 5”. The opening has no number, and neither has an only step.
+#[must_use]
+pub fn step_count(lesson: &Lesson, place: usize) -> Option<String> {
+    let opening = usize::from(lesson.has_opening);
+    let count = lesson.script.beats.len() - opening;
+    if place < opening || count < 2 {
+        return None;
+    }
+    // The end keeps the last caption, and so its number.
+    let number = (place + 1 - opening).min(count);
+    Some(t!("{number} of {count}", number, count))
+}
+
 /// The beats of a scenario that has been played.
 #[must_use]
 pub fn script(report: Report) -> Script {

@@ -59,6 +59,8 @@ pub struct Around<'a> {
     pub offers_own_run: bool,
     /// Whether the end offers to hand in the answers.
     pub hands_in: bool,
+    /// Whether the card is in a figure that shows no heading.
+    pub is_figure: bool,
     /// The lesson or scenario whose caption led here.
     pub way_back: Option<&'a Kept>,
     /// The raised hands, if there is a room.

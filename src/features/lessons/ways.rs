@@ -1,7 +1,7 @@
 //! The last row of a lesson's card. The main button always sends [`Intent::Forward`], and its name says what this does now.
 
 use recraft_history::lesson::with_node_names;
-use recraft_script::lesson::word_for_next;
+use recraft_script::lesson::{step_count, word_for_next};
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::input::{Destination, Effect, Intent};
 use crate::msg::Msg;
 use crate::page::opening::FORWARD;
 use crate::session::{LessonCard, ReaderState};
-use crate::ui::element::{Element, button};
+use crate::ui::element::{Element, button, span};
 use crate::ui::press::intend;
 use crate::ui::rows::Ways;
 
@@ -37,7 +37,20 @@ pub fn ways(card: &LessonCard, after: &Destination, has_task: bool, around: Arou
     if let Some(open) = around.your_move {
         small.extend(moves::ways_of_lesson(open, on));
     }
+    small.extend(count(card, around));
     Ways { small, main: Some(forward(main, card, around)) }
+}
+
+/// The step of a figure, which has no heading that could say it. A side road belongs to the step from which it has left.
+fn count(card: &LessonCard, around: Around<'_>) -> Option<Element> {
+    if !around.is_figure || card.left {
+        return None;
+    }
+    let text = match &card.fork {
+        Some(fork) => step_count(&fork.lesson, fork.place),
+        None => step_count(&card.lesson, card.place),
+    };
+    Some(span("step-count").id("step-count").child(text?))
 }
 
 fn back(card: &LessonCard, state: ReaderState, on: &Callback<Msg>) -> Option<Element> {

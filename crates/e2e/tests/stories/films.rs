@@ -147,6 +147,42 @@ fn a_reader_goes_through_a_film_without_the_program() {
 }
 
 #[test]
+fn a_figure_counts_its_steps_keeps_names_whole_and_its_hint_covers_nothing() {
+    const ZONES: &str = "recraft scenario 1\nnodes 3\nnames n1 \"infra-0\"\nregion a n1 | b n2 | c n3\n\
+        say \"The first of these three nodes is n1.\"\ncrash n1\nsay \"It is down.\"";
+    in_each_browser(|page| {
+        Host::of("count", ZONES)?.open(page)?;
+        wait(page, "part('.count')?.textContent === '1 of 2'")?;
+        // The line ends at each place of the name in turn.
+        let pieces: u32 = page.script(
+            "const name = document.querySelector('#a').shadowRoot.querySelector('.shown .named');
+             const pieces = Array.from({ length: 300 }, (_, more) => {
+                 name.parentElement.style.width = `${100 + more}px`;
+                 return name.getClientRects().length;
+             });
+             return Math.max(...pieces);",
+        )?;
+        assert_eq!(pieces, 1);
+        press(page, ".next")?;
+        wait(page, "part('.count').textContent === '2 of 2'")?;
+        page.script::<()>(
+            "const root = document.querySelector('#a').shadowRoot;
+             const box = (element) => element.getBoundingClientRect();
+             const names = [...root.querySelectorAll('.view text')].filter((text) => /^[abc]$/.test(text.textContent));
+             window.words = [...names, root.querySelector('.shown .says')].map(box);",
+        )?;
+        press(page, ".change")?;
+        wait(page, "part('.hint .status')?.textContent.startsWith('Press a node')")?;
+        let is_free: Vec<bool> = page.script(
+            "const hint = document.querySelector('#a').shadowRoot.querySelector('.status').getBoundingClientRect();
+             return words.map(({ top, bottom }) => bottom <= hint.top || top >= hint.bottom);",
+        )?;
+        assert_eq!(is_free, [true; 4]);
+        page.within(&frame(page, "#a")?, |lab| lab.wait_for_text("2 of 2"))
+    });
+}
+
+#[test]
 fn a_film_keeps_the_focus_when_its_width_changes() {
     in_each_browser(|page| {
         Host::of("focus", CRASH)?.open(page)?;
