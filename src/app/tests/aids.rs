@@ -16,7 +16,7 @@ use crate::msg::{Dialog, LaneItem, LanesMsg, Msg};
 use crate::session::{Action, PinAction, Selection};
 
 impl Lab {
-    fn slow_write() -> Self {
+    pub(super) fn slow_write() -> Self {
         let mut lab = Self::with_scenario(SLOW_WRITE);
         lab.send(Msg::Lanes(LanesMsg::GoTo(1_000_000)));
         lab
@@ -39,7 +39,7 @@ impl Lab {
         self.picture().rows.iter().any(|(row, _)| !row.regions.is_empty())
     }
 
-    fn write_note(&mut self, at_us: u64, text: &str) {
+    pub(super) fn write_note(&mut self, at_us: u64, text: &str) {
         self.click_on(Lane::Steps, at_us);
         self.run("#add-note");
         let Some(LaneItem::Note(id)) = self.app.lanes.selected else { panic!("no card of a note") };
@@ -205,8 +205,9 @@ fn notes_outlast_a_reload_and_become_the_captions_of_a_figure() {
     lab.wait();
     let block = lab.app.sharing.form.code_block.clone();
     let reader =
-        Lab::with_scenario(block.strip_prefix("```recraft\n").unwrap().strip_suffix("```\n").unwrap());
+        Lab::with_scenario(block.strip_prefix("```recraft step=1\n").unwrap().strip_suffix("```\n").unwrap());
     let script = &reader.session().lesson().unwrap().lesson.script;
+    assert!(block.contains("\nshow only what is named\n"), "{block}");
     assert_eq!((&script.run, script.beats.len()), (&lab.session().run(), 2));
     for (beat, note) in script.beats.iter().zip(&notes) {
         assert!(

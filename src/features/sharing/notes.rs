@@ -44,9 +44,15 @@ impl Sharing {
             return self.form_mut().say(t!("The captions could not be made, so this link has only the run."));
         };
         let text = with_title(&text, page);
-        self.form_mut().code_block = format!("```recraft\n{text}```\n").into();
+        self.form_mut().code_block = figure_block(&text).into();
         self.offer_link(NewLink::scenario(&text, page.session.edition()), page);
     }
+}
+
+/// A written run as the code block of a figure that begins at the first note, and shows only what the notes name.
+fn figure_block(text: &str) -> String {
+    let calm = text.replacen('\n', "\nshow only what is named\n", 1);
+    format!("```recraft step=1\n{calm}```\n")
 }
 
 /// Adds the title and the layout that the user sees to a written run.
