@@ -35,13 +35,16 @@ const compile = () => {
   return compileFile(wasm);
 };
 
-// The programs that only some readers need. Their names have no hash, so the name of the page's program keeps the file of another build out of
-// the browser's cache. After a failure, the next worker tries again.
+// The programs that only some readers need have no hash in their names. So their URLs get the name of the page's program, which keeps out the files
+// of another build: in the browser's cache, and in the service worker. The single file has them as data.
+const ofThisBuild = (url) => (url.startsWith("data:") ? url : `${url}?${wasm.split("/").pop()}`);
+const scriptOfOther = (name) => ofThisBuild(import.meta.resolve(address(`./${name}.js`)));
+// After a failure, the next worker tries again.
 /** @type {Map<string, Promise<WebAssembly.Module | void>>} */
 const others = new Map();
 const compileOther = (name) => {
   const forget = () => void others.delete(name);
-  if (!others.has(name)) others.set(name, compileFile(`./${name}_bg.wasm?${wasm.split("/").pop()}`).catch(forget));
+  if (!others.has(name)) others.set(name, compileFile(ofThisBuild(`./${name}_bg.wasm`)).catch(forget));
   return others.get(name);
 };
 
@@ -73,9 +76,8 @@ const start = async (compiled, ready) => {
   const script = URL.createObjectURL(new Blob([WORKER], { type: "text/javascript" }));
   globalThis.recraftWorker = (name) => {
     const worker = new Worker(script);
-    const send = (file, program) => worker.postMessage([import.meta.resolve(address(file)), program]);
-    if (name) compileOther(name).then((program) => send(`./${name}.js`, program));
-    else send(js, module);
+    if (name) compileOther(name).then((program) => worker.postMessage([scriptOfOther(name), program]));
+    else worker.postMessage([import.meta.resolve(address(js)), module]);
     return worker;
   };
   // The program calls this to read a log on a page that allows no workers.
@@ -85,7 +87,8 @@ const start = async (compiled, ready) => {
   // The program calls this for the files of a class. A browser shows what was dropped only during the event.
   globalThis.recraftHandIns = async ({ dataTransfer, target }) => {
     const things = dataTransfer ? [...dataTransfer.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()) : [...target.files];
-    return (await import(address("./hand-ins.js"))).unpack(things.filter(Boolean), address, !dataTransfer && "table" in target.dataset);
+    const unpacker = { wasm: address("./unpacker_bg.wasm"), script: scriptOfOther("unpacker") };
+    return (await import(address("./hand-ins.js"))).unpack(things.filter(Boolean), unpacker, !dataTransfer && "table" in target.dataset);
   };
   await program.default({ module_or_path: module });
   // The program creates the page in the next task. Then it can receive messages.
@@ -102,9 +105,9 @@ const firstPaint = () =>
 
 // Fails where the browser allows no service worker. In a sandboxed frame, even to look for it is an error.
 const keepForLater = async (language) => {
-  await navigator.serviceWorker.register("./offline.js");
-  const { active, waiting, installing } = await navigator.serviceWorker.ready;
-  for (const worker of [active, waiting, installing]) worker?.postMessage({ language });
+  if (!navigator.serviceWorker || !location.protocol.startsWith("http")) return;
+  const { keepUpToDate } = await import(address("./updates.js"));
+  await keepUpToDate(language);
 };
 
 const show = (text, where) => {
@@ -263,7 +266,7 @@ try {
     await storyFilm?.handOver();
     if (isStartPending) document.getElementById("start")?.click();
     // What is needed without a network is fetched when the reader no longer waits for anything.
-    if (location.protocol !== "blob:") setTimeout(() => keepForLater(language.code()).catch(() => {}), 3000);
+    setTimeout(() => keepForLater(language.code()).catch(() => {}), 3000);
   }
 } catch (error) {
   const why = t("The lab could not start: {error}. Reload the page. If that does not help, try a newer browser.", { error: error?.message ?? error });

@@ -35,15 +35,15 @@ const filesOf = async (thing, place) => {
 /**
  * What is in these files and folders, in a code that only the program reads.
  * @param {(File | FileSystemEntry)[]} things
- * @param {(file: string) => string} address
+ * @param {{ wasm: string, script: string }} unpacker The URLs of its files.
  * @param {boolean} areTables whether the files are class lists
  * @returns {Promise<Uint8Array>}
  */
-export const unpack = async (things, address, areTables) => {
+export const unpack = async (things, unpacker, areTables) => {
   // The name of one folder for everything says nothing. The names of several can say who the students are.
   const isAll = things.length === 1 && "isDirectory" in things[0] && things[0].isDirectory;
   const files = (await Promise.all(things.sort(byName).map((thing) => filesOf(thing, isAll ? "" : pathOf(thing))))).flat();
-  const module = await WebAssembly.compile(await (await fetch(address("./unpacker_bg.wasm"))).arrayBuffer());
+  const module = await WebAssembly.compile(await (await fetch(unpacker.wasm)).arrayBuffer());
   const script = URL.createObjectURL(new Blob([WORKER], { type: "text/javascript" }));
   const worker = new Worker(script);
   const given = [globalThis.recraftWords.table, files.map(({ place }) => place), files.map(({ file }) => file), areTables];
@@ -51,7 +51,7 @@ export const unpack = async (things, address, areTables) => {
     return await new Promise((done, fail) => {
       worker.addEventListener("message", ({ data }) => (typeof data === "string" ? fail(new Error(data)) : done(data)));
       worker.addEventListener("error", fail);
-      worker.postMessage([import.meta.resolve(address("./unpacker.js")), module, ...given]);
+      worker.postMessage([unpacker.script, module, ...given]);
     });
   } finally {
     worker.terminate();

@@ -32,6 +32,7 @@ mod start;
 #[cfg(test)]
 mod tests;
 mod tools;
+mod update;
 mod views;
 
 use std::cell::Cell;
@@ -60,6 +61,7 @@ use crate::features::stage::{Change, Stage};
 use crate::features::start_logs::StartLogs;
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::teachers::Teachers;
+use crate::features::update::Update;
 use crate::features::what_if::WhatIf;
 use crate::features::why::explain_crown;
 use crate::features::you::You;
@@ -115,6 +117,8 @@ pub struct App {
     english: English,
     reader: LogReader,
     embedding: Embedding,
+    /// `None` unless a newer build is on offer.
+    update: Option<Update>,
     rendered: Rendered,
     /// Whether the page shows the latest changes, but [`App::after_rendering`] has not run for them.
     is_new: Cell<bool>,
@@ -123,6 +127,7 @@ pub struct App {
     _pointer: Vec<Listener>,
     _keys: Option<[Listener; 2]>,
     _other_tabs: Option<Listener>,
+    _newer_build: Option<Listener>,
     _leaving: Option<[Listener; 2]>,
 }
 
@@ -181,6 +186,7 @@ impl App {
             .child(self.layout())
             .child(lectures::sheet::note(&self.lectures))
             .child(lectures::sheet::blank(&self.lectures, &self.page))
+            .child(self.page.embedded.is_none().then(|| self.update_offer()))
             .into()
     }
 
@@ -304,6 +310,7 @@ impl App {
             Msg::OpenAt(dialog, control) => self.open_dialog_at(dialog, control),
             Msg::Theme(theme) => page.device.choose_theme(theme),
             Msg::Language(name) => self.speak(&name),
+            Msg::Update(msg) => self.handle_update(msg),
             Msg::English(files) => self.english = English::read(files),
             Msg::Complain(text) => page.complain(text),
             Msg::Dismiss => self.dismiss(),

@@ -19,7 +19,7 @@ pub use crate::activity::StartAt;
 pub use features::{
     DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, LectureMsg, LessonsMsg, Linked, LogMsg,
     MarksMsg, OutageMsg, Pane, PresentationMsg, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg,
-    StartLogsMsg, TeachersMsg, TimelineMsg, Waits, WhatIfMsg,
+    StartLogsMsg, TeachersMsg, TimelineMsg, UpdateMsg, Waits, WhatIfMsg,
 };
 pub use lanes::{LaneItem, LanesMsg};
 pub use places::{Chapter, Dialog, PresenterPanel, Tab};
@@ -112,6 +112,7 @@ pub enum Msg {
     /// Choose a theme. `None` follows the system.
     Theme(Option<Theme>),
     Language(String),
+    Update(UpdateMsg),
     /// The English texts for the search have arrived. `None` if they could not be loaded.
     English(Option<String>),
     Complain(String),

@@ -1,6 +1,6 @@
 // `recraft-lab copy FOLDER` puts the lab into a site.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { filesIn, PAGE, writeIfChanged } from "../draw.js";
 import { readSimulator, simulatorIn, simulatorSetting } from "../simulator.js";
 import { fail } from "./messages.js";
@@ -8,6 +8,7 @@ import { fail } from "./messages.js";
 const SCRIPT = "recraft-lab.js";
 const NEXT_STEP = `Load ${SCRIPT} from there, and draw a figure with the command \`film\`.`;
 export const ONLY_FOR_MKDOCS = /^(recraft_mkdocs\.py$|drawing[/\\])/;
+const HUGO_SETTINGS = /^(config|(hugo|config)\.(toml|ya?ml|json))$/;
 
 /** What only the lab as a site of its own needs: the pictures that it shows while it loads, the essay, and the files for an installed app. */
 const NOT_FOR_FIGURES = /^(posters|films)[/\\]|^how-a-cluster-splits|^(preview\.png|manifest\.webmanifest|recraft-lab\.d\.ts)$/;
@@ -19,12 +20,12 @@ const withoutOtherFiles = (html, hasPosters) =>
     .replace(/<link rel="manifest"[^>]*>|<meta property="og:image[^>]*>/g, "")
     .replace("</head>", "<style>.path-essay{display:none}</style></head>");
 
-/** The whole lab asks for its service worker. This one stores nothing for the readers of another site. */
-const NO_SERVICE_WORKER = "// This copy of ReCraft Lab is for figures. It keeps no files for use without a network.\n";
+/** The whole lab asks for its service worker. This one stores nothing, and removes what an earlier one has stored. */
+export const NO_SERVICE_WORKER = new URL("../offline-removal.js", import.meta.url);
 
 /** A file of the lab, as a copy for figures has it. @param {string} path @param {boolean} hasPosters */
 const forFigures = (path, hasPosters) => {
-  if (path === "offline.js") return NO_SERVICE_WORKER;
+  if (path === "offline.js") return readFileSync(NO_SERVICE_WORKER);
   if (path.endsWith(".html")) return withoutOtherFiles(readFileSync(join(PAGE, path), "utf8"), hasPosters);
   return readFileSync(join(PAGE, path));
 };
@@ -34,6 +35,26 @@ export const hasOtherFiles = (folder) => existsSync(folder) && readdirSync(folde
 
 /** Whether a folder has a copy of the whole lab, and not only one for figures. @param {string} folder */
 export const hasWholeLab = (folder) => existsSync(join(folder, "manifest.webmanifest"));
+
+/** Whether a folder has the settings of a Hugo site. @param {string} folder */
+export const isHugoSite = (folder) => existsSync(folder) && readdirSync(folder).some((name) => HUGO_SETTINGS.test(name));
+
+/** Whether Hugo publishes this folder: it is in the `static` folder of a Hugo site. @param {string} folder */
+const isPublishedByHugo = (folder) => {
+  for (let site = resolve(folder); site !== dirname(site); site = dirname(site)) {
+    if (relative(site, folder).split(sep)[0] === "static" && isHugoSite(site)) return true;
+  }
+  return false;
+};
+
+/** @param {string} folder @param {{ path: string, content: string | Buffer }[]} files */
+const writeCopy = (folder, files) => {
+  const isForHugo = isPublishedByHugo(folder);
+  for (const { path, content } of files) {
+    if (isForHugo && ONLY_FOR_MKDOCS.test(path)) continue;
+    writeIfChanged(join(folder, path), content);
+  }
+};
 
 /** The simulator of a copy for films. Other folders give `undefined`. @param {string} folder */
 export const simulatorOfCopy = (folder) => {
@@ -70,7 +91,7 @@ const copyForFilms = (folder, url) => {
   } catch (error) {
     fail(error.message);
   }
-  for (const { path, content } of filesForFilms(simulator)) writeIfChanged(join(folder, path), content);
+  writeCopy(folder, filesForFilms(simulator));
   console.log(`The script for films is in ${folder}. ${NEXT_STEP}`);
   if (simulator) console.log(`The simulator loads from ${simulator}`);
   else console.log("There is no simulator, so readers cannot change a run. To offer one, add --simulator URL.");
@@ -83,6 +104,6 @@ export const copy = (folder, { figures, films, simulator, force }) => {
   if (simulator !== undefined && !films) fail("--simulator is for a copy without its own simulator. Add --films");
   if (hasOtherFiles(folder) && !force) fail(`${folder} contains other files. Choose an empty folder, or add --force`);
   if (films) return copyForFilms(folder, simulator);
-  for (const { path, content } of filesOfLab({ figures })) writeIfChanged(join(folder, path), content);
+  writeCopy(folder, filesOfLab({ figures }));
   console.log(`The lab is in ${folder}. ${NEXT_STEP}`);
 };

@@ -9,10 +9,9 @@ import { drawer, filesIn, placed, writeFilms, writeIfChanged } from "../draw.js"
 import { attributesOf } from "../fence.js";
 import { LAB, updateLab } from "../hugo/lab-folder.js";
 import { drawingName, readOptions } from "../hugo/options.js";
-import { hasOtherFiles, simulatorOfCopy } from "./copy.js";
+import { hasOtherFiles, isHugoSite, simulatorOfCopy } from "./copy.js";
 import { fail, warn } from "./messages.js";
 
-const SETTINGS = /^(config|(hugo|config)\.(toml|ya?ml|json))$/;
 const DRAWINGS = "assets/recraft";
 const DRAWING = /^[0-9a-f]{16}\.json$/;
 /** Old and new versions of Hugo look here. */
@@ -107,7 +106,7 @@ const withFilms = (drawings) => new Set([...drawings, ...drawings.map(readDrawin
 
 /** @param {string[]} named The folders with the pages. */
 export const hugo = (named) => {
-  if (!readdirSync(".").some((name) => SETTINGS.test(name))) fail("this folder has no hugo.toml. Run the command in the folder of your Hugo site");
+  if (!isHugoSite(".")) fail("this folder has no hugo.toml. Run the command in the folder of your Hugo site");
   const folders = named.length > 0 ? named : ["content"];
   for (const folder of folders) {
     const isFolder = statSync(folder, { throwIfNoEntry: false })?.isDirectory();

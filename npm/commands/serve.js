@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import { extname, join, normalize, sep } from "node:path";
 import process from "node:process";
 import { PAGE } from "../draw.js";
+import { NO_SERVICE_WORKER } from "./copy.js";
 import { fail } from "./messages.js";
 
 const FIRST_PORT = 8080;
@@ -45,7 +46,8 @@ const answer = ({ url }, response) => {
   const found = file(url ?? "/");
   if (!found) return void response.writeHead(404).end("There is no such file.");
   response.writeHead(200, { "content-type": contentType(found), "cache-control": "no-cache" });
-  createReadStream(found).pipe(response);
+  // A stored lab would go on answering at this port when another project uses it.
+  createReadStream(found === join(PAGE, "offline.js") ? NO_SERVICE_WORKER : found).pipe(response);
 };
 
 /** Opens an address in the browser. Without a desktop, there is none. Then the printed address is enough. @param {string} address */

@@ -34,6 +34,9 @@ const filesOfOtherVersions = () => {
   return names.filter((name) => NAMED_BY_HASH.test(name) && !existsSync(join(PAGE, name)));
 };
 
+/** The files for MkDocs that an earlier `copy` has put here. Hugo would publish them. */
+const filesForMkdocs = () => filesIn(LAB).filter((path) => ONLY_FOR_MKDOCS.test(path) && existsSync(join(PAGE, path)));
+
 /** The files for the kind of copy that the site already has. By default, it gets one for figures. */
 const filesOfCopy = () => {
   const simulator = simulatorOfCopy(LAB);
@@ -73,6 +76,10 @@ export const updateLab = () => {
     // A compiled program is large, and holds no work of the author.
     if (!name.endsWith(".wasm")) keepIfChanged(name);
     rmSync(join(LAB, name));
+  }
+  for (const path of filesForMkdocs()) {
+    if (!readFileSync(join(LAB, path)).equals(readFileSync(join(PAGE, path)))) keepIfChanged(path);
+    rmSync(join(LAB, path));
   }
   writeIfChanged(CHECKSUMS, `${JSON.stringify(checksums, null, 2)}\n`);
   if (replaced.length > 0) warn(`these files in ${LAB} were replaced, and their old content is in ${REPLACED}: ${replaced.join(", ")}`);

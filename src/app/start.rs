@@ -18,7 +18,7 @@ use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::you::You;
 use crate::keep;
-use crate::msg::{LessonsMsg, Msg, Tab};
+use crate::msg::{LessonsMsg, Msg, Tab, UpdateMsg};
 use crate::page::browser_tab::options;
 use crate::page::device::Device;
 use crate::page::places::Places;
@@ -101,20 +101,16 @@ pub fn app(on: &Callback<Msg>) -> App {
         legend: Default::default(),
         reader: LogReader::stored(),
         embedding,
+        update: None,
         rendered: Default::default(),
         is_new: Default::default(),
         focus: browser::FocusKeeper::new(),
         _composition: browser::protect_composition(),
         _pointer: listen_to_pointer(),
         _keys: listen_to_keys(on),
-        _other_tabs: keep::on_other_tab({
-            let on = on.clone();
-            move || on.emit(Msg::OtherTab)
-        }),
-        _leaving: browser::on_leave({
-            let on = on.clone();
-            move || on.emit(Msg::Leave)
-        }),
+        _other_tabs: keep::on_other_tab(sender(on, Msg::OtherTab)),
+        _newer_build: browser::on_outdated(sender(on, Msg::Update(UpdateMsg::Found))),
+        _leaving: browser::on_leave(sender(on, Msg::Leave)),
         page,
     };
     app.course.is_assigned = app.page.embedded.is_some() || (browser::is_framed() && !is_plain);
@@ -133,6 +129,12 @@ pub fn app(on: &Callback<Msg>) -> App {
     }
     app.report_missing_language();
     app
+}
+
+/// A listener that sends this message.
+fn sender(on: &Callback<Msg>, msg: Msg) -> impl Fn() + Clone + 'static {
+    let on = on.clone();
+    move || on.emit(msg.clone())
 }
 
 /// Runs the benchmarks that the URL asks for.

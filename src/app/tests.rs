@@ -27,6 +27,7 @@ mod step_questions;
 mod tasks;
 mod time_travel;
 mod undo;
+mod update;
 mod walks;
 mod you;
 

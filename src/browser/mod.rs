@@ -38,6 +38,7 @@ mod stage;
 mod stopwatch;
 pub mod storage;
 mod text_area;
+mod update;
 mod words;
 mod worker;
 
@@ -71,9 +72,8 @@ pub use serve::serve_page;
 pub use stage::Stage;
 pub use stopwatch::{Stopwatch, timed};
 pub use text_area::{put_before_caret, replace_text, select_in, text_and_caret};
-pub use words::{
-    english_files, languages, lessons, load_words, missing_language, reload, reload_with, scenarios,
-};
+pub use update::on_outdated;
+pub use words::{english_files, languages, lessons, load_words, missing_language, reload_with, scenarios};
 pub use worker::{WorkFailure, cores, read_log_here, today};
 
 #[cfg(not(test))]
@@ -89,13 +89,15 @@ pub use {
     media::Media,
     pointer::click_count,
     random::fresh_seed,
+    update::prepare_update,
+    words::reload,
     worker::{Worker, now_ms, opened_at_us},
 };
 
 #[cfg(test)]
 pub use simulated::{
     FrameLoop, MarkdownParser, Media, Timeout, Worker, click_count, entry, fetch, fresh_seed, is_embedded,
-    now_ms, opened_at_us, pack, place, push_entry, query, replace_entry, value_of,
+    now_ms, opened_at_us, pack, place, prepare_update, push_entry, query, reload, replace_entry, value_of,
 };
 
 /// The page's window. Native tests have none, so most adapters do nothing there.

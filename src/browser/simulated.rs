@@ -28,6 +28,10 @@ pub struct Browser {
     pub later: Vec<HistoryEntry>,
     pub is_embedded: bool,
     pub reduces_motion: bool,
+    /// Whether a newer build cannot be fetched.
+    pub is_offline: bool,
+    /// How often the page has asked to be loaded again.
+    pub reloads: u32,
     pub now_ms: f64,
     /// When the page was loaded. It tells two visits apart.
     pub opened_at_us: u64,
@@ -138,6 +142,15 @@ fn respond_later(response: impl FnOnce() + 'static) {
 pub fn fetch(_address: &str, then: impl FnOnce(Option<String>) + 'static) {
     static LESSONS: LazyLock<Option<String>> = LazyLock::new(|| file(&COURSE, &Translations::new()).ok());
     respond_later(move || then(LESSONS.clone()));
+}
+
+pub fn prepare_update(then: impl FnOnce(bool) + 'static) {
+    let is_ready = !BROWSER.with_borrow(|browser| browser.is_offline);
+    respond_later(move || then(is_ready));
+}
+
+pub fn reload() {
+    BROWSER.with_borrow_mut(|browser| browser.reloads += 1);
 }
 
 /// This browser has no compression.

@@ -37,6 +37,7 @@ pub mod start_logs;
 pub mod tasks;
 pub mod teachers;
 pub mod timeline;
+pub mod update;
 pub mod what_if;
 pub mod why;
 pub mod you;

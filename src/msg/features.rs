@@ -531,3 +531,14 @@ pub struct Waits {
     /// The simulated time to show, in microseconds, and whether to play then.
     pub then: (Option<u64>, bool),
 }
+
+#[derive(Clone, Copy, Debug)]
+pub enum UpdateMsg {
+    /// The site has a newer build of the lab.
+    Found,
+    Accept,
+    /// The next load of the page shows the newer build.
+    Loaded,
+    Failed,
+    Dismiss,
+}

@@ -72,7 +72,7 @@ pub(crate) fn files_of_zip(html: Vec<u8>) -> Outcome<Vec<Entry>> {
 }
 
 /// Scripts that only other pages load, or that do not work in a single file.
-const LEFT_OUT: [&str; 4] = ["boot.js", element::PLAYER, "offline.js", "recraft-lab.js"];
+const LEFT_OUT: [&str; 5] = ["boot.js", element::PLAYER, "offline.js", "recraft-lab.js", "updates.js"];
 
 /// The page in this folder as one document.
 pub fn document(dist: &Path) -> Outcome<String> {

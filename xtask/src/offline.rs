@@ -12,22 +12,23 @@ use crate::package::LICENCES;
 use crate::{element, essay, preview, project};
 
 const SCRIPT: &str = include_str!("../../assets/offline.js");
+const REMOVAL: &str = include_str!("../../npm/offline-removal.js");
 /// The name of the service worker.
 pub const FILE: &str = "offline.js";
 
 /// Adds the service worker to the page in this folder. Call it after all other files are there.
 pub fn add(folder: &Path) -> Outcome {
-    write(folder, &kept(folder)?)
+    write(folder, &script(&kept(folder)?))
 }
 
-/// Adds a service worker that stores no files. It replaces the service worker that an earlier page at the
-/// same address has left in the browser.
+/// Adds a service worker that stores no files. It removes the service worker that an earlier page at the
+/// same URL has left in the browser.
 pub fn add_nothing(folder: &Path) -> Outcome {
-    write(folder, &[])
+    write(folder, REMOVAL)
 }
 
-fn write(folder: &Path, files: &[(String, String)]) -> Outcome {
-    fs::write(folder.join(FILE), script(files)).or_fail("the service worker cannot be written")
+fn write(folder: &Path, script: &str) -> Outcome {
+    fs::write(folder.join(FILE), script).or_fail("the service worker cannot be written")
 }
 
 /// Whether a file is needed offline. The service worker itself, the licences and files for other pages are not.

@@ -23,7 +23,7 @@ pub const ISOLATION: [&str; 2] =
 const HTML: &str = "text/html; charset=utf-8";
 /// The name of [`Site::first_script`] in the pages.
 const FIRST_SCRIPT: &str = "first-script.js";
-/// Switches the offline cache off. It would report an error, because a page with the first script has another hash.
+/// Switches the offline cache off, so that each visit gets its files from this server.
 const NO_SERVICE_WORKER: &str = "delete Navigator.prototype.serviceWorker;";
 
 /// The settings of the server.

@@ -40,7 +40,7 @@ const SHORT_IN_WEBKIT: [&str; 2] = ["same_run::", "smoke::"];
 
 /// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
 /// layout. A soak run has only these in Firefox, unless `--browser firefox` asks for all.
-const DEPEND_ON_THE_BROWSER: [&str; 17] = [
+const DEPEND_ON_THE_BROWSER: [&str; 18] = [
     "before_the_program::",
     "begin::",
     "embed::",
@@ -57,6 +57,7 @@ const DEPEND_ON_THE_BROWSER: [&str; 17] = [
     "share::",
     "smoke::",
     "trace::",
+    "updates::",
     "worker::",
 ];
 

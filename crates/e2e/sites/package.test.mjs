@@ -110,8 +110,23 @@ test("a copy for films has no simulator, and hugo keeps it so", () => {
   lab("copy", "static/lab", "--films", "--simulator", "https://lab.example/v1");
   assert.equal(lab("hugo").stderr, "");
   assert.match(read("static/lab/recraft-lab.js"), /^.*"https:\/\/lab\.example\/v1\/";\n/);
-  assert.deepEqual(readdirSync("static/lab").sort(), ["LICENSE-APACHE", "LICENSE-MIT", "recraft-lab.js", "recraft_mkdocs.py"]);
+  assert.deepEqual(readdirSync("static/lab").sort(), ["LICENSE-APACHE", "LICENSE-MIT", "recraft-lab.js"]);
   assert.match(lab("copy", "other", "--films", "--simulator", "lab.example").stderr, /Give the URL of a hosted lab/);
+});
+
+test("only a Hugo site does not get the files for MkDocs", () => {
+  const hasHook = (folder) => existsSync(join(folder, "recraft_mkdocs.py"));
+  write("site/hugo.toml", "");
+  const folders = ["docs/lab", "static/lab", "site/docs/lab", "site/static/lab", "site/static/js/lab"];
+  for (const folder of folders) lab("copy", folder, "--films");
+  assert.deepEqual(folders.filter(hasHook), ["docs/lab", "static/lab", "site/docs/lab"]);
+
+  lab("copy", "site/static/figures", "--figures");
+  assert.ok(!hasHook("site/static/figures") && !existsSync("site/static/figures/drawing"));
+
+  write("hugo.toml", "");
+  write("content/a.md", "");
+  assert.deepEqual([lab("hugo").stderr, hasHook("static/lab")], ["", false]);
 });
 
 test("hugo warns with file and line, and removes only its own stale drawings", () => {

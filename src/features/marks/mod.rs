@@ -91,6 +91,11 @@ pub struct Marks {
 }
 
 impl Marks {
+    /// Whether the teacher has opened hand-ins or a class list. The browser keeps neither them nor the choices about them.
+    pub const fn has_files(&self) -> bool {
+        !self.pieces.is_empty() || self.class.is_some()
+    }
+
     pub fn update(&mut self, msg: MarksMsg, page: &mut Page, practice: &Practice) {
         self.problem = None;
         match msg {

@@ -13,7 +13,7 @@ pub(crate) fn wait_until(page: &Page, condition: &str) -> Outcome {
 }
 
 /// Runs a script that loads the page again, and waits for the new page.
-fn load_again(page: &Page, with: impl FnOnce() -> Outcome) -> Outcome {
+pub(crate) fn load_again(page: &Page, with: impl FnOnce() -> Outcome) -> Outcome {
     page.script::<()>("window.isOld = true;")?;
     // The page can be gone before the browser has answered.
     _ = with();

@@ -63,6 +63,7 @@ mod texts;
 mod time;
 mod trace;
 mod undo;
+mod updates;
 mod views;
 mod what_if;
 mod why;

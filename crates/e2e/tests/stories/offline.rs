@@ -1,37 +1,29 @@
 //! The lab without a network: after one visit, and as a single file from the disk.
 
-use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use recraft_e2e::{
-    OrFail, Outcome, Page, Running, Site, copy_of_the_page, in_each_browser, key, tested_page,
-};
+use recraft_e2e::{Outcome, Page, Running, Site, in_each_browser, key, tested_page};
 use xtask::bundle;
-use xtask::offline;
 
-fn serve(folder: &Path, down: &Arc<AtomicBool>) -> Outcome<Running> {
+pub(super) fn serve(folder: &Path, down: &Arc<AtomicBool>) -> Outcome<Running> {
     Site { under: "/lab/".to_owned(), down: down.clone(), ..Site::new(folder) }.start(0)
 }
 
-fn go(page: &Page, url: &str) -> Outcome {
+pub(super) fn go(page: &Page, url: &str) -> Outcome {
     page.go_to(url)?;
     page.find("[data-ready='true']").map(drop)
 }
 
 /// Waits until the service worker has stored everything and is in this state.
-fn wait_for_worker(page: &Page, workers: &str) -> Outcome {
+pub(super) fn wait_for_worker(page: &Page, workers: &str) -> Outcome {
     page.wait_for(&format!("a service worker that is {workers}"), || {
         page.script(&format!(
             "return navigator.serviceWorker.getRegistration().then((it) => it?.{workers}?.state && !it.installing ? 1 : null);"
         ))
     })
     .map(|_: u32| ())
-}
-
-fn caches(page: &Page) -> Outcome<Vec<String>> {
-    page.script("return caches.keys();")
 }
 
 /// The language of each file with texts that the service worker has stored.
@@ -45,7 +37,7 @@ fn start_playing(page: &Page) -> Outcome {
 }
 
 /// Runs a search, which needs a worker.
-fn run_a_search(page: &Page) -> Outcome {
+pub(super) fn run_a_search(page: &Page) -> Outcome {
     page.press("v")?;
     page.find("#mistakes")?.click()?;
     page.find("#mistake-forget-vote-at-restart")?.click()?;
@@ -86,59 +78,6 @@ fn the_lab_works_offline_after_one_visit() {
         page.find("#moment-1")?.click()?;
         page.find("#lecture-bar[data-shows=stage]")?;
         // Some files are not stored, and the browser reports these requests as failed.
-        page.forget_reports()
-    });
-}
-
-/// The mark that this test gives to the page of a later build. The first build has none.
-fn build(page: &Page) -> Outcome<String> {
-    page.script("return document.querySelector('title').dataset.build ?? '';")
-}
-
-#[test]
-fn a_complete_update_is_used_at_the_next_visit() {
-    in_each_browser(|page| {
-        let (folder, down) = (copy_of_the_page(&format!("update-{}", page.browser()))?, Arc::default());
-        let lab = serve(&folder, &down)?;
-        go(page, &lab.url())?;
-        wait_for_worker(page, "active")?;
-        let first = caches(page)?;
-        assert_eq!(first.len(), 1, "{first:?}");
-
-        let index = folder.join("index.html");
-        let newer =
-            fs::read_to_string(&index).or_fail("no page")?.replace("<title", "<title data-build=newer");
-        fs::write(&index, &newer).or_fail("the page cannot be changed")?;
-        // This simulates an update that is not complete yet. The browser must refuse a service worker whose
-        // files do not match, and keep the old page.
-        offline::add(&folder)?;
-        fs::write(&index, newer.replace("newer", "half")).or_fail("the page cannot be changed")?;
-        go(page, &lab.url())?;
-        assert_eq!(build(page)?, "");
-        page.script::<bool>("return navigator.serviceWorker.getRegistration().then((it) => it.update()).then(() => true, () => false);")?;
-        page.wait_until("the half-way build to be refused", || {
-            let waits: bool = page.script("return navigator.serviceWorker.getRegistration().then((it) => Boolean(it.waiting || it.installing));")?;
-            Ok(!waits)
-        })?;
-        assert_eq!(caches(page)?, first);
-        page.forget_reports()?;
-
-        fs::write(&index, newer).or_fail("the page cannot be changed")?;
-        page.script::<bool>("return navigator.serviceWorker.getRegistration().then((it) => it.update()).then(() => true, () => false);")?;
-        wait_for_worker(page, "waiting")?;
-        go(page, &lab.url())?;
-        assert_eq!(build(page)?, "", "an update is taken while the page is open");
-
-        page.wait_until("the newer page", || {
-            // When no tab shows the page any more, the next visit uses the new version. Without the `unload`
-            // handler, Firefox would keep the page in memory for its Back button.
-            page.script::<()>("addEventListener('unload', () => {});")?;
-            page.go_to("about:blank")?;
-            go(page, &lab.url())?;
-            Ok(build(page)? == "newer")
-        })?;
-        let second = caches(page)?;
-        assert!(second.len() == 1 && second != first, "{first:?}, then {second:?}");
         page.forget_reports()
     });
 }
