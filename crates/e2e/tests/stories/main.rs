@@ -54,6 +54,7 @@ mod sandbox;
 mod scorm;
 mod share;
 mod site_plugins;
+mod site_themes;
 mod sites;
 mod smoke;
 mod stage;

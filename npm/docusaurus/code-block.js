@@ -1,8 +1,8 @@
-// Code blocks of the site. Those with the language `recraft` are figures.
-import CodeBlock from "@theme-init/CodeBlock";
+// Shows a code block with the language `recraft` as a figure, and passes all others to the site's component. index.js sets up both aliases.
+import CodeBlock from "@recraft-lab-site/CodeBlock";
 import { createElement } from "react";
-import { figure, figureKey } from "../../../fence.js";
-import { drawn } from "../../drawn.js";
+import { figure, figureKey } from "../fence.js";
+import { drawn } from "./drawn.js";
 
 export default (props) => {
   const language = /language-(\S+)/.exec(props.className ?? "")?.[1] ?? props.language;
