@@ -12,7 +12,7 @@ use xtask::process::{command, run_aside};
 use super::host::{frame, lab};
 use super::manual::{LAB, blocks, recipe};
 use super::sites::{
-    ASTRO, CAPTIONS, DOCUSAURUS, LOADED, built_in, expect_film, from_pip, in_film, install, npx,
+    ASTRO, CAPTIONS, DOCUSAURUS, LOADED, built_in, expect_film, from_pip, in_film, install, next_page, npx,
     open_own_figure, sources, wait_for_caption, with_copied_lab, write,
 };
 
@@ -92,6 +92,63 @@ fn zensical_builds_the_same_site() {
         for generator in ["zensical", "zensical", "mkdocs"] {
             expect_forms(page, generator, &folder)?;
         }
+        expect_warning("zensical", &folder, "wrong.md:8:1: ")
+    });
+}
+
+/// Adds the lines of each table in `additions` to the same table in `settings`, as a reader of the manual does.
+fn with_additions(settings: &str, additions: &str) -> String {
+    let mut settings = settings.to_owned();
+    for table in additions.split("\n\n") {
+        let (header, _) = table.split_once('\n').expect("a table has a header");
+        assert!(settings.lines().any(|line| line == header), "the settings have no {header}");
+        settings = settings.replacen(header, table, 1);
+    }
+    settings
+}
+
+#[test]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
+fn the_recipe_for_zensical_fits_a_new_site() {
+    const OWN: &str = "recraft-lab[title=\"Two nodes stay\"]";
+    let recipe = recipe("Zensical");
+    let copy = recipe.split('`').nth(1).expect("the recipe begins with a command");
+    let build =
+        blocks(recipe, "sh")[0].lines().find(|line| line.contains("build")).expect("it builds the site");
+    in_each_browser(|page| {
+        let folder = generators::installed("mkdocs").join(format!("site-new-{}", page.browser()));
+        let _ = fs::remove_dir_all(&folder);
+        run_aside(from_pip("mkdocs", "zensical").arg("new").arg(&folder))?;
+        let read = |name: &str| fs::read_to_string(folder.join(name)).or_fail("the new site lacks a file");
+        let step = build.replace("python -m", "run:");
+        assert!(read(".github/workflows/docs.yml")?.contains(&step), "the workflow has no {step}");
+
+        // Instant navigation needs the site's own URL, so the server starts first.
+        write(&folder, &[("site/index.html", "")])?;
+        let url = Site::new(folder.join("site")).start(0)?.url();
+        let settings = read("zensical.toml")?.replace("https://www.example.com/", &url);
+        let settings = with_additions(&settings, blocks(recipe, "toml")[0]);
+        // The fonts and the generated first page would load files from other hosts.
+        let settings = with_additions(&settings, "[project.theme]\nfont = false");
+        write(
+            &folder,
+            &[
+                ("zensical.toml", &settings),
+                ("docs/index.md", include_str!("../../sites/mkdocs/docs/index.md")),
+                ("docs/own.md", include_str!("../../sites/mkdocs/docs/own.md")),
+            ],
+        )?;
+        install(&folder)?;
+        run_aside(&mut npx(&folder, copy))?;
+        run_aside(from_pip("mkdocs", "python").args(build.split(' ').skip(1)).current_dir(&folder))?;
+
+        page.go_to(&url)?;
+        frame(page, "#first")?;
+        page.script::<()>("window.isFirst = true;")?;
+        next_page(page)?;
+        page.find(OWN)?;
+        expect_film(page, OWN, &["n2 has crashed."])?;
+        assert!(page.script::<bool>("return window.isFirst === true;")?, "the page was loaded again");
         expect_warning("zensical", &folder, "wrong.md:8:1: ")
     });
 }

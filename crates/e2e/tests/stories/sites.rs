@@ -171,7 +171,7 @@ fn wait_for_crash(page: &Page, lab: &str, node: usize) -> Outcome {
     })
 }
 
-fn next_page(page: &Page) -> Outcome {
+pub(super) fn next_page(page: &Page) -> Outcome {
     page.script::<()>(
         "[...document.querySelectorAll('a')].find((link) => link.textContent === 'Next page').click();",
     )
