@@ -44,6 +44,13 @@ const markTabs = ({ tokens }) => {
   }
 };
 
+/** The file that a `<<<` line imports, if the block is one. VitePress 1 keeps it in `src`, and VitePress 2 in `meta`. @param {any} token @returns {Import | undefined} */
+const importOf = ({ src, meta }) => {
+  if (src) return { file: src[0], region: src[1] };
+  if (meta?.src) return { file: meta.src, region: meta.region };
+  return undefined;
+};
+
 /** @param {any} md @param {(attributes: Record<string, string>, page: any, imported?: Import) => string} element */
 const renderBlocks = (md, element) => {
   md.core.ruler.push("recraft-lab", moveScenarios);
@@ -56,12 +63,12 @@ const renderBlocks = (md, element) => {
     const isActive = isTab && ACTIVE.test(token.info);
     const info = withoutTabTitle(isActive ? token.info.replace(ACTIVE, "") : token.info);
     if (!figure(info, token.content)) return renderAsCode();
-    if (token.src) {
+    const imported = importOf(token);
+    if (imported) {
       // For `<<< file`, VitePress reads and watches the file only when it renders the block as code.
       token.info = "txt";
       renderAsCode();
     }
-    const imported = token.src && { file: token.src[0], region: token.src[1] };
     const html = element(figure(info, token.content), page, imported);
     if (!isTab) return `${html}\n`;
     return `<div class="vp-block${isActive ? " active" : ""}" style="padding:0">${html}</div>\n`;

@@ -11,7 +11,8 @@ use crate::project;
 use super::{Need, npm};
 
 /// The generators of sites. Their tools are large, so they are tested only before a release.
-pub(super) const ALL: [&str; 6] = ["astro", "docusaurus", "mkdocs", "next", "sphinx", "vitepress"];
+pub(super) const ALL: [&str; 7] =
+    ["astro", "docusaurus", "mkdocs", "next", "sphinx", "vitepress", "vitepress-2"];
 
 const REQUIREMENTS: &str = "requirements.txt";
 

@@ -8,6 +8,7 @@ use std::process::{Command, Stdio};
 
 use recraft_e2e::{OrFail, Outcome, Page, Site, generators, in_each_browser};
 use xtask::process::{command, run_aside};
+use xtask::project;
 
 use super::host::{frame, lab};
 use super::manual::{LAB, blocks, recipe};
@@ -170,38 +171,49 @@ fn mkdocs_needs_only_saved_films_and_a_simulator_of_another_origin() {
 }
 
 /// Builds a VitePress site under a base, and returns its URL.
-fn vitepress(folder: &Path) -> Outcome<String> {
-    let program = generators::installed("vitepress").join("node_modules/vitepress/bin/vitepress.js");
+fn vitepress(generator: &str, folder: &Path) -> Outcome<String> {
+    let program = generators::installed(generator).join("node_modules/vitepress/bin/vitepress.js");
     run_aside(command("node").arg(program).args(["build", "--base", "/docs/"]).current_dir(folder))?;
     Ok(Site { under: "/docs/".to_owned(), ..Site::new(folder.join(".vitepress/dist")) }.start(0)?.url())
 }
 
 const IMPORTED: &str = "#imported recraft-lab";
 
+/// Builds the site with this version of VitePress, and looks at each way to write a block.
+fn expect_vitepress_forms(page: &Page, generator: &str) -> Outcome {
+    const VISIBLE: &str =
+        "return [...document.querySelector('.blocks').children].map((tab) => tab.offsetHeight > 0);";
+    let folder = sources(generator, "forms")?;
+    // Both versions build the same pages.
+    project::copy(&generators::site("vitepress"), &folder)?;
+    install(&folder)?;
+    page.go_to(&format!("{}forms.html", vitepress(generator, &folder)?))?;
+    expect_first_caption(page, ".active [title=\"first [tab]\"]")?;
+    assert_eq!(page.script::<[bool; 3]>(VISIBLE)?, [true, false, false]);
+    page.script::<()>("document.querySelectorAll('.tabs label')[1].click();")?;
+    expect_first_caption(page, ".active [size=medium]")?;
+    assert_eq!(page.script::<[bool; 3]>(VISIBLE)?, [false, true, false]);
+
+    expect_film(page, IMPORTED, &CAPTIONS)?;
+    let path: String =
+        page.within(&frame(page, IMPORTED)?, |page| page.script("return location.pathname;"))?;
+    assert_eq!(path, "/docs/recraft-simulator/embed.html");
+    let bytes: u32 = page.script(LOADED)?;
+    assert!(bytes < 500_000, "the page loads {bytes} bytes outside the frame");
+    // This server sends no CORS headers.
+    expect_film(page, "recraft-lab[sandbox]", &CAPTIONS)
+}
+
 #[test]
 #[ignore = "needs site generators: `cargo xtask test sites`"]
 fn vitepress_has_imports_code_groups_and_the_ordinary_simulator() {
-    const VISIBLE: &str =
-        "return [...document.querySelector('.blocks').children].map((tab) => tab.offsetHeight > 0);";
-    in_each_browser(|page| {
-        let folder = sources("vitepress", "forms")?;
-        install(&folder)?;
-        page.go_to(&format!("{}forms.html", vitepress(&folder)?))?;
-        expect_first_caption(page, ".active [title=\"first [tab]\"]")?;
-        assert_eq!(page.script::<[bool; 3]>(VISIBLE)?, [true, false, false]);
-        page.script::<()>("document.querySelectorAll('.tabs label')[1].click();")?;
-        expect_first_caption(page, ".active [size=medium]")?;
-        assert_eq!(page.script::<[bool; 3]>(VISIBLE)?, [false, true, false]);
+    in_each_browser(|page| expect_vitepress_forms(page, "vitepress"));
+}
 
-        expect_film(page, IMPORTED, &CAPTIONS)?;
-        let path: String =
-            page.within(&frame(page, IMPORTED)?, |page| page.script("return location.pathname;"))?;
-        assert_eq!(path, "/docs/recraft-simulator/embed.html");
-        let bytes: u32 = page.script(LOADED)?;
-        assert!(bytes < 500_000, "the page loads {bytes} bytes outside the frame");
-        // This server sends no CORS headers.
-        expect_film(page, "recraft-lab[sandbox]", &CAPTIONS)
-    });
+#[test]
+#[ignore = "needs site generators: `cargo xtask test sites`"]
+fn vitepress_2_builds_the_same_site() {
+    in_each_browser(|page| expect_vitepress_forms(page, "vitepress-2"));
 }
 
 /// The server of `vitepress dev`. It ends with its input.
@@ -241,7 +253,7 @@ fn vitepress_can_leave_out_the_simulator() {
         let folder = sources("vitepress", "films")?;
         install(&folder)?;
         write(&folder, &[(".vitepress/config.mjs", &settings)])?;
-        page.go_to(&format!("{}forms.html", vitepress(&folder)?))?;
+        page.go_to(&format!("{}forms.html", vitepress("vitepress", &folder)?))?;
         expect_first_caption(page, IMPORTED)?;
         assert!(page.script::<bool>(&format!("return !{};", in_film(IMPORTED, ".change")))?);
         expect_small_files(&folder.join(".vitepress/dist"), 500_000)
@@ -250,7 +262,7 @@ fn vitepress_can_leave_out_the_simulator() {
 
 /// Checks that a built site has no copy of the simulator, which takes several megabytes in any form.
 fn expect_small_files(site: &Path, bytes_max: u64) -> Outcome {
-    for file in xtask::project::files(site)? {
+    for file in project::files(site)? {
         assert!(file.metadata().is_ok_and(|data| data.len() < bytes_max), "{}", file.display());
     }
     Ok(())
