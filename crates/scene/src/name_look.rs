@@ -14,7 +14,7 @@ use recraft_words::wide::columns;
 use crate::kin::Kin;
 
 /// The most columns of a name that surely fit into one line of a caption.
-const WHOLE_MAX: usize = 18;
+const WHOLE_MAX: usize = 26;
 
 /// Whether these words are a short name with a hyphen, such as `infra-3`. A browser would break the line at the hyphen.
 #[must_use]

@@ -41,11 +41,10 @@ const OTHER_OPTIONS: [&str; 10] = [
     "--throttling.cpuSlowdownMultiplier",
 ];
 /// Files that readers make, and files of other programs.
-const OTHER_FILES: [&str; 11] = [
+const OTHER_FILES: [&str; 13] = [
     "conf.py",
     "config.mjs",
     "crash.scenario",
-    "results.js",
     "docusaurus.config.js",
     "recraft.html",
     "stop-it.scenario",
@@ -53,6 +52,9 @@ const OTHER_FILES: [&str; 11] = [
     "mkdocs.yml",
     "results.json",
     "astro.config.mjs",
+    "docs.yml",
+    "results.js",
+    "zensical.toml",
 ];
 
 /// All files of the project, without what is built.

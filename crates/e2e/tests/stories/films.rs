@@ -148,7 +148,7 @@ fn a_reader_goes_through_a_film_without_the_program() {
 
 #[test]
 fn a_figure_counts_its_steps_keeps_names_whole_and_its_hint_covers_nothing() {
-    const ZONES: &str = "recraft scenario 1\nnodes 3\nnames n1 \"infra-0\"\nregion a n1 | b n2 | c n3\n\
+    const ZONES: &str = "recraft scenario 1\nnodes 3\nnames n1 \"infra-0\"\nregion zone-a n1 | zone-b n2 | zone-c n3\n\
         say \"The first of these three nodes is n1.\"\ncrash n1\nsay \"It is down.\"";
     in_each_browser(|page| {
         Host::of("count", ZONES)?.open(page)?;
@@ -168,7 +168,7 @@ fn a_figure_counts_its_steps_keeps_names_whole_and_its_hint_covers_nothing() {
         page.script::<()>(
             "const root = document.querySelector('#a').shadowRoot;
              const box = (element) => element.getBoundingClientRect();
-             const names = [...root.querySelectorAll('.view text')].filter((text) => /^[abc]$/.test(text.textContent));
+             const names = [...root.querySelectorAll('.view text')].filter((text) => /^zone-/.test(text.textContent));
              window.words = [...names, root.querySelector('.shown .says')].map(box);",
         )?;
         press(page, ".change")?;

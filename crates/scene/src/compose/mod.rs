@@ -146,7 +146,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     let links = Links::of(subject, motion.seen());
     links.explain(&mut placer);
     bridge::bridges(subject, motion.seen(), &mut placer);
-    spares::spares(subject, view, motion, &mut placer);
+    spares::spares(subject, view, motion, &scene, &mut placer);
     regions::disks(subject, motion, &scene, &mut placer);
     regions::names(subject, motion, &mut placer);
     ballots::ballots(subject, motion, &mut scene, &mut placer);

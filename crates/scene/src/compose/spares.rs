@@ -8,19 +8,23 @@ use crate::layout::{SMALL, is_wide};
 use crate::motion::Motion;
 use crate::order::Order;
 use crate::palette::Ink;
-use crate::scene::{Mark, Words};
+use crate::scene::{Mark, Scene, Words};
 use crate::subject::{Role, Subject};
 use crate::view::View;
 
 use super::labels::{Placer, Rank};
 
-pub(super) fn spares(subject: &Subject, view: &View, motion: &Motion, placer: &mut Placer) {
+pub(super) fn spares(subject: &Subject, view: &View, motion: &Motion, scene: &Scene, placer: &mut Placer) {
     let places = motion.seen();
     let size = places.word_size;
     let mut unlabelled = Vec::new();
     for node in subject.nodes.iter().filter(|node| node.member_of.is_none()) {
         let Some(spot) = places.spot(node.id) else { continue };
-        let lines = label(node, subject);
+        let mut lines = label(node, subject);
+        // On a large stage, the ring has room for the whole name.
+        if scene.nodes().any(|mark| mark.id == node.id && mark.name == node.name) {
+            lines.retain(|line| *line != node.name);
+        }
         if lines.is_empty() {
             if node.role == Role::Spare {
                 unlabelled.push(spot);
@@ -28,7 +32,7 @@ pub(super) fn spares(subject: &Subject, view: &View, motion: &Motion, placer: &m
             continue;
         }
         let line = |(row, text): (usize, &String)| {
-            let below = spot.radius + size * (0.85 + LABEL_LINE * row as f32);
+            let below = spot.radius + size * (1.0 + LABEL_LINE * row as f32);
             Mark::Words(Words::new(text, pt(spot.at.x, spot.at.y + below), size, Ink::Muted))
         };
         // If room is scarce, only the first line stays.

@@ -19,7 +19,7 @@ fn has_long_name(node: &Node, subject: &Subject) -> bool {
     subject.names.written().contains_key(&node.id) && width(&node.name, 1.0) > NAME_IN_RING
 }
 
-/// The lines below a node of the strip: its name if the ring is too small for it, and why it is there.
+/// The lines below a node of the strip: its name if the ring may be too small for it, and why it is there.
 pub(crate) fn label(node: &Node, subject: &Subject) -> Vec<String> {
     // A node that does not know of its removal has a large ring, and an island with its own label.
     if node.member_of.is_some() || node.is_unaware_spare() {
@@ -106,7 +106,10 @@ pub(super) fn add_spares(plan: &Plan, area: Rect, scale: &Scale, places: &mut Pl
         (least_pitch, pitch) = (3.2, 3.8);
     }
     radius = radius.min((length / (least_pitch * count as f32)).max(6.0));
-    let pitch = if is_upright { pitch * radius + label_height } else { (pitch * radius).max(label_width) };
+    // In a row, labels must not read as one line.
+    let gap = if label_width > 0.0 { scale.word } else { 0.0 };
+    let pitch =
+        if is_upright { pitch * radius + label_height } else { (pitch * radius).max(label_width + gap) };
     for (number, &node) in plan.spares.iter().enumerate() {
         let mut at = along(area, number, count, pitch, scale.word * 1.6);
         at.y -= label_height / 2.0;

@@ -48,6 +48,10 @@ impl Outline {
             let own = facts.node(id)?;
             let mut item = node(world, facts, asked, &harm, own, is_moving)?;
             item.details.extend(island(facts, own, &membership));
+            // Its island already says it of a node that does not know.
+            if own.standing == Standing::Spare && membership.get(&id).is_none() && facts.was_removed(id) {
+                item.role = t!("removed");
+            }
             Some(item)
         };
         let cluster = |view: ClusterView| {
