@@ -1,14 +1,19 @@
 // The service worker of the lab: it keeps the page for use without a network. The build (xtask/src/offline.rs) puts two constants before this text:
 // FILES, a list of paths with their hashes, and VERSION, which is a hash of this list.
 //
-// Each build has its own cache, and a page never gets files of two builds. The browser installs the worker of a newer build beside the old one.
-// It takes over when no page of the old build is open, or when the reader accepts the offer of assets/updates.js. Other tabs may then still run the
-// old build, so each cache notes the tabs that it has served, and stays until they are closed. Workbox would replace their files.
+// Each build has its own cache, and a stored page never gets files of two builds. The browser installs the worker of a newer build beside the old
+// one. It takes over when no page of the old build is open, or when the reader accepts the offer of assets/updates.js. Other tabs may then still run
+// the old build, so each cache notes the tabs that it has served, and stays until they are closed. Workbox would replace their files.
 
 const OURS = `recraft-lab ${registration.scope} `;
 const CACHE = OURS + VERSION;
 const place = (path) => new URL(path, registration.scope).href;
-const KEPT = new Map([["", "index.html"], ...FILES.map(([path]) => [path, path])].map(([path, file]) => [place(path), place(file)]));
+/** The stored file for each URL. Many hosts also serve a page without its `.html`. */
+const KEPT = new Map([[place(""), place("index.html")]]);
+for (const [path] of FILES) {
+  KEPT.set(place(path), place(path));
+  KEPT.set(place(path.replace(/\.html$/, "")), place(path));
+}
 /** The program and the texts have their hash in their names, so these names mean the same in all builds. */
 const NAMED_BY_HASH = /\/(recraft-lab|words\/[\w-]+)-\w+\.(js|wasm|txt)$/;
 /** A cache has an empty entry for each of its tabs: this URL, followed by the id of the tab. */

@@ -3,6 +3,9 @@
 const WORKER = "./offline.js";
 /** The worker that has served this page. Without one, the page has come from the site. */
 const SERVED_BY = navigator.serviceWorker.controller;
+/** The worker with the build of this page. @type {ServiceWorker | undefined} */
+let ownWorker;
+let isOffered = false;
 
 /**
  * Waits until a worker has reached this state, or has failed. Returns whether it has reached it.
@@ -19,42 +22,46 @@ const reaches = (worker, state) =>
     check();
   });
 
-/** The worker of a newer build, if the site has one. @returns {Promise<ServiceWorker | undefined>} */
-const findNewerWorker = async () => {
+/** Asks the site for its worker, and returns the latest one that the browser has. @returns {Promise<ServiceWorker | undefined>} */
+const findLatestWorker = async () => {
   const registration = await navigator.serviceWorker.getRegistration();
   // Without a network, the build of an earlier visit can still be waiting.
   await registration?.update().catch(() => {});
-  return registration?.installing ?? registration?.waiting ?? undefined;
+  return registration?.installing ?? registration?.waiting ?? registration?.active;
 };
 
 /** Whether another tab has updated the lab. */
 const isReplaced = () => navigator.serviceWorker.controller !== SERVED_BY;
 
 const isOutdated = async () => {
-  if (SERVED_BY?.scriptURL !== new URL(WORKER, document.baseURI).href) return false;
   if (isReplaced()) return true;
-  const newer = await findNewerWorker();
-  if (!newer) return false;
+  const latest = await findLatestWorker();
+  if (!latest || latest === ownWorker) return false;
   // If the build cannot be stored, it is offered all the same. Otherwise, the visitor would never get it.
-  await reaches(newer, "installed");
+  await reaches(latest, "installed");
   return true;
+};
+
+/** Fetches a whole file from the site, or fails. @param {string} url */
+const download = async (url) => {
+  const response = await fetch(url, { cache: "no-cache" });
+  if (!response.ok) throw new Error(`${url}: ${response.status}`);
+  return response.blob();
 };
 
 /** Makes the next load of this page show the latest build. It fails if that needs a network, and there is none. */
 const prepareUpdate = async () => {
-  const newer = await findNewerWorker();
-  if (newer && (await reaches(newer, "installed"))) {
-    newer.postMessage("take over");
-    if (await reaches(newer, "activated")) return;
+  const latest = await findLatestWorker();
+  if (latest && latest !== ownWorker && (await reaches(latest, "installed"))) {
+    latest.postMessage("take over");
+    if (await reaches(latest, "activated")) return;
   }
   if (isReplaced()) return;
-  // The build cannot be stored, so it must come from the site. This fails if the site does not answer.
-  const response = await fetch(WORKER, { cache: "no-store" });
-  if (!response.ok) throw new Error(`${WORKER}: ${response.status}`);
+  // The build cannot be stored, so it must come from the site. If a bad connection is the reason, the stored lab must stay.
+  const [program] = /recraft-lab-\w+\.wasm/.exec(await (await download(WORKER)).text()) ?? [];
+  if (program) await download(program);
   await (await navigator.serviceWorker.getRegistration())?.unregister();
 };
-
-let isOffered = false;
 
 /** Offers an update if there is one. An installed app can stay open for weeks, so this looks again whenever the reader returns. */
 const lookForUpdate = async () => {
@@ -64,12 +71,23 @@ const lookForUpdate = async () => {
   dispatchEvent(new Event("recraft-outdated"));
 };
 
-/** Stores the lab for use without a network, and watches for newer builds. It fails if the browser allows no service worker. @param {string} language */
-export const keepUpToDate = async (language) => {
-  await navigator.serviceWorker.register(WORKER);
+const watchForUpdates = () => {
   document.addEventListener("visibilitychange", lookForUpdate);
   navigator.serviceWorker.addEventListener("controllerchange", lookForUpdate);
-  await lookForUpdate();
+};
+
+/** Stores the lab for use without a network, and watches for newer builds. It fails if the browser allows no service worker. @param {string} language */
+export const keepUpToDate = async (language) => {
+  const registration = await navigator.serviceWorker.register(WORKER);
+  if (SERVED_BY?.scriptURL === new URL(WORKER, document.baseURI).href) {
+    ownWorker = SERVED_BY;
+    watchForUpdates();
+    await lookForUpdate();
+  } else if (!SERVED_BY) {
+    // This page has come from the site, so it is the latest build.
+    ownWorker = registration.installing ?? (await findLatestWorker());
+    if (ownWorker && (await reaches(ownWorker, "installed"))) watchForUpdates();
+  }
   const { active, waiting, installing } = await navigator.serviceWorker.ready;
   for (const worker of [active, waiting, installing]) worker?.postMessage({ language });
 };

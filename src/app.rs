@@ -183,10 +183,10 @@ impl Component for App {
 impl App {
     fn html(&self) -> Html {
         fragment()
+            .child(self.page.embedded.is_none().then(|| self.update_offer()))
             .child(self.layout())
             .child(lectures::sheet::note(&self.lectures))
             .child(lectures::sheet::blank(&self.lectures, &self.page))
-            .child(self.page.embedded.is_none().then(|| self.update_offer()))
             .into()
     }
 

@@ -24,14 +24,13 @@ impl App {
 
     pub fn update_offer(&self) -> Html {
         let update = if self.must_not_reload() { None } else { self.update };
-        offer(update, &self.page.on)
+        offer(update, &self.page.on).attr("inert", self.page.places.dialog.is_some()).into()
     }
 
-    /// Whether a reload would interrupt a talk, or lose what the browser does not keep: a dialog, a log, or a class's marks.
+    /// Whether a reload would interrupt a talk, or lose what the browser does not keep: a log, a class's marks, or a search.
     fn must_not_reload(&self) -> bool {
-        let places = &self.page.places;
-        let is_talking = places.presenting || self.is_lecturing();
-        is_talking || places.dialog.is_some() || self.page.log().is_some() || self.marks.has_files()
+        let is_talking = self.page.places.presenting || self.is_lecturing();
+        is_talking || self.page.log().is_some() || self.marks.has_files() || self.explorer.is_in_use()
     }
 
     fn accept_update(&mut self) {
@@ -47,7 +46,7 @@ impl App {
 
     /// The user can have gone on working while the build was loading, so the work is stored only now.
     fn reload_for_update(&mut self) {
-        if self.must_not_reload() {
+        if self.must_not_reload() || self.page.places.dialog.is_some() {
             self.update = Some(Update::Offered);
             return;
         }

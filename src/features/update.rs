@@ -6,7 +6,7 @@ use recraft_words::t;
 use yew::{Callback, Html};
 
 use crate::msg::{Msg, UpdateMsg};
-use crate::ui::element::{button, div, el};
+use crate::ui::element::{Element, button, div, el};
 use crate::ui::icon::Icon;
 use crate::ui::press::{icon_button, press};
 
@@ -21,11 +21,11 @@ pub enum Update {
 }
 
 /// The region is there before the offer, because screen readers announce only changes of a region that they know.
-pub fn offer(update: Option<Update>, on: &Callback<Msg>) -> Html {
-    div("").role("status").child(update.map(|update| card(update, on))).into()
+pub fn offer(update: Option<Update>, on: &Callback<Msg>) -> Element {
+    el("div").role("status").child(update.map(|update| bar(update, on)))
 }
 
-fn card(update: Update, on: &Callback<Msg>) -> Html {
+fn bar(update: Update, on: &Callback<Msg>) -> Html {
     let text = match update {
         Update::Offered => t!("A new version of the lab is available."),
         Update::Loading => t!("Loading the new version…"),

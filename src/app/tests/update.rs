@@ -2,7 +2,7 @@
 
 use crate::browser::simulated::BROWSER;
 use crate::keep;
-use crate::msg::{Dialog, Msg, UpdateMsg};
+use crate::msg::{Dialog, ExplorerMsg, Msg, UpdateMsg};
 
 use super::lab::Lab;
 
@@ -60,16 +60,23 @@ fn work_that_cannot_be_stored_prevents_the_reload() {
 }
 
 #[test]
-fn the_offer_waits_for_a_dialog_and_a_talk() {
+fn a_build_that_arrives_during_a_dialog_or_a_talk_waits() {
     for (begin, end) in
         [(Msg::Open(Some(Dialog::Share)), Msg::Open(None)), (Msg::Present(true), Msg::Present(false))]
     {
         let mut lab = outdated("?preset=three");
         lab.send(begin);
-        // The user has accepted before, and the build arrives only now.
         lab.send(Msg::Update(UpdateMsg::Loaded));
-        assert!(lab.text("update").is_empty() && reloads() == 0);
         lab.send(end);
-        assert!(lab.text("update").contains("A new version"));
+        assert!(lab.text("update").contains("A new version") && reloads() == 0);
+    }
+}
+
+#[test]
+fn there_is_no_offer_during_a_talk_or_a_search() {
+    for begin in [Msg::Present(true), Msg::Explorer(ExplorerMsg::Start)] {
+        let mut lab = outdated("?preset=three");
+        lab.send(begin);
+        assert_eq!(lab.text("update"), "");
     }
 }

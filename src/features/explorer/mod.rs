@@ -26,6 +26,11 @@ pub struct Explorer {
 }
 
 impl Explorer {
+    /// Whether a search is running or has found a run. A reload would lose both.
+    pub fn is_in_use(&self) -> bool {
+        self.search.is_under_way() || self.search.find.is_some()
+    }
+
     pub fn update(&mut self, msg: ExplorerMsg, page: &mut Page) {
         let search = Rc::make_mut(&mut self.search);
         match msg {

@@ -46,7 +46,7 @@ fn build(test: &str, name: &str) -> Outcome<PathBuf> {
 
 /// Edits the page as `docs/hosting.md` describes.
 fn edit(folder: &Path, note: &str) -> Outcome {
-    let script = format!("<script src=\"results.js\" data-note=\"{note}\"></script></head>");
+    let script = format!("<script async src=\"results.js\" data-note=\"{note}\"></script></head>");
     replace_in(&folder.join("index.html"), "</head>", &script)?;
     write(folder, &[("results.js", "")])
 }
@@ -121,7 +121,7 @@ fn a_second_build_replaces_an_edited_one_and_works_offline() {
 
 #[test]
 #[ignore = "soak"]
-fn another_tab_keeps_its_build_until_it_updates_too() {
+fn another_tab_keeps_its_build_until_it_reloads() {
     in_each_browser(|page| {
         let (site, second) = (build("tabs", "first")?, build("tabs", "second")?);
         let url = format!("{}?preset=three&seed=3", serve(&site, &Arc::default())?.url());
@@ -138,13 +138,14 @@ fn another_tab_keeps_its_build_until_it_updates_too() {
             reload(other)?;
             wait_for_stored_edit(other)
         })?;
+        page.find("#update-accept")?;
         page.script::<()>(
             "new BroadcastChannel('build').onmessage = ({ data }) => (window.buildOfWorker = data);",
         )?;
         run_a_search(page)?;
         assert_eq!(page.script::<String>("return window.buildOfWorker;")?, "first");
         assert_eq!(builds(page)?, ["first", "first"]);
-        accept_update(page)?;
+        reload(page)?;
         assert_eq!(builds(page)?, ["second", "second"]);
         Ok(())
     });
@@ -215,6 +216,44 @@ fn a_build_that_cannot_be_stored_still_reaches_the_visitor() {
         accept_update(page)?;
         assert_eq!(builds(page)?, ["second", "rewritten"]);
         page.forget_reports()
+    });
+}
+
+#[test]
+#[ignore = "soak"]
+fn a_build_whose_program_does_not_arrive_leaves_the_stored_lab() {
+    in_each_browser(|page| {
+        let (site, second) = (build("dropped", "first")?, build("dropped", "second")?);
+        fs::remove_file(second.join("recraft-lab-second_bg.wasm"))
+            .or_fail("the program cannot be removed")?;
+        let down = Arc::default();
+        let lab = serve(&site, &down)?.url();
+        go(page, &lab)?;
+        wait_for_worker(page, "active")?;
+        deploy(&second, &site)?;
+        reload(page)?;
+        page.find("#update-accept")?.click()?;
+        page.wait_for_text("The new version could not be loaded.")?;
+        down.store(true, Ordering::Relaxed);
+        // This is how a host that shortens URLs names the page of an embedded lab.
+        page.go_to(&format!("{lab}embed"))?;
+        assert_eq!(builds(page)?, ["first", "first"]);
+        page.forget_reports()
+    });
+}
+
+#[test]
+#[ignore = "soak"]
+fn the_tab_of_a_first_visit_gets_the_offer_when_the_reader_returns() {
+    in_each_browser(|page| {
+        let (site, second) = (build("return", "first")?, build("return", "second")?);
+        go(page, &serve(&site, &Arc::default())?.url())?;
+        wait_for_worker(page, "active")?;
+        deploy(&second, &site)?;
+        page.script::<()>("document.dispatchEvent(new Event('visibilitychange'));")?;
+        accept_update(page)?;
+        assert_eq!(builds(page)?, ["second", "second"]);
+        Ok(())
     });
 }
 
