@@ -37,30 +37,19 @@ const isOutdated = async () => {
   if (isReplaced()) return true;
   const latest = await findLatestWorker();
   if (!latest || latest === ownWorker) return false;
-  // If the build cannot be stored, it is offered all the same. Otherwise, the visitor would never get it.
+  // If the build cannot be stored, it is offered all the same: accepting tries again, and reports a failure.
   await reaches(latest, "installed");
   return true;
 };
 
-/** Fetches a whole file from the site, or fails. @param {string} url */
-const download = async (url) => {
-  const response = await fetch(url, { cache: "no-cache" });
-  if (!response.ok) throw new Error(`${url}: ${response.status}`);
-  return response.blob();
-};
-
-/** Makes the next load of this page show the latest build. It fails if that needs a network, and there is none. */
+/** Makes the next load of this page show the latest build. It fails if that build cannot be stored, and then the stored lab stays as it is. */
 const prepareUpdate = async () => {
   const latest = await findLatestWorker();
   if (latest && latest !== ownWorker && (await reaches(latest, "installed"))) {
     latest.postMessage("take over");
     if (await reaches(latest, "activated")) return;
   }
-  if (isReplaced()) return;
-  // The build cannot be stored, so it must come from the site. If a bad connection is the reason, the stored lab must stay.
-  const [program] = /recraft-lab-\w+\.wasm/.exec(await (await download(WORKER)).text()) ?? [];
-  if (program) await download(program);
-  await (await navigator.serviceWorker.getRegistration())?.unregister();
+  if (!isReplaced()) throw new Error("the latest build cannot be stored");
 };
 
 /** Offers an update if there is one. An installed app can stay open for weeks, so this looks again whenever the reader returns. */

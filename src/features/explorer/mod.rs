@@ -23,12 +23,14 @@ use model::Search;
 pub struct Explorer {
     pub search: Rc<Search>,
     job: Option<Job>,
+    /// Whether the user has opened the run that the last search found.
+    has_opened_find: bool,
 }
 
 impl Explorer {
-    /// Whether a search is running or has found a run. A reload would lose both.
+    /// Whether a search is running or has found a run that the user has not opened. A reload would lose both.
     pub fn is_in_use(&self) -> bool {
-        self.search.is_under_way() || self.search.find.is_some()
+        self.search.is_under_way() || (self.search.find.is_some() && !self.has_opened_find)
     }
 
     pub fn update(&mut self, msg: ExplorerMsg, page: &mut Page) {
@@ -60,14 +62,16 @@ impl Explorer {
         let search = Rc::make_mut(&mut self.search);
         let search_job = search.form.search_job(*page.session.world().settings(), browser::fresh_seed());
         search.begin(browser::now_ms());
+        self.has_opened_find = false;
         page.start_job(&mut self.job, &Request::SearchJob(search_job), |sent| {
             Msg::Explorer(ExplorerMsg::Answered(sent))
         });
     }
 
     /// Opens the found run, just before its result happens. The lanes show its faults as pins.
-    fn open_found_run(&self, page: &mut Page) {
+    fn open_found_run(&mut self, page: &mut Page) {
         let Some(card) = &self.search.find else { return };
+        self.has_opened_find = true;
         page.open(Opening::Example {
             title: t!("Run found by the search"),
             run: Box::new(card.find.run.clone()),

@@ -205,27 +205,10 @@ fn an_incomplete_build_is_not_stored_and_a_complete_one_comes_by_itself() {
 
 #[test]
 #[ignore = "soak"]
-fn a_build_that_cannot_be_stored_still_reaches_the_visitor() {
-    in_each_browser(|page| {
-        let (site, second) = (build("rewritten", "first")?, build("rewritten", "second")?);
-        write(&second, &[("build.txt", "rewritten")])?;
-        go(page, &serve(&site, &Arc::default())?.url())?;
-        wait_for_worker(page, "active")?;
-        deploy(&second, &site)?;
-        reload(page)?;
-        accept_update(page)?;
-        assert_eq!(builds(page)?, ["second", "rewritten"]);
-        page.forget_reports()
-    });
-}
-
-#[test]
-#[ignore = "soak"]
-fn a_build_whose_program_does_not_arrive_leaves_the_stored_lab() {
+fn a_build_that_does_not_arrive_whole_leaves_the_stored_lab() {
     in_each_browser(|page| {
         let (site, second) = (build("dropped", "first")?, build("dropped", "second")?);
-        fs::remove_file(second.join("recraft-lab-second_bg.wasm"))
-            .or_fail("the program cannot be removed")?;
+        fs::remove_file(second.join("log_reader_bg.wasm")).or_fail("a file cannot be removed")?;
         let down = Arc::default();
         let lab = serve(&site, &down)?.url();
         go(page, &lab)?;
@@ -238,6 +221,12 @@ fn a_build_whose_program_does_not_arrive_leaves_the_stored_lab() {
         // This is how a host that shortens URLs names the page of an embedded lab.
         page.go_to(&format!("{lab}embed"))?;
         assert_eq!(builds(page)?, ["first", "first"]);
+
+        down.store(false, Ordering::Relaxed);
+        deploy(&build("dropped", "second")?, &site)?;
+        go(page, &lab)?;
+        accept_update(page)?;
+        assert_eq!(builds(page)?, ["second", "second"]);
         page.forget_reports()
     });
 }
