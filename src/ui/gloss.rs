@@ -1,11 +1,12 @@
 //! Explains technical terms in a sentence. The first use of a term is marked, and shows its meaning when the
 //! user points at it or presses it. The help dialog lists all terms.
 
+use recraft_telling::words::papers::Variable;
 use recraft_words::t;
 use recraft_words::wide::is_wide;
 use yew::prelude::*;
 
-use crate::ui::element::{el, fragment};
+use crate::ui::element::{Element, Piece, el, fragment};
 
 const TERMS: usize = 13;
 
@@ -81,6 +82,19 @@ fn words<'a>(mut text: &'a str, terms: &[&str]) -> Vec<&'a str> {
     words
 }
 
+/// A term that shows its meaning when the user points at it or presses it.
+fn explained(term: impl Piece, meaning: &'static str) -> Element {
+    el("details")
+        .class("gloss")
+        .child(el("summary").title(meaning).child(term))
+        .child(el("span").child(meaning))
+}
+
+/// The name of a variable from the papers, with its gloss.
+pub fn variable(variable: Variable) -> Element {
+    explained(el("code").attr("translate", "no").child(variable.name()), variable.gloss())
+}
+
 /// Marks the first use of each term in a sentence.
 pub fn glossed(text: &str) -> Html {
     let terms = terms();
@@ -100,11 +114,7 @@ pub fn glossed(text: &str) -> Html {
                 seen[place] = true;
                 let (before, after) = word.split_once(core).unwrap_or_default();
                 plain.push_str(before);
-                let meaning = terms[place].1;
-                let term = el("details")
-                    .class("gloss")
-                    .child(el("summary").title(meaning).child(core.to_owned()))
-                    .child(el("span").child(meaning));
+                let term = explained(core.to_owned(), terms[place].1);
                 sentence = sentence.child(std::mem::replace(&mut plain, after.to_owned())).child(term);
             }
             _ => plain.push_str(word),

@@ -25,6 +25,7 @@ mod manager;
 pub mod merge;
 pub mod messages;
 pub mod outside;
+pub mod papers;
 pub mod past;
 pub mod pins;
 pub mod placement;

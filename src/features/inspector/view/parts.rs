@@ -48,6 +48,12 @@ pub fn titled(title: &'static str) -> Element {
     el("section").child(el("h3").child(title))
 }
 
+/// A section of a card that opens on request. The hint at the right says what it contains now.
+pub fn folded(id: &'static str, title: impl Piece, hint: Option<String>) -> Element {
+    let summary = el("summary").id(id).child(el("span").child(title));
+    el("details").class("fold").child(summary.child(hint.map(|hint| span("hint").child(hint))))
+}
+
 /// The current reconfiguration, and what the item waits for. Empty if it is idle.
 pub fn waiting(stage: Option<&str>, sentences: &[String], names: &NodeNames) -> Html {
     if stage.is_none() && sentences.is_empty() {
