@@ -13,6 +13,7 @@ mod keeping;
 mod lab;
 mod lanes;
 mod lessons;
+mod messages;
 mod moves;
 mod node_names;
 mod outline;

@@ -5,8 +5,8 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{Cone, Diagram, Focus, Look};
 use recraft_sim::event::{Event, What};
-use recraft_sim::flight::{Endpoint, Fate, Flight, FlightId};
-use recraft_sim::traffic::{End, Sent};
+use recraft_sim::flight::Endpoint;
+use recraft_sim::traffic::Sent;
 use recraft_sim::world::World;
 
 use super::{Selection, Session};
@@ -284,31 +284,6 @@ fn focus(selection: Selection, world: &World) -> Option<Focus> {
     }
 }
 
-/// A message as it was in flight, also if it has already arrived.
-pub fn flight(world: &World, id: FlightId) -> Option<Flight> {
-    let live = world.flight(id).cloned();
-    live.or_else(|| world.traffic().get(id).map(remembered))
-}
-
-fn remembered(sent: &Sent) -> Flight {
-    let (due_us, fate) = match sent.end {
-        Some(End::Lost { at, why, .. }) => (at.us, Fate::Lost { at_us: at.us, why }),
-        Some(End::Arrived(at)) => (at.us, Fate::Arrives),
-        None => (sent.at.us, Fate::Arrives),
-    };
-    Flight {
-        is_copy: false,
-        id: sent.id,
-        from: sent.from,
-        to: sent.to,
-        sent_us: sent.at.us,
-        due_us,
-        holds: Vec::new(),
-        fate,
-        cargo: sent.cargo.clone(),
-    }
-}
-
 /// The message whose arrival caused an event, if there is one.
 pub fn cause<'a>(event: &Event, world: &'a World) -> Option<&'a Sent> {
     let place = place_of(event)?;
@@ -340,6 +315,7 @@ pub fn consequences<'a>(event: &Event, world: &'a World) -> impl Iterator<Item =
 mod tests {
     use super::*;
     use crate::session::Action;
+    use recraft_sim::flight::FlightId;
 
     #[test]
     fn zooming_keeps_the_time_under_the_pointer_in_place() {
@@ -421,7 +397,8 @@ mod tests {
     fn an_old_message_can_still_be_inspected() {
         let mut session = session();
         session.act(Action::Select(Some(Selection::Flight(FlightId(1)))));
-        assert!(session.kept().is_some_and(|flight| flight.id == FlightId(1)));
+        session.refresh();
+        assert!(session.message_fate().is_some_and(|fate| fate.flight.id == FlightId(1)));
         assert!(session.world().flight(FlightId(1)).is_none(), "it has arrived");
         let from_us = session.past().window.begins_us(session.world().now_us());
         let sent_us = session.world().traffic().get(FlightId(1)).map_or(0, |sent| sent.at.us) as f64;

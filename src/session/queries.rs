@@ -1,10 +1,10 @@
 //! Answers the questions of the panels about the world and the selection.
 
+use recraft_history::MessageFate;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
-use recraft_sim::flight::Flight;
 use recraft_sim::server::Server;
 use recraft_telling::account::Account;
 use recraft_telling::claims::{Claim, Topic};
@@ -124,8 +124,8 @@ impl Session {
         waits
     }
 
-    /// The selected message, also if it has already arrived.
-    pub const fn kept(&self) -> Option<&Flight> {
-        self.selected.message.as_ref()
+    /// What has become of the selected message, or will become of it.
+    pub const fn message_fate(&self) -> Option<&MessageFate> {
+        self.selected.fate.as_ref()
     }
 }

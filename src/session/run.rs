@@ -267,6 +267,7 @@ impl Session {
     /// Updates what only the panels need.
     pub fn refresh(&mut self) {
         self.record.refresh(&self.history);
+        self.selected.refresh(&self.history);
         if self.guide().has_card() {
             // Advice would give away the answer of a question or a task.
             self.record.diagnosis = Diagnosis::default();

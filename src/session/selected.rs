@@ -1,11 +1,11 @@
 //! The selected item, and what belongs to it.
 
 use recraft_checks::lineage::Lineage;
+use recraft_history::{History, MessageFate};
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId, NodeSet};
-use recraft_sim::flight::{Flight, FlightId};
+use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
 
-use super::past;
 use super::{Editor, Selection};
 
 #[derive(Default)]
@@ -15,8 +15,8 @@ pub struct Selected {
     pub editor: Option<Editor>,
     /// The nodes that are chosen in the editor of a forced recovery.
     pub survivors: NodeSet,
-    /// The selected message. It is stored here, so that the inspector can show it after it has arrived.
-    pub message: Option<Flight>,
+    /// The fate of the selected message. It takes too long to find it for each refresh of the panels.
+    pub fate: Option<MessageFate>,
     /// Whether the selected cluster had not ended yet when it was selected.
     was_alive: bool,
 }
@@ -36,19 +36,22 @@ impl Selected {
 
     /// Time has passed in the world.
     pub fn pass_time(&mut self, world: &World) {
-        match self.item {
-            // The cluster is no longer on the stage. Select its successor, if there is exactly one.
-            Some(Selection::Cluster(cluster)) if self.was_alive && world.lineage().has_ended(cluster) => {
-                self.item = heir(world.lineage(), cluster).map(Selection::Cluster);
-                self.editor = None;
-            }
-            Some(Selection::Flight(id)) => {
-                let has_changed = |now| self.message.as_ref() != Some(now);
-                if self.message.is_none() || world.flight(id).is_some_and(has_changed) {
-                    self.message = past::flight(world, id);
-                }
-            }
-            _ => {}
+        // The cluster is no longer on the stage. Select its successor, if there is exactly one.
+        if let Some(Selection::Cluster(cluster)) = self.item
+            && self.was_alive
+            && world.lineage().has_ended(cluster)
+        {
+            self.item = heir(world.lineage(), cluster).map(Selection::Cluster);
+            self.editor = None;
+        }
+    }
+
+    /// Finds the fate of the selected message, unless the known one still holds.
+    pub fn refresh(&mut self, history: &History) {
+        if let Some(Selection::Flight(id)) = self.item
+            && !self.fate.as_ref().is_some_and(|fate| fate.holds_for(history))
+        {
+            self.fate = history.fate(id);
         }
     }
 }

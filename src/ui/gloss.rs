@@ -95,6 +95,19 @@ pub fn variable(variable: Variable) -> Element {
     explained(el("code").attr("translate", "no").child(variable.name()), variable.gloss())
 }
 
+/// Sets the names of variables in a sentence in the code font. Names that are also plain words, such as `term`, stay text.
+pub fn with_variables(mut text: &str) -> Element {
+    let names =
+        Variable::ALL.map(Variable::name).into_iter().filter(|name| name.contains(char::is_uppercase));
+    let mut sentence = fragment();
+    while let Some((start, name)) = names.clone().filter_map(|name| Some((text.find(name)?, name))).min() {
+        sentence =
+            sentence.child(text[..start].to_owned()).child(el("code").attr("translate", "no").child(name));
+        text = &text[start + name.len()..];
+    }
+    sentence.child(text.to_owned())
+}
+
 /// Marks the first use of each term in a sentence.
 pub fn glossed(text: &str) -> Html {
     let terms = terms();

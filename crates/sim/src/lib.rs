@@ -31,6 +31,7 @@
 //! - The [steps] divide the run of each cluster into named parts, such as an election or the plan of a split.
 //! - [`Traffic`](traffic::Traffic) is the record of all messages: sender, receiver, content, time, and
 //!   whether they arrived.
+//! - A [`Delivery`](delivery::Delivery) is what became of one message, with the step of its receiver.
 //! - The [checks](recraft_checks) look at the nodes from outside after every step. A violation is only data to
 //!   display: it does not cause a panic.
 //! - The [baseline] stops clusters and reconfigures them from outside, for a comparison with ReCraft.
@@ -54,6 +55,7 @@ pub mod chance;
 pub mod client;
 pub mod code;
 pub mod command;
+pub mod delivery;
 pub mod environment;
 pub mod event;
 pub mod flight;

@@ -103,6 +103,12 @@ pub(crate) struct Aloft {
     pub(crate) held: bool,
 }
 
+impl Aloft {
+    const fn is_unsettled(&self) -> bool {
+        self.ticket.is_some() || self.held
+    }
+}
+
 /// The messages on their way.
 ///
 /// Their ids have the order in which they were sent, and they usually arrive in nearly that order. So a row
@@ -174,18 +180,27 @@ impl Flights {
     }
 
     #[inline(always)]
-    pub(crate) fn get(&self, id: FlightId) -> Option<&Flight> {
+    fn find(&self, id: FlightId) -> Option<&Aloft> {
         let place = *self.row.get(self.nth(id))?;
-        self.aloft.get((place as usize).checked_sub(1)?)?.as_ref().map(|aloft| &aloft.flight)
+        self.aloft.get((place as usize).checked_sub(1)?)?.as_ref()
+    }
+
+    #[inline(always)]
+    pub(crate) fn get(&self, id: FlightId) -> Option<&Flight> {
+        self.find(id).map(|aloft| &aloft.flight)
     }
 
     pub(crate) fn unsettled(&mut self, id: FlightId) -> Option<&mut Aloft> {
-        self.aloft(id).filter(|aloft| aloft.ticket.is_some() || aloft.held)
+        self.aloft(id).filter(|aloft| aloft.is_unsettled())
+    }
+
+    pub(crate) fn is_unsettled(&self, id: FlightId) -> bool {
+        self.find(id).is_some_and(Aloft::is_unsettled)
     }
 
     /// The ids of all messages that have not arrived and are not lost.
     pub(crate) fn all_unsettled(&self) -> Vec<FlightId> {
-        let unsettled = self.all().filter(|aloft| aloft.ticket.is_some() || aloft.held);
+        let unsettled = self.all().filter(|aloft| aloft.is_unsettled());
         unsettled.map(|aloft| aloft.flight.id).collect()
     }
 

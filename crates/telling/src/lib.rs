@@ -8,6 +8,7 @@
 //!   present step, and [`now`] chooses the account for the headline. [`waiting`] shortens an account to one line.
 //! - [`diagnosis`] plays copies of the world, to find out whether a cluster is stuck and what frees it.
 //! - [`why`] follows a replay, and explains a request, a crown, an entry or a stuck cluster.
+//! - [`fate`] says what the receiver of a message does with it, and which field decides this.
 //! - [`reach`] computes who can commit and elect, for the conditions of scenarios.
 //! - [`chances`] computes who could win an election, and which entries could disappear.
 //! - [`committed`] says which entries are committed, whichever node knows it, and which of them are lost.
@@ -37,6 +38,7 @@ pub mod difference;
 mod digest;
 pub mod doing;
 pub mod facts;
+pub mod fate;
 pub mod glyph;
 pub mod harm;
 pub mod learners;

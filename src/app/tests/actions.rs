@@ -135,19 +135,6 @@ fn a_refused_request_says_why_before_and_after_you_send_it() {
 }
 
 #[test]
-fn a_message_can_be_inspected_after_it_has_arrived() {
-    let mut session = session(Preset::Three);
-    while session.world().flights().next().is_none() {
-        session.advance(1.0);
-    }
-    let flight = session.world().flights().next().map(|flight| flight.id);
-    session.act(Action::Select(flight.map(Selection::Flight)));
-    assert!(matches!(Inspected::of(&session), Inspected::Message(card) if !card.gone));
-    play_for_ms(&mut session, 500);
-    assert!(matches!(Inspected::of(&session), Inspected::Message(card) if card.gone));
-}
-
-#[test]
 fn the_offers_split_and_merge_a_cluster_as_in_figure_3() {
     let mut session = session(Preset::Figure3);
     play_for_ms(&mut session, 1600);

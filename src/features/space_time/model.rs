@@ -115,7 +115,7 @@ fn words_of(sent: &Sent, names: &NodeNames) -> String {
         Some(End::Lost { .. }) => t!("is lost").to_owned(),
         None => t!("is on its way").to_owned(),
     };
-    let title = messages::title(Glyph::of(&sent.cargo));
+    let title = messages::name(&sent.cargo);
     t!(
         "{message} {number}, {from} to {to}: {end}",
         message = title,

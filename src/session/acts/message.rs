@@ -29,7 +29,10 @@ pub(super) const ACTS: [Entry<FlightId>; 5] = [
     }),
     entry("delay", None, |_, flight| {
         let about = t!("Deliver this message 50 ms later");
-        Some(act(t!("Delay 50 ms"), about, Command::Delay { flight, by_us: DELAY_US }))
+        Some(
+            act(t!("Delay 50 ms"), about, Command::Delay { flight, by_us: DELAY_US })
+                .named(t!(in "a message": "Delay")),
+        )
     }),
     entry("duplicate", None, |_, flight| {
         Some(act(t!("Duplicate"), t!("Deliver this message twice"), Command::Duplicate { flight }))

@@ -67,7 +67,7 @@ fn the_message_panel_offers_every_message_action() {
         page.open("preset=three&seed=3&speed=1/200")?;
         let name = select_a_message(page, &[])?;
         page.find("#hold")?.click()?;
-        page.wait_for_text("It is held. It does not move")?;
+        page.wait_for_text("It is held. If you deliver it now")?;
         page.find("#hold.primary")?.click()?;
         page.find("#hold:not(.primary)")?;
         page.find("#delay")?.click()?;
@@ -79,7 +79,7 @@ fn the_message_panel_offers_every_message_action() {
         page.click_beside_message("#tool-hold[aria-label=Release]")?;
         page.find("#hold:not(.primary)")?;
         page.find("#arrive")?.click()?;
-        page.wait_for_text("It has arrived")?;
+        page.find(".card.message[data-arrival=arrived]")?;
         let other = select_a_message(page, &[&name])?;
         page.find("#drop")?.click()?;
         page.wait_for_text(&format!("Command: drop message {other}"))

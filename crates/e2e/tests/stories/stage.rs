@@ -112,11 +112,11 @@ fn selected_message_point(page: &Page) -> Outcome<At> {
 fn use_message_tools(page: &Page) -> Outcome {
     let name = select_a_message(page, &[])?;
     page.click_beside_message("#tool-hold")?;
-    page.wait_for_text("It is held. It does not move")?;
+    page.wait_for_text("It is held. If you deliver it now")?;
     page.click_beside_message("#tool-duplicate")?;
     page.wait_for_text(&format!("Command: duplicate message {name}"))?;
     page.click_beside_message("#tool-arrive")?;
-    page.wait_for_text("It has arrived")?;
+    page.find(".card.message[data-arrival=arrived]")?;
 
     // A dropped message stays visible for a moment, but its buttons disappear.
     let lost = select_a_message(page, &[&name])?;

@@ -44,6 +44,7 @@ use crate::edition::Edition;
 use crate::io::{Output, Timer};
 use crate::log::Log;
 use crate::machine::Machine;
+use crate::message::Message;
 use crate::mistakes::Mistake;
 use crate::observation::{Crossing, Observation};
 use crate::rules::{Fact, Me, Rule};
@@ -346,6 +347,12 @@ impl Node {
     #[must_use]
     pub const fn pulling(&self) -> Option<&Pulling> {
         self.volatile.pulling.as_ref()
+    }
+
+    /// The request that arrived too early after a split or a merge, and that the node keeps to handle it again.
+    #[must_use]
+    pub fn early_request(&self) -> Option<&Message> {
+        self.volatile.early_request.as_deref()
     }
 
     /// The merge whose snapshots the node is still collecting, if any.

@@ -152,6 +152,7 @@ impl World {
         self.paused.remove(&node);
         self.abandon_write(node);
         self.forget_answers_in(node);
+        self.note_unread(node);
         self.changes += 1;
         if let Some(server) = self.servers.get_mut(node) {
             server.go_down();

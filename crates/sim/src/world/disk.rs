@@ -49,6 +49,12 @@ impl Disks {
     pub(super) fn waiting(&self, node: NodeId) -> usize {
         self.writes.get(&node).map_or(0, |write| write.later.len())
     }
+
+    /// All inputs that wait for the disk of a node.
+    pub(super) fn inputs(&self, node: NodeId) -> impl Iterator<Item = &Input> {
+        let write = self.writes.get(&node).into_iter();
+        write.flat_map(|write| write.inputs.iter().chain(&write.later)).map(|waiting| &waiting.input)
+    }
 }
 
 /// Whether both disks have the same content. Two logs of one node with the same ends are the same, so this does not read

@@ -17,6 +17,7 @@ mod commit;
 mod disk;
 mod disk_faults;
 mod environment;
+mod follow;
 mod hashes;
 mod hold;
 mod manager;
@@ -139,6 +140,8 @@ pub struct World {
     answered_waits: Vec<turns::Wait>,
     /// Whether the present step follows the answers of a person.
     is_deciding: bool,
+    /// It only watches, so no hash has it.
+    followed: Option<Box<follow::Followed>>,
 }
 
 impl World {
@@ -194,6 +197,7 @@ impl World {
             decided_at_timers: Vec::new(),
             answered_waits: Vec::new(),
             is_deciding: false,
+            followed: None,
             lineage,
             setup: Arc::new(setup),
         };

@@ -44,6 +44,14 @@ impl World {
     }
 
     pub(super) fn handle_now(&mut self, node: NodeId, input: Input) {
+        if self.comes_to_followed(node, &input) {
+            self.record_handling(Some(node), |world| world.handle(node, input));
+        } else {
+            self.handle(node, input);
+        }
+    }
+
+    fn handle(&mut self, node: NodeId, input: Input) {
         if self.handle_with_answers(node, &input) {
             return;
         }
@@ -83,6 +91,7 @@ impl World {
     fn pass_on(&mut self, id: NodeId, out: &mut Output) {
         self.statistics.commits += std::mem::take(&mut out.commits_counted);
         out.overruled.clear();
+        self.note_timers(&out.timers);
         for &(timer, delay) in &out.timers {
             self.set_timer(id, timer, delay);
         }
@@ -288,7 +297,8 @@ impl World {
         if let (Endpoint::Node(node), Cargo::Message(message)) = (flight.to, &flight.cargo) {
             self.counted.note_arrival(node, message);
             let has_answers = Self::has_answers(&mut self.decided, id);
-            if !has_answers && !self.paused.contains_key(&node) && !self.has_slow_disk(node) {
+            let may_wait = self.paused.contains_key(&node) || self.has_slow_disk(node);
+            if !has_answers && !may_wait && !self.follows(id) {
                 // This is nearly every step. A message is large, so the node reads it where it is.
                 let right = self.without_mistakes(node, &|right, out| {
                     if let Some(Flight { cargo: Cargo::Message(message), .. }) = self.flights.get(id) {
@@ -304,6 +314,15 @@ impl World {
             }
         }
         let Some(flight) = self.flights.take(id) else { return };
+        if self.follows(id) {
+            self.hand_over_followed(flight);
+        } else {
+            self.hand_over(flight);
+        }
+    }
+
+    /// Gives a message that has arrived to its receiver.
+    pub(super) fn hand_over(&mut self, flight: Flight) {
         match (flight.from, flight.to, flight.cargo) {
             (_, Endpoint::Node(node), Cargo::Message(message)) => self.feed(node, Input::Message(message)),
             (_, Endpoint::Node(node), Cargo::Request(command)) if self.manager.has_stopped(node) => {
@@ -348,6 +367,7 @@ impl World {
             let way_permille = (flight.travelled_us(self.now_us) * 1000 / way_us).min(1000) as u16;
             self.traffic.end(id, End::Lost { at: self.moment(), way_permille, why });
         }
+        self.note_loss(id, why);
         self.flights.keep_broken(id);
         self.forget_answers(id);
         self.statistics.messages_lost += 1;

@@ -14,8 +14,21 @@ use crate::glyph::Glyph;
 use super::lists::{entries, short_time};
 use super::log::client_result;
 use super::manager;
+use super::papers::message_name;
 use super::reconfiguration::config_on_stage;
 use super::refusals::{abort_reason, append_refusal, refusal, vote_refusal};
+
+/// The name of a message. Between nodes, this is its name in the papers.
+#[must_use]
+pub fn name(cargo: &Cargo) -> String {
+    match cargo {
+        Cargo::Message(message) => message_name(&message.body),
+        Cargo::Request(_) => title(Glyph::Request).to_owned(),
+        Cargo::Reply(_) => title(Glyph::Reply).to_owned(),
+        Cargo::Order(..) => t!("Manager's order").to_owned(),
+        Cargo::Done(..) => t!("Reply to the manager").to_owned(),
+    }
+}
 
 /// The name of messages with this symbol.
 #[must_use]
@@ -207,7 +220,7 @@ fn entries_label(list: &[std::sync::Arc<Entry>]) -> String {
     }
 }
 
-fn short_vote_refusal(reason: &VoteRefusal) -> &'static str {
+pub(crate) fn short_vote_refusal(reason: &VoteRefusal) -> &'static str {
     match reason {
         VoteRefusal::StaleTerm => t!("old term"),
         VoteRefusal::AlreadyVoted { .. } => t!("already voted"),
@@ -220,7 +233,7 @@ fn short_vote_refusal(reason: &VoteRefusal) -> &'static str {
     }
 }
 
-fn short_append_refusal(reason: &AppendRefusal) -> &'static str {
+pub(crate) fn short_append_refusal(reason: &AppendRefusal) -> &'static str {
     match reason {
         AppendRefusal::StaleTerm => t!("old term"),
         AppendRefusal::LowerEpoch => t!("old epoch"),

@@ -17,6 +17,7 @@ mod claims;
 pub mod election;
 pub mod environment;
 mod extensions;
+pub mod fate;
 pub mod keys;
 pub mod legend;
 pub mod lists;

@@ -1,5 +1,7 @@
 //! The reasons for refused votes, entries and requests, and for aborted merges. Each text comes after a
 //! colon.
+//!
+//! A reason describes the message, not its sender, which may have moved on to a later term or epoch since it sent it.
 
 use recraft_protocol::config::AbortReason;
 use recraft_protocol::io::Refusal;
@@ -13,7 +15,7 @@ use super::lists::time;
 #[must_use]
 pub fn vote_refusal(reason: &VoteRefusal, voter: NodeId, candidate: NodeId, names: &NodeNames) -> String {
     match reason {
-        VoteRefusal::StaleTerm => t!("{candidate}'s term is out of date", candidate = names.of(candidate)),
+        VoteRefusal::StaleTerm => t!("the request is from an older term").to_owned(),
         VoteRefusal::AlreadyVoted { voted_for } => {
             t!("it has already voted for {voted_for} in this term", voted_for = names.of(voted_for))
         }
@@ -25,12 +27,7 @@ pub fn vote_refusal(reason: &VoteRefusal, voter: NodeId, candidate: NodeId, name
             t!("it has just heard from {leader}, the leader", leader = names.of(leader))
         }
         VoteRefusal::LeaderAlive { leader: None } => t!("it has just heard from a leader").to_owned(),
-        VoteRefusal::LowerEpoch => {
-            t!(
-                "{candidate}'s epoch has ended; {candidate} must catch up first",
-                candidate = names.of(candidate)
-            )
-        }
+        VoteRefusal::LowerEpoch => t!("the request is from an epoch that has ended").to_owned(),
         VoteRefusal::ChangedRule => t!("its changed rule says no").to_owned(),
         VoteRefusal::HigherEpoch { mine } => {
             t!(
@@ -74,10 +71,8 @@ fn more_up_to_date(mine: LogId, theirs: LogId) -> String {
 #[must_use]
 pub fn append_refusal(reason: &AppendRefusal, leader: NodeId, names: &NodeNames) -> String {
     match reason {
-        AppendRefusal::StaleTerm => t!("{leader}'s term is out of date", leader = names.of(leader)),
-        AppendRefusal::LowerEpoch => {
-            t!("{leader}'s epoch has ended; {leader} must catch up first", leader = names.of(leader))
-        }
+        AppendRefusal::StaleTerm => t!("they were sent in an older term").to_owned(),
+        AppendRefusal::LowerEpoch => t!("they were sent in an epoch that has ended").to_owned(),
         AppendRefusal::HigherEpoch { mine } => {
             t!(
                 "it is still in epoch {mine} and does not accept entries from another epoch; it pulls the entries that it missed",

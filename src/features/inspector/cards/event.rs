@@ -3,7 +3,6 @@
 use recraft_sim::event::Event;
 use recraft_sim::flight::FlightId;
 use recraft_sim::traffic::Sent;
-use recraft_telling::glyph::Glyph;
 use recraft_telling::words::messages;
 use recraft_words::t;
 
@@ -18,7 +17,7 @@ const SENT_MAX: usize = 8;
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventCard {
     pub line: Line,
-    /// The message whose arrival caused it, for example "Vote from n2".
+    /// The message whose arrival caused it, for example "RequestVote from n2".
     pub cause: Option<(FlightId, String)>,
     /// The messages that were sent because of it.
     pub sent: Vec<(FlightId, String)>,
@@ -32,7 +31,7 @@ impl EventCard {
     pub fn new(event: &Event, session: &Session) -> Self {
         let names = session.names();
         let world = session.world();
-        let title = |sent: &Sent| messages::title(Glyph::of(&sent.cargo));
+        let title = |sent: &Sent| messages::name(&sent.cargo);
         let from = |sent: &Sent| {
             t!("{message} from {sender}", message = title(sent), sender = messages::end(sent.from, names))
         };

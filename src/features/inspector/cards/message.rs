@@ -1,40 +1,228 @@
-//! The inspector's card of a message.
+//! The inspector's card of a message: its name, its fields and its fate.
 
-use recraft_sim::flight::{Fate, Flight};
-use recraft_telling::words::lists::duration;
-use recraft_telling::words::messages::loss;
+use recraft_history::MessageFate;
+use recraft_sim::delivery::{Delivery, Handling};
+use recraft_sim::event::Event;
+use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
+use recraft_sim::world::World;
+use recraft_telling::fate::fields::{Field, fields};
+use recraft_telling::fate::last_change;
+use recraft_telling::glyph::Glyph;
+use recraft_telling::words::fate::{FateText, FateWriter, Mood, Tense};
+use recraft_telling::words::lists::sentence;
+use recraft_telling::words::papers::{Rpc, is_in_papers, is_reply};
+use recraft_telling::words::{self, messages};
+use recraft_words::punctuation::with_brackets;
 use recraft_words::{NodeNames, t};
 
 use crate::session::acts::Act;
 use crate::session::{Selection, Session};
 
+/// How many of the messages that the receiver sends are listed at most.
+const SENT_MAX: usize = 6;
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageCard {
-    pub flight: Flight,
-    /// What happened to it, or will happen.
-    pub fate: String,
-    /// Whether it is no longer in flight.
-    pub gone: bool,
+    pub id: FlightId,
+    pub name: String,
+    pub from: Endpoint,
+    pub to: Endpoint,
+    pub sent_us: u64,
+    pub arrival: Arrival,
+    /// Whether the network has made it from another message.
+    pub is_copy: bool,
+    pub fate: FateText,
+    /// Whether the fate is still to come, so that the user can change it.
+    pub is_predicted: bool,
+    /// Whether the receiver handles it later than it arrives.
+    pub has_to_wait: bool,
+    pub fields: Vec<Field>,
+    /// The content in words, for a message without fields.
+    pub content: Option<String>,
     pub acts: Vec<Act>,
+    /// What happens at the receiver, in order.
+    pub happenings: Vec<Happening>,
+    /// The call of the protocol to which it belongs.
+    pub rpc: Option<Rpc>,
+    pub meaning: Vec<&'static str>,
+    /// Whether the lab has had to make up its name.
+    pub has_own_name: bool,
+}
+
+/// How far the message has come at the present moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrival {
+    Due(u64),
+    Held,
+    Arrived(u64),
+    Lost(u64),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Happening {
+    pub at_us: u64,
+    pub text: String,
+    /// The message that the receiver sends, if this is about one.
+    pub sent: Option<FlightId>,
 }
 
 impl MessageCard {
-    /// The card of a message, also if it is no longer in flight.
-    pub fn new(flight: &Flight, session: &Session) -> Self {
+    pub fn new(fate: &MessageFate, session: &Session) -> Self {
         let world = session.world();
-        let gone = world.flight(flight.id).is_none();
-        let acts = session.acts(Some(Selection::Flight(flight.id)));
-        Self { flight: flight.clone(), fate: fate(flight, world.now_us(), gone, session.names()), gone, acts }
+        let names = session.names();
+        let flight = world.flight(fate.flight.id).unwrap_or(&fate.flight);
+        let arrival = Arrival::of(flight, fate, world);
+        let has_happened = fate.has_happened(session.history());
+        // In a lesson or a task, the future would give the answer away. A reader who is a node knows only that node.
+        let shows_fate = if has_happened { !session.sees_only_own_node() } else { session.has_pins() };
+        let handling = match &fate.delivery {
+            Delivery::Handled(handling) if shows_fate => Some(&**handling),
+            _ => None,
+        };
+        let has_epochs = world.lineage().iter().any(|record| record.epoch > 0);
+        let fields = fields(&flight.cargo, handling, has_epochs, names);
+        let body = if let Cargo::Message(message) = &flight.cargo { Some(&message.body) } else { None };
+        Self {
+            id: flight.id,
+            name: messages::name(&flight.cargo),
+            from: flight.from,
+            to: flight.to,
+            sent_us: flight.sent_us,
+            arrival,
+            is_copy: flight.is_copy,
+            fate: if shows_fate { told(fate, arrival, session) } else { present(fate, arrival, session) },
+            is_predicted: shows_fate && !has_happened,
+            has_to_wait: handling.is_some_and(|handling| handling.at_us > handling.arrived_us),
+            content: fields
+                .is_empty()
+                .then(|| messages::content(&flight.cargo, flight.from, flight.to, names)),
+            fields,
+            acts: session.acts(Some(Selection::Flight(flight.id))),
+            happenings: handling.map_or_else(Vec::new, |handling| happenings(&fate.flight, handling, names)),
+            rpc: body.map(Rpc::of),
+            meaning: meaning(&flight.cargo),
+            has_own_name: body.is_some_and(|body| !is_in_papers(body)),
+        }
     }
 }
 
-fn fate(flight: &Flight, now_us: u64, gone: bool, names: &NodeNames) -> String {
-    match flight.fate {
-        Fate::Lost { at_us, why } if at_us <= now_us || gone => {
-            t!("It was lost: {reason}.", reason = loss(why, flight.to, names))
+impl Arrival {
+    fn of(flight: &Flight, fate: &MessageFate, world: &World) -> Self {
+        let is_in_flight = world.is_in_flight(flight.id);
+        match &fate.delivery {
+            _ if is_in_flight && flight.is_held() => Self::Held,
+            _ if is_in_flight => Self::Due(flight.due_us),
+            Delivery::InFlight => Self::Due(flight.due_us),
+            Delivery::Lost { at_us, .. } => Self::Lost(*at_us),
+            Delivery::Waiting { arrived_us } | Delivery::Unread { arrived_us, .. } => {
+                Self::Arrived(*arrived_us)
+            }
+            Delivery::Handled(handling) => Self::Arrived(handling.arrived_us),
         }
-        _ if gone => t!("It has arrived.").into(),
-        _ if flight.is_held() => t!("It is held. It does not move until you release it.").into(),
-        _ => t!("It arrives in {duration}.", duration = duration(flight.due_us.saturating_sub(now_us))),
     }
+}
+
+/// What this kind of message is for.
+fn meaning(cargo: &Cargo) -> Vec<&'static str> {
+    match cargo {
+        Cargo::Message(message) if is_reply(&message.body) => {
+            vec![Rpc::of(&message.body).gloss(), t!("This is the reply.")]
+        }
+        Cargo::Message(message) => vec![Rpc::of(&message.body).gloss()],
+        Cargo::Request(_) | Cargo::Reply(_) => vec![messages::meaning(Glyph::of(cargo))],
+        Cargo::Order(..) | Cargo::Done(..) => Vec::new(),
+    }
+}
+
+fn neutral(title: &str, sentence: Option<&str>) -> FateText {
+    FateText {
+        mood: Mood::Neutral,
+        title: title.into(),
+        sentences: sentence.into_iter().map(Into::into).collect(),
+    }
+}
+
+/// The whole fate, also if it is still to come.
+fn told(fate: &MessageFate, arrival: Arrival, session: &Session) -> FateText {
+    let has_happened = fate.has_happened(session.history());
+    let tense = if has_happened { Tense::Past } else { Tense::Future };
+    let writer = FateWriter { flight: &fate.flight, tense, names: session.names() };
+    let too_far = t!("The lab cannot look that far ahead.");
+    let has_arrived = matches!(arrival, Arrival::Arrived(_));
+    let mut text = match &fate.delivery {
+        Delivery::InFlight if fate.is_cut_short => return neutral(t!("It is on its way"), Some(too_far)),
+        Delivery::InFlight => return neutral(t!("It will be held"), Some(t!("A later command holds it."))),
+        Delivery::Lost { why, .. } => return writer.lost(*why),
+        Delivery::Waiting { .. } if fate.is_cut_short && has_happened => {
+            return neutral(
+                t!("It has arrived"),
+                Some(t!("It had to wait for longer than the lab can follow it.")),
+            );
+        }
+        Delivery::Waiting { .. } => {
+            let mut text = if has_arrived {
+                present(fate, arrival, session)
+            } else {
+                writer.waiting(fate.is_receiver_paused)
+            };
+            if fate.is_cut_short {
+                text.sentences.push(too_far.into());
+            }
+            return text;
+        }
+        Delivery::Unread { .. } => writer.unread(),
+        Delivery::Handled(handling) => writer.handled(handling),
+    };
+    if has_arrived && !has_happened {
+        let mut waiting = present(fate, arrival, session).sentences;
+        waiting.append(&mut text.sentences);
+        text.sentences = waiting;
+    }
+    text
+}
+
+/// Only where the message is now.
+fn present(fate: &MessageFate, arrival: Arrival, session: &Session) -> FateText {
+    let writer = FateWriter { flight: &fate.flight, tense: Tense::Past, names: session.names() };
+    let is_over = fate.delivery.is_final() && fate.has_happened(session.history());
+    match (arrival, &fate.delivery, fate.flight.to) {
+        (Arrival::Due(_), ..) => neutral(t!("It is on its way"), None),
+        (Arrival::Held, ..) => neutral(t!("It is held"), Some(t!("It does not move until you release it."))),
+        (Arrival::Lost(_), Delivery::Lost { why, .. }, _) => writer.lost(*why),
+        (_, _, Endpoint::Node(node)) if !is_over => writer.waiting(session.world().is_paused(node)),
+        _ => neutral(t!("It has arrived"), None),
+    }
+}
+
+/// The event that set the deciding value, the arrival, and what the receiver reports and sends.
+fn happenings(flight: &Flight, handling: &Handling, names: &NodeNames) -> Vec<Happening> {
+    let of_event = |event: &Event| Happening {
+        at_us: event.at_us,
+        text: sentence(&words::sentence(event, names).text, names),
+        sent: None,
+    };
+    let at = |at_us, text| Happening { at_us, text, sent: None };
+    let mut list: Vec<Happening> = last_change(&flight.cargo, handling).map(of_event).into_iter().collect();
+    if handling.at_us > handling.arrived_us {
+        list.push(at(handling.arrived_us, t!("This message arrives, and waits.").into()));
+        // The deciding value can change while the message waits.
+        list.sort_by_key(|happening| happening.at_us);
+        list.push(at(handling.at_us, t!("{node} reads it.", node = messages::end(flight.to, names))));
+    } else {
+        list.push(at(handling.at_us, t!("This message arrives.").into()));
+    }
+    list.extend(handling.events.iter().map(of_event));
+    for sent in handling.sent.iter().take(SENT_MAX) {
+        let name = t!(
+            "{message} to {receiver}",
+            message = messages::name(&sent.cargo),
+            receiver = messages::end(sent.to, names)
+        );
+        let text = with_brackets(name, messages::label(&sent.cargo, names));
+        list.push(Happening { at_us: handling.at_us, text, sent: Some(sent.id) });
+    }
+    if handling.sent.len() > SENT_MAX {
+        list.push(at(handling.at_us, t!("and {more} more", more = handling.sent.len() - SENT_MAX)));
+    }
+    list
 }

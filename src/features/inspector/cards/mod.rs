@@ -24,7 +24,7 @@ pub use client::ClientCard;
 pub use cluster::ClusterCard;
 pub use entry::EntryCard;
 pub use event::EventCard;
-pub use message::MessageCard;
+pub use message::{Arrival, Happening, MessageCard};
 pub use node::{NodeCard, Peer};
 
 /// The selected item with its card.
@@ -54,7 +54,9 @@ impl Inspected {
             Selection::Cluster(cluster) => {
                 Self::Cluster(Rc::new(ClusterCard::new(world.lineage().get(cluster)?, session)))
             }
-            Selection::Flight(_) => Self::Message(Rc::new(MessageCard::new(session.kept()?, session))),
+            Selection::Flight(_) => {
+                Self::Message(Rc::new(MessageCard::new(session.message_fate()?, session)))
+            }
             Selection::Entry(cluster, id) => Self::Entry(Rc::new(EntryCard::new(cluster, id, session)?)),
             Selection::Event(seq) => Self::Event(Rc::new(EventCard::new(event_of(world, seq)?, session))),
             link @ Selection::Link(..) => Self::Link(link, session.acts(Some(link))),

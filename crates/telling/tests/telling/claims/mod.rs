@@ -4,6 +4,8 @@
 //! the future. Short detours from each run add what the explorer does not do, such as held messages or a lost disk.
 
 mod detours;
+mod fate_runs;
+mod fates;
 mod findings;
 mod forecasts;
 mod recovery;
@@ -43,6 +45,8 @@ struct Audit {
     failures: Vec<String>,
     /// The run that is being played, and its detour.
     origin: String,
+    /// How many messages of each likeness were sent.
+    alike: BTreeMap<String, u64>,
 }
 
 impl Audit {
@@ -57,6 +61,21 @@ impl Audit {
             audit.inquire_into(&run, &mut Rng::new(0));
         }
         (0..runs).for_each(|nth| audit.play(seed, nth));
+        audit
+    }
+
+    fn of_fates(seed: u64, runs: u64) -> Self {
+        let mut audit = Self::default();
+        for (name, run, end_us) in fate_runs::staged() {
+            audit.origin = name.into();
+            audit.follow_messages(&run, end_us);
+            audit.alike.clear();
+        }
+        for nth in 0..runs {
+            let outcome = Campaign { seed, runs, knobs: fate_runs::knobs(nth) }.explore(nth);
+            audit.origin = format!("run {nth}");
+            audit.follow_messages(&outcome.run, outcome.world.now_us());
+        }
         audit
     }
 
@@ -219,19 +238,27 @@ fn first_word(text: &str) -> &str {
     text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap()
 }
 
-/// All variants, from the source. So a new kind of claim is required here without being listed.
-fn all_kinds() -> Vec<String> {
+/// All variants of these enums, from their source. So a new kind of claim is required here without being listed.
+fn variants(source: &str, enums: &[&str]) -> Vec<String> {
     let mut kinds = Vec::new();
-    let source =
-        concat!(include_str!("../../../src/claims.rs"), include_str!("../../../src/why/findings.rs"));
-    for name in ["Topic", "Claim", "Note", "Finding", "Wait", "Recovery", "Trigger", "Verdict"] {
+    for name in enums {
         let lines = source.lines().skip_while(|line| *line != format!("pub enum {name} {{"));
         let variants = lines
             .take_while(|line| *line != "}")
             .map(str::trim)
             .filter(|line| line.starts_with(char::is_uppercase));
+        let known = kinds.len();
         kinds.extend(variants.map(|line| format!("{name}::{}", first_word(line))));
+        assert!(kinds.len() > known, "{name} is not in the source");
     }
+    kinds
+}
+
+fn all_kinds() -> Vec<String> {
+    let source =
+        concat!(include_str!("../../../src/claims.rs"), include_str!("../../../src/why/findings.rs"));
+    let kinds =
+        variants(source, &["Topic", "Claim", "Note", "Finding", "Wait", "Recovery", "Trigger", "Verdict"]);
     assert!(kinds.len() > 50);
     kinds
 }
@@ -251,5 +278,23 @@ fn every_claim_is_true_and_every_kind_occurs() {
     audit.assert_all_true();
     let mut missing = all_kinds();
     missing.retain(|kind| kind != "Claim::Note" && !audit.kinds.contains_key(kind));
+    assert!(missing.is_empty(), "these kinds never occurred: {missing:?}");
+}
+
+#[test]
+fn every_fate_is_true_in_random_runs() {
+    let audit = Audit::of_fates(soak::seed(1), soak::size(1, 100));
+    println!("{} checks: {:?}", audit.kinds.values().sum::<u64>(), audit.kinds);
+    audit.assert_all_true();
+}
+
+/// This test is not sampled, because a new kind of message or refusal must not arrive without a run that checks it.
+#[test]
+#[ignore = "slow"]
+fn every_fate_is_true_and_every_kind_of_message_and_refusal_occurs() {
+    let audit = Audit::of_fates(1, 80);
+    audit.assert_all_true();
+    let mut missing = fates::all_kinds();
+    missing.retain(|kind| !audit.kinds.contains_key(kind));
     assert!(missing.is_empty(), "these kinds never occurred: {missing:?}");
 }

@@ -1,0 +1,71 @@
+//! The runs in which the fates of messages are checked.
+
+use recraft_protocol::machine::Operation;
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
+use recraft_search::explore::Knobs;
+use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::flight::FlightId;
+use recraft_sim::run::Run;
+use recraft_sim::setup::Setup;
+
+pub(super) fn knobs(nth: u64) -> Knobs {
+    match nth % 20 {
+        19 => Knobs::of_baseline(),
+        1 | 5 | 9 | 13 | 17 => Knobs { environment_percent: 100, ..Knobs::default() },
+        _ => Knobs::default(),
+    }
+}
+
+/// What random runs rarely or never reach, each with the time at which it ends.
+pub(super) fn staged() -> Vec<(&'static str, Run, u64)> {
+    let timeout = |node| Command::Timeout { node: NodeId(node) };
+    let rules = |text: &str| Command::SetRules { text: text.into() };
+    vec![
+        (
+            "a rule that never votes",
+            run([(0, rules("function vote(me, candidate) { return false; }")), (1, timeout(1))]),
+            100_000,
+        ),
+        ("everything is held", run([(0, Command::Hold), (1, timeout(1))]), 100_000),
+        (
+            "a later command holds it",
+            run([(1, timeout(1)), (2, Command::Catch { flight: FlightId(1) })]),
+            100_000,
+        ),
+        ("a node stays paused", run([(0, Command::Pause { node: NodeId(2) }), (1, timeout(1))]), 100_000),
+        ("a removed node returns", returning_node(), 2_500_000),
+    ]
+}
+
+/// n5 misses its own removal, so its log stays shorter than the entry that removed it. The lagging n4 asks for its vote. Then
+/// n5 is added again, and gets a snapshot from before that entry.
+fn returning_node() -> Run {
+    let [n1, n4, n5] = [1, 4, 5].map(NodeId);
+    let cluster = ClusterId(1);
+    let write = Operation::Put { key: "apple".into(), value: "red".into() };
+    let commands = [
+        (1, Command::Timeout { node: n1 }),
+        (100_000, Command::Crash { node: n4 }),
+        (100_000, Command::Crash { node: n5 }),
+        (100_000, Command::RequestAt { client: ClientId(1), node: n1, operation: write }),
+        (200_000, Command::Compact { node: n1, up_to: None }),
+        (200_000, Command::ChangeMembers { cluster, add: NodeSet::new(), remove: [5].into() }),
+        (300_000, Command::Partition { groups: vec![[5].into()] }),
+        (1_000_000, Command::Heal),
+        (1_000_000, Command::Restart { node: n5 }),
+        (1_000_000, Command::Timeout { node: n5 }),
+        (1_200_000, Command::Partition { groups: vec![[4, 5].into()] }),
+        (1_200_000, Command::Restart { node: n4 }),
+        (1_200_000, Command::Timeout { node: n4 }),
+        (1_300_000, Command::Crash { node: n4 }),
+        (1_300_000, Command::Heal),
+        (1_400_000, Command::ChangeMembers { cluster, add: [5].into(), remove: NodeSet::new() }),
+    ];
+    Run { setup: Setup::one_cluster(5, 1), ..run(commands) }
+}
+
+/// A run of three nodes with commands at these microseconds.
+fn run(commands: impl IntoIterator<Item = (u64, Command)>) -> Run {
+    let commands = commands.into_iter().map(|(at_us, command)| TimedCommand { at_us, command }).collect();
+    Run { setup: Setup::one_cluster(3, 1), commands }
+}
