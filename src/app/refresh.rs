@@ -3,6 +3,8 @@
 //! First the features hear what has *happened* (`events.rs`). Then everything that is only *derived* is computed again, from the
 //! run and from the open places.
 
+use std::rc::Rc;
+
 use crate::features::stage::Preview;
 use crate::features::stage::questions::is_fresh_slide;
 use crate::features::you;
@@ -48,7 +50,10 @@ impl App {
     /// Returns whether they have changed.
     fn compute_panels(&mut self) -> bool {
         let tab = self.open_tab();
-        let next = Panels::of(&mut self.page.session, tab);
+        let mut next = Panels::of(&mut self.page.session, tab);
+        if self.page.shows_protocol() {
+            Rc::make_mut(&mut next.outline).name_messages(self.page.session.world());
+        }
         you::card::move_focus(self.panels.you.as_ref(), next.you.as_ref(), &mut self.page);
         if let (Some(before), Some(now)) = (&self.panels.lesson, &next.lesson) {
             self.card_changes.note(before, now, self.page.session.reader_state());

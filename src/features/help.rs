@@ -53,7 +53,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 34] {
         (&["W"], t!("Write a key")),
         (&["O"], t!("Go to the text view: clusters, nodes and messages as a list")),
         (&["[", "]"], t!("Go to the previous or next event of the selected item")),
-        (&["E"], t!("Show or hide all terms on the stage")),
+        (&["E"], t!("Show or hide the terms of entries, and outside the Sandbox those of nodes")),
         (&["L"], t!("Show the logs as rows, or the ring again")),
         (&["⇧ ← ↑ ↓ →"], t!("When the stage has the focus: select the next entry in the rows")),
         (&["S"], t!("Start from logs that you type or paste")),

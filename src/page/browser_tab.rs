@@ -209,6 +209,10 @@ impl Page {
         tab.slide = Some(slide);
     }
 
+    pub(super) fn presents_slide(&self) -> bool {
+        self.places.presenting && self.tab.as_ref().is_some_and(|tab| tab.slide.is_some())
+    }
+
     /// Whether the URL still names the slide at which the lecturer is.
     pub fn is_at_slide(&self) -> bool {
         self.tab.as_ref().and_then(|tab| tab.slide.as_ref()).is_some_and(SlideEntry::is_current)

@@ -29,6 +29,12 @@ impl Page {
         self.has_run() && !self.is_first_screen() && !self.session.has_lesson() && !self.session.has_task()
     }
 
+    /// Whether the stage shows all terms and the names of messages. Embedded labs and lectures keep the picture that their
+    /// authors have seen.
+    pub fn shows_protocol(&self) -> bool {
+        self.is_sandbox() && self.embedded.is_none() && !self.presents_slide()
+    }
+
     /// Whether a press on the stage is a move. With all panels, it selects, and only the targets make moves.
     pub fn takes_presses(&self) -> bool {
         self.has_run() && (!self.places.panels || self.is_first_screen()) && self.session.takes_presses()

@@ -23,7 +23,7 @@ use recraft_telling::membership::Membership;
 use crate::board::grid::Seating;
 use crate::camera::Camera;
 use crate::changes::Changes;
-use crate::compose::LabelSides;
+use crate::compose::{LabelSides, Ports};
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::{Guest, NodeGroup, Places, Plan, Reach, Spot, place, plan};
 use crate::scene::Scene;
@@ -163,6 +163,7 @@ pub struct Motion {
     leapt: bool,
     changes: Changes,
     label_sides: LabelSides,
+    ports: Ports,
     /// The key that the user has chosen on the key line.
     chosen: Option<String>,
     /// The lines of the user's own cuts, as shares of the stage.
@@ -304,6 +305,10 @@ impl Motion {
 
     pub(crate) const fn label_sides(&mut self) -> &mut LabelSides {
         &mut self.label_sides
+    }
+
+    pub(crate) const fn ports(&mut self) -> &mut Ports {
+        &mut self.ports
     }
 
     /// Adds the movements of the data to a scene that shows the present state.

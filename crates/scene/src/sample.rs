@@ -115,6 +115,7 @@ impl Sampler {
             below: t!("term {term}", term = 2),
             brief: String::new(),
             needs_term: false,
+            term: None,
             more: 0,
             things: Vec::new(),
             at: pt(self.size / 2.0, self.size * down),
@@ -325,6 +326,7 @@ impl Sampler {
         let carries = matches!(glyph, Glyph::Append | Glyph::PulledLog);
         Mark::Flight(FlightMark {
             is_large: false,
+            label_group: None,
             label_at: pt(0.0, 0.0),
             id: FlightId(1),
             glyph,

@@ -24,7 +24,7 @@ pub use you::{Arrow, Bubble, Tag, TagLook, YouMark};
 
 use recraft_history::lesson::Cue;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, Term};
-use recraft_sim::flight::FlightId;
+use recraft_sim::flight::{Endpoint, FlightId};
 
 use crate::face::CellFace;
 use crate::geometry::{Bow, Point, Rect};
@@ -317,6 +317,14 @@ pub enum Face {
     Spare,
 }
 
+/// A text at the bottom of a node.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Badge {
+    pub full: String,
+    /// For a node that is too small for the full text. It can be empty.
+    pub brief: String,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeMark {
     pub id: NodeId,
@@ -330,6 +338,8 @@ pub struct NodeMark {
     pub brief: String,
     /// Whether it shows this text even as a candidate. Otherwise, a candidate says there what it is.
     pub needs_term: bool,
+    /// Its term, if this always has the last line inside the node. Then all other words are on its rim.
+    pub term: Option<Badge>,
     /// What it has of the keys that clients asked for.
     pub things: Vec<Thing>,
     /// The number of values for which it has no room.
@@ -459,6 +469,8 @@ pub struct FlightMark {
     pub more: usize,
     /// The text beside it.
     pub label: Option<String>,
+    /// Its sender, if its label is the name of a request. Such a label counts only the requests of this sender.
+    pub label_group: Option<Endpoint>,
     /// The middle of the label.
     pub label_at: Point,
     /// Whether the label names a configuration change. Such labels are always important.

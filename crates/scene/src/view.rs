@@ -75,6 +75,9 @@ pub struct View {
     pub asks: bool,
     /// Whether all nodes and log cells show their terms, even in the place of their data.
     pub terms: bool,
+    /// Whether this is the picture of the Sandbox, which shows the protocol: each node has its term, each message starts
+    /// beside its sender, and requests have their names from the papers.
+    pub shows_protocol: bool,
     /// Whether the reader must find out which rule is switched off. Then the picture does not name it.
     pub is_puzzle: bool,
     /// Whether simulated time passes.

@@ -120,6 +120,7 @@ impl Stage {
                 && !page.is_first_screen()
                 && page.embedded.as_ref().is_none_or(|embed| embed.shows("caption")),
             places_clients: page.session.places_clients(),
+            shows_protocol: page.shows_protocol(),
             large: magnification > 1.0,
             you: page.session.you_in_picture(),
             told: page.session.told_violation(),

@@ -13,7 +13,7 @@ pub(super) fn as_one_node_knows_it(
     board: &Board,
     viewpoint: &Viewpoint,
     view: &View,
-    motion: &Motion,
+    motion: &mut Motion,
 ) -> Scene {
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
     nodes::nodes(subject, view, motion, &mut scene);

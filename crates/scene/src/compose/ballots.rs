@@ -52,14 +52,20 @@ struct Count<'a> {
     elections: Vec<&'a Election>,
 }
 
-pub(super) fn ballots(subject: &Subject, motion: &Motion, scene: &mut Scene, placer: &mut Placer) {
+pub(super) fn ballots(
+    subject: &Subject,
+    view: &View,
+    motion: &Motion,
+    scene: &mut Scene,
+    placer: &mut Placer,
+) {
     if !subject.elections.is_empty() && subject.cue.shows(Kind::Votes) {
-        count(subject, motion, scene, placer);
+        count(subject, view, motion, scene, placer);
     }
 }
 
 /// The same, even if no caption has named the votes.
-pub(super) fn count(subject: &Subject, motion: &Motion, scene: &mut Scene, placer: &mut Placer) {
+pub(super) fn count(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene, placer: &mut Placer) {
     let count = Count::new(subject, motion.seen());
     let strip = count.places.ballots.filter(|strip| scene.frame().contains(strip, 1.0));
     let first = |number: usize| count.in_strip(&count.elections[..number], strip?, subject.names);
@@ -69,7 +75,11 @@ pub(super) fn count(subject: &Subject, motion: &Motion, scene: &mut Scene, place
     let rank = if subject.cue.names(Shown::Kind(Kind::Votes)) { Rank::Named } else { Rank::Status };
     // For a leader, a label would only repeat the headline.
     for election in others.iter().filter(|election| !election.is_of_leader()) {
-        placer.offer(rank, count.labels(election, scene).into_iter().map(Mark::Ballots));
+        let mut labels = count.labels(election, scene);
+        if view.shows_protocol {
+            labels.retain(|label| is_with_own_cluster(count.places, election, label.bounds()));
+        }
+        placer.offer(rank, labels.into_iter().map(Mark::Ballots));
     }
 }
 
@@ -320,6 +330,23 @@ fn anchor(places: &Places, election: &Election) -> Rect {
     let area = |node| places.spot(node).map(|spot| Reach::FULL.footprint(spot.at, spot.radius));
     let voters = || election.tallies.iter().flat_map(|tally| tally.of.iter()).filter_map(area);
     election.candidate().and_then(area).or_else(|| voters().reduce(|a, b| a.joined(&b))).unwrap_or_default()
+}
+
+/// Whether a label cannot be taken for that of another cluster: it touches the outline of its candidate or stands just outside,
+/// and it is farther from all other outlines.
+fn is_with_own_cluster(places: &Places, election: &Election, label: Rect) -> bool {
+    let Some(candidate) = election.candidate() else { return true };
+    if places.grid.is_some() || places.outlines.len() < 2 {
+        return true;
+    }
+    let middle = label.centre();
+    places.outlines.iter().all(|outline| {
+        if outline.nodes.contains(candidate) {
+            outline.frame.nearest(middle).distance(middle) <= label.h
+        } else {
+            !outline.frame.overlaps(&label) && outline.frame.nearest(middle).distance(middle) > label.h
+        }
+    })
 }
 
 /// Puts each tray around its sentence, one after the other.

@@ -15,12 +15,19 @@ use crate::subject::{Contents, Message, Subject, Transit};
 use crate::view::{Grip, Labels, Target, View};
 
 use super::crowd::Crowd;
+use super::ports::{Departure, Departures};
+use super::space::Space;
 use super::ways::best_bow;
 
 /// If two nodes exchange messages within this time, the messages travel next to each other, in microseconds.
 const TOGETHER_US: u64 = 4_000;
 /// The number of lanes for messages between the same two ends.
 const LANES: u32 = 5;
+
+/// A way ends at this distance from the middle of a node, in radii.
+const RIM: f32 = 1.06;
+/// Before this share of its way, a message counts as just sent.
+const JUST_SENT: f32 = 0.1;
 
 /// In a lesson, a message on hold stays this share of its way from both ends, so that no node hides it.
 const HELD_FROM_END: f32 = 0.25;
@@ -36,7 +43,7 @@ const LEAST_SIZE_LARGE: f32 = 9.3;
 /// together. So a larger stage shows more of them separately.
 const CROWD: f32 = 2.0;
 
-pub(super) fn flights(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+pub(super) fn flights(subject: &Subject, view: &View, motion: &mut Motion, scene: &mut Scene) {
     let shown = subject.messages.iter().filter(|message| !waits_for_its_name(subject, view, message));
     only(shown.collect(), subject, view, motion, scene);
 }
@@ -55,7 +62,7 @@ pub(super) fn only(
     mut shown: Vec<&Message>,
     subject: &Subject,
     view: &View,
-    motion: &Motion,
+    motion: &mut Motion,
     scene: &mut Scene,
 ) {
     shown.retain(|message| !flickers(view, message));
@@ -67,12 +74,13 @@ pub(super) fn only(
     let is_crowded = shown.len() as f32 > (CROWD * scene.unit).clamp(24.0, 110.0);
     let frames = motion.seen().outlines.iter().map(|outline| outline.frame);
     let area = frames.reduce(|all, frame| all.joined(&frame)).unwrap_or_default().grown(-size);
+    let mut departures = Departures::after(std::mem::take(motion.ports()), subject.now_us, size);
     let traffic = Traffic { subject, view, motion, size, area, is_crowded };
     let mut lanes = Lanes::default();
     let mut announced = SmallSet::new();
     let mut crowd = Crowd::new(size);
     for message in shown {
-        let Some(path) = traffic.path(message, lanes.next(message)) else { continue };
+        let Some(path) = traffic.path(message, lanes.next(message), &mut departures, scene) else { continue };
         let is_gone = traffic.fare(message) == Fare::Broken(0.0);
         let is_visible = scene.frame().overlaps(&Rect::around(&[path.from, path.control, path.to]));
         if !is_visible || (is_gone && !traffic.is_looked_at(message)) {
@@ -88,6 +96,7 @@ pub(super) fn only(
         scene.marks.push(Mark::Flight(traffic.mark(message, path, is_first_news)));
     }
     crowd.settle(scene, motion.seen().word_size);
+    *motion.ports() = departures.into_ports();
 }
 
 /// Whether the user holds a message or has selected it. Then it is never left out.
@@ -161,13 +170,42 @@ struct Traffic<'a> {
 }
 
 impl Traffic<'_> {
-    fn path(&self, message: &Message, lane: u32) -> Option<Bow> {
+    /// The path of a message. In the Sandbox, it begins at a port beside its sender.
+    fn path(&self, message: &Message, lane: u32, departures: &mut Departures, scene: &Scene) -> Option<Bow> {
         let from = self.place(message.from, message.to)?;
         let to = self.place(message.to, message.from)?;
-        let places = self.motion.seen();
-        if let Some(grid) = places.grid {
+        if let Some(grid) = self.motion.seen().grid {
             return Some(grid.way(from, to, lane));
         }
+        let path = self.between_rims(message, from, to, lane);
+        if !self.view.shows_protocol || !matches!(message.from, Endpoint::Node(_)) {
+            return Some(path);
+        }
+        // The port suits the places to which the nodes glide, so that it need not change on their way.
+        let (home, other_home) = (self.at_home(message.from, from), self.at_home(message.to, to));
+        let is_at_home = home.at == from.at && other_home.at == to.at;
+        let departure = Departure {
+            id: message.id,
+            sender: home,
+            path: if is_at_home { path } else { self.between_rims(message, home, other_home, lane) },
+            share: if self.view.reduced_motion { 0.5 } else { message.share },
+        };
+        // Nobody can aim at a message that races along its way, or at one of a swarm.
+        let needs_room =
+            !(self.is_crowded && self.view.runs) && (self.view.slow || message.share < JUST_SENT);
+        let port =
+            departures.port(&departure, needs_room, || Space::around(scene, &[], self.view, self.motion));
+        Some(port.lead(path, from, self.size))
+    }
+
+    /// An end of a way, at the place where it belongs.
+    fn at_home(&self, end: Endpoint, now: WayEnd) -> WayEnd {
+        let Endpoint::Node(node) = end else { return now };
+        self.motion.seen().spot(node).map_or(now, |spot| WayEnd { at: spot.at, gap: RIM * spot.radius })
+    }
+
+    fn between_rims(&self, message: &Message, from: WayEnd, to: WayEnd, lane: u32) -> Bow {
+        let places = self.motion.seen();
         let wished =
             limited(from.at.distance(to.at) * 0.07, 1.3 * self.size, 34.0) + lane as f32 * 2.4 * self.size;
         let bent = |bow: f32| Bow::between(from.at, to.at, from.gap, to.gap, bow);
@@ -177,18 +215,16 @@ impl Traffic<'_> {
         };
         let clear = best_bow(home(message.from, from), home(message.to, to), wished, places);
         if !self.area.holds(from.at) || !self.area.holds(to.at) {
-            return Some(bent(clear));
+            return bent(clear);
         }
         // A message rather passes behind a node than leaves the clusters.
         let is_inside = |way: &Bow| [0.3, 0.5, 0.7].iter().all(|share| self.area.holds(way.at(*share)));
-        Some([clear, wished, wished / 2.0].into_iter().map(bent).find(is_inside).unwrap_or_else(|| bent(0.0)))
+        [clear, wished, wished / 2.0].into_iter().map(bent).find(is_inside).unwrap_or_else(|| bent(0.0))
     }
 
     fn place(&self, end: Endpoint, other: Endpoint) -> Option<WayEnd> {
         match end {
-            Endpoint::Node(node) => {
-                self.motion.at(node).map(|(at, radius)| WayEnd { at, gap: radius * 1.06 })
-            }
+            Endpoint::Node(node) => self.motion.at(node).map(|(at, radius)| WayEnd { at, gap: radius * RIM }),
             Endpoint::Manager => self
                 .motion
                 .seen()
@@ -275,6 +311,7 @@ impl Traffic<'_> {
             things: contents.things,
             news: message.change.is_some() || message.alarm.is_some(),
             label: self.label(message, share, is_first_news),
+            label_group: (message.is_named && self.shows_text(message, share)).then_some(message.from),
             label_at: path.at(share),
             fare,
             obstacle: None,
@@ -323,10 +360,14 @@ impl Traffic<'_> {
         // A moving message gets its text when it is clear of the nodes, as all are at a caption. A message of a log has no
         // speed: it may stay next to a node for many events, and would have no text for all of them.
         let is_at_caption = self.view.tidy && !message.is_idle;
-        let is_in_sight = is_at_caption || message.way_us.is_none() || (0.1..0.92).contains(&share);
+        // In the Sandbox, a message is clear of its sender from the start, and a pause leaves time to read.
+        let is_studied = self.view.shows_protocol && !self.view.runs;
+        let is_in_sight =
+            is_at_caption || is_studied || message.way_us.is_none() || (0.1..0.92).contains(&share);
         let has_room = self.fare(message) == Fare::Flying && is_in_sight;
         // If clients speak, they and their data say what routine messages are about.
-        let is_explained = self.subject.shows_data && is_routine(message.glyph);
+        let is_explained =
+            self.subject.shows_data && is_routine(message.glyph) && !(is_studied && message.is_named);
         match self.view.labels {
             Labels::Auto => self.view.slow && !self.is_crowded && has_room && !is_explained,
             Labels::Few => false,

@@ -5,7 +5,7 @@
 //! a label that has lost its place does not come back.
 
 use recraft_protocol::table::Table;
-use recraft_sim::flight::FlightId;
+use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_telling::glyph::Glyph;
 
 use crate::geometry::{Point, Rect, pt};
@@ -55,18 +55,18 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
     let mut flights = labelled(scene);
     let was_shown = |flight: &FlightMark| matches!(before.get(&flight.id), Some(Fate::Shown(_)));
     flights.order_by_key(|flight| (rank(flight), !was_shown(flight)));
-    let mut counts: Table<String, usize> = Table::new();
-    for text in flights.iter().filter_map(|flight| flight.label.clone()) {
-        *counts.or_insert_with(text, || 0) += 1;
+    let mut counts: Table<(Option<Endpoint>, String), usize> = Table::new();
+    for label in flights.iter().filter_map(|flight| Some((flight.label_group, flight.label.clone()?))) {
+        *counts.or_insert_with(label, || 0) += 1;
     }
 
-    let mut shown: Vec<String> = Vec::new();
+    let mut shown: Vec<(Option<Endpoint>, String)> = Vec::new();
     for flight in flights {
         let Some(mut text) = flight.label.take() else { continue };
         let is_wanted = is_looked_at(flight) || view.labels == Labels::All;
         // Messages that say the same have one label. But votes can go to different candidates, so only ballots count them.
         let is_vote = flight.glyph == Glyph::Vote;
-        let count = counts.get(&text).copied().unwrap_or(1);
+        let count = counts.get(&(flight.label_group, text.clone())).copied().unwrap_or(1);
         if has_counts && count > 1 && !is_wanted && !is_vote {
             text = format!("{count} \u{d7} {text}");
         }
@@ -78,11 +78,12 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
             space.is_free(&area)
                 && !symbols.iter().any(|(id, other)| *id != flight.id && other.overlaps(&area))
         };
+        let is_repeated = shown.iter().any(|(group, other)| *group == flight.label_group && *other == text);
         let choices = || last_side.into_iter().chain(Side::ALL);
         let side = if is_wanted {
             let covered = |side: &Side| space.covered_by(&area(*side));
             choices().find(is_free).or_else(|| choices().min_by(|a, b| covered(a).total_cmp(&covered(b))))
-        } else if (shown.contains(&text) && !is_vote) || (view.runs && fate == Some(Fate::Displaced)) {
+        } else if (is_repeated && !is_vote) || (view.runs && fate == Some(Fate::Displaced)) {
             None
         } else {
             choices().find(is_free)
@@ -93,7 +94,7 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
             sides.0.insert(flight.id, Fate::Shown(side));
             flight.label_at = area.centre();
             flight.label = Some(text.clone());
-            shown.push(text);
+            shown.push((flight.label_group, text));
         } else if fate.is_some() {
             sides.0.insert(flight.id, Fate::Displaced);
         }

@@ -33,6 +33,7 @@ mod nodes;
 mod obstacles;
 mod parting;
 mod pointers;
+mod ports;
 mod quorum;
 mod refusal;
 mod regions;
@@ -63,6 +64,7 @@ use cut::Division;
 use labels::Placer;
 use links::Links;
 pub(crate) use message_labels::LabelSides;
+pub(crate) use ports::Ports;
 use space::Space;
 
 /// Draws `world` with everything where it belongs.
@@ -149,7 +151,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     spares::spares(subject, view, motion, &scene, &mut placer);
     regions::disks(subject, motion, &scene, &mut placer);
     regions::names(subject, motion, &mut placer);
-    ballots::ballots(subject, motion, &mut scene, &mut placer);
+    ballots::ballots(subject, view, motion, &mut scene, &mut placer);
     refusal::refusal(subject, motion, &mut placer);
     pointers::pointers(subject, &scene, &mut placer);
     broken::broken(subject, motion, division.as_ref(), &scene, &mut placer);
@@ -204,7 +206,7 @@ fn on_board(subject: &Subject, board: &Board, view: &View, motion: &mut Motion) 
     scene.sink_messages();
     changed::changed_rules(subject, view, &mut placer);
     quorum::quorums(subject, motion, &scene, &mut placer);
-    ballots::ballots(subject, motion, &mut scene, &mut placer);
+    ballots::ballots(subject, view, motion, &mut scene, &mut placer);
     let mut space = Space::around(&scene, &[], view, motion);
     placer.place(&mut space, &mut scene);
     message_labels::place(space, view, motion.label_sides(), &mut scene);

@@ -10,19 +10,14 @@ use crate::geometry::Rect;
 use crate::layout::LEAST_LETTERS;
 use crate::motion::Motion;
 use crate::palette::Theme;
-use crate::scene::{Face, Mark, NodeMark, Scene};
+use crate::scene::{Badge, Face, Mark, NodeMark, Scene};
 use crate::short_names::ShortNames;
 use crate::subject::{Node, Role, Subject};
 use crate::thing::Presence;
 use crate::view::{Target, View};
 
-/// The text at the bottom of a node.
-#[derive(Clone, Default)]
-struct Badge {
-    full: String,
-    /// For a node that is too small for the full text.
-    brief: String,
-}
+/// Below this radius, a node has room for its term or for its data, but not for both.
+const LEAST_WITH_TERM_AND_DATA: f32 = 34.0;
 
 /// The badges of terms that this picture has written. Nearly all nodes of a cluster have the same one.
 type TermBadges = Table<(Option<ClusterId>, Epoch, Option<u64>), Badge>;
@@ -43,9 +38,17 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
         let is_selected = node.is_in_focus || view.selection == Some(Target::Node(node.id));
         let steps_back = scene.light.node_steps_back(node.id);
         let shows_term = view.terms || is_selected || (subject.cue.shows(Kind::Terms) && !steps_back);
+        let keeps_term = view.shows_protocol
+            && subject.board.is_none()
+            && !matches!(node.role, Role::Down | Role::Spare)
+            && radius >= NodeMark::LEAST_WITH_TERM;
+        let has_data = !keeps_term || radius >= LEAST_WITH_TERM_AND_DATA;
         // On the board, the row has the term.
         let badge = if subject.board.is_some() {
             Badge::default()
+        } else if keeps_term {
+            let value = if has_data { value_in_words(view, node) } else { String::new() };
+            status(node).unwrap_or_else(|| Badge { full: value, brief: String::new() })
         } else {
             badge(subject, view, node, shows_term, &mut terms)
         };
@@ -56,9 +59,10 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
             name_size: None,
             below: badge.full,
             brief: badge.brief,
-            needs_term: node.has_lease || (view.terms && node.role != Role::Spare),
-            things: node.things.clone(),
-            more: if steps_back { 0 } else { node.more_things },
+            needs_term: !keeps_term && (node.has_lease || (view.terms && node.role != Role::Spare)),
+            term: keeps_term.then(|| term_badge(subject, node, &mut terms)),
+            things: if has_data { node.things.clone() } else { Vec::new() },
+            more: if steps_back || !has_data { 0 } else { node.more_things },
             at,
             radius,
             face: face(node.role, if shows_term { node.term } else { None }, motion.crowned(node.id)),
@@ -100,11 +104,8 @@ fn timer(subject: &Subject, node: &Node) -> Option<f32> {
 
 fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool, terms: &mut TermBadges) -> Badge {
     if !view.terms {
-        if node.role == Role::Learner {
-            return Badge { full: t!("learner").to_owned(), brief: String::new() };
-        }
-        if node.has_lease {
-            return Badge { full: t!("has a lease").to_owned(), brief: t!("lease").to_owned() };
+        if let Some(status) = status(node) {
+            return status;
         }
         let has_term_beside_data = shows_term && !node.things.is_empty() && stands_out(subject, node);
         if !node.things.is_empty() && !has_term_beside_data {
@@ -119,11 +120,21 @@ fn badge(subject: &Subject, view: &View, node: &Node, shows_term: bool, terms: &
             Badge { full: text.to_owned(), brief: String::new() }
         }
         Role::Down | Role::Spare => Badge::default(),
-        _ if shows_term => {
-            terms.or_insert_with((node.cluster, node.epoch, node.term), || term(subject, node)).clone()
-        }
+        _ if shows_term => term_badge(subject, node, terms),
         _ => Badge::default(),
     }
+}
+
+/// The words for a learner, and for a leader with a lease.
+fn status(node: &Node) -> Option<Badge> {
+    if node.role == Role::Learner {
+        return Some(Badge { full: t!("learner").to_owned(), brief: String::new() });
+    }
+    node.has_lease.then(|| Badge { full: t!("has a lease").to_owned(), brief: t!("lease").to_owned() })
+}
+
+fn term_badge(subject: &Subject, node: &Node, terms: &mut TermBadges) -> Badge {
+    terms.or_insert_with((node.cluster, node.epoch, node.term), || term(subject, node)).clone()
 }
 
 /// The word below a node's only thing. With high contrast, the reader may not see the colour of a fruit.

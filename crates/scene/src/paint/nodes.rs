@@ -70,7 +70,7 @@ pub(super) fn moving(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
     for node in nodes() {
         Faint::when(scene.light.node_steps_back(node.id), brush, |brush| {
             if let Some(text) = on_rim(node) {
-                let mut down = node.radius - 0.45 * LEAST_LETTERS;
+                let mut down = node.rim_below();
                 if shows_data(node) && !scene.cue.shows(Kind::Entries) {
                     // On a small node, the tag would cover the fruit. It moves into the free room of the log.
                     down = down.max(0.68 * node.radius + 0.6 * LEAST_LETTERS);
@@ -237,7 +237,8 @@ fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(&str, f32)> 
     // The lower corners of the letters are nearest to the ring.
     let room = |size: f32| 2.0 * (inside.powi(2) - (down + 0.3 * size).powi(2)).max(0.0).sqrt();
     let sizes = [wished.max(LEAST_LETTERS), LEAST_LETTERS];
-    let mut lines = last_line(node).into_iter().flat_map(|text| sizes.map(|size| (text, size)));
+    let texts = node.term.as_ref().map_or_else(|| last_line(node), |term| [&term.full, &term.brief]);
+    let mut lines = texts.into_iter().flat_map(|text| sizes.map(|size| (text, size)));
     lines.find(|(text, size)| !text.is_empty() && width(text, *size) <= room(*size))
 }
 
@@ -245,10 +246,11 @@ fn fitting_line(node: &NodeMark, down: f32, wished: f32) -> Option<(&str, f32)> 
 fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
     let (r, at) = (node.radius, node.at);
     let has_data = shows_data(node);
-    let last = if on_rim(node).is_none() { inner_line(node) } else { None };
+    let last = if node.term.is_some() || on_rim(node).is_none() { inner_line(node) } else { None };
     let (name_size, up) = match (has_data, node.has_line_below_data(), last.is_some()) {
         (true, true, _) => (0.34, 0.54),
         (true, false, _) => (0.37, 0.47),
+        (false, _, true) if r < NodeMark::LEAST_WITH_LINE => (0.56, 0.36),
         (false, _, true) => (0.56, 0.2),
         (false, _, false) => (0.62, 0.0),
     };
@@ -284,32 +286,43 @@ fn shows_data(node: &NodeMark) -> bool {
 /// How far below its middle the last line inside a node is, with its text and size.
 fn inner_line(node: &NodeMark) -> Option<(f32, (&str, f32))> {
     let r = node.radius;
-    let (least, down, size) =
-        if shows_data(node) { (NodeMark::ROOMY, 0.54, 0.215) } else { (2.0 * LEAST_LETTERS, 0.33, 0.3) };
-    if r < least || node.name_size.is_some() {
+    let (least, size) =
+        if shows_data(node) { (NodeMark::ROOMY, 0.215) } else { (NodeMark::LEAST_WITH_LINE, 0.3) };
+    if (r < least && node.term.is_none()) || node.name_size.is_some() {
         return None;
     }
-    Some((down * r, fitting_line(node, down * r, size * r)?))
+    let down = node.line_below();
+    Some((down, fitting_line(node, down, size * r)?))
 }
 
 /// The text for the lower rim of a node, if there is more room for it than inside.
 fn on_rim(node: &NodeMark) -> Option<&str> {
+    let fits = |text: &&str| !text.is_empty() && width(text, LEAST_LETTERS) + 6.0 <= 2.4 * node.radius;
+    if let Some(term) = &node.term {
+        // A term that is too long for the inside takes the rim from all other words.
+        let texts = if inner_line(node).is_some() { last_line(node) } else { [&*term.full, &*term.brief] };
+        return texts.into_iter().find(fits);
+    }
     let says_more = node.things.is_empty() || matches!(node.face, Face::Down | Face::Candidate);
-    let is_needed = node.needs_term || node.is_learner || (says_more && node.radius >= 2.0 * LEAST_LETTERS);
+    let is_needed =
+        node.needs_term || node.is_learner || (says_more && node.radius >= NodeMark::LEAST_WITH_LINE);
     if !is_needed || node.name_size.is_some() {
         return None;
     }
-    let fits = |text: &&str| !text.is_empty() && width(text, LEAST_LETTERS) + 6.0 <= 2.4 * node.radius;
     let longest = last_line(node).into_iter().find(fits);
     longest.filter(|text| inner_line(node).is_none_or(|(_, (inside, _))| inside != *text))
 }
 
 /// A short text on a background of its own.
 fn tag(text: &str, at: Point, line: Ink, brush: &mut dyn Brush) {
-    let (w, h) = (width(text, LEAST_LETTERS) + 6.0, 1.15 * LEAST_LETTERS);
-    brush.plate(Rect::new(at.x - w / 2.0, at.y - h / 2.0, w, h), 5.0, Ink::OnSolid, 1.0);
+    brush.plate(tag_area(text, at), 5.0, Ink::OnSolid, 1.0);
     brush.stroke(Stroke::new(line, 1.0));
     brush.text(text, at, Lettering::middle(Ink::Text, LEAST_LETTERS));
+}
+
+fn tag_area(text: &str, at: Point) -> Rect {
+    let (w, h) = (width(text, LEAST_LETTERS) + 6.0, 1.15 * LEAST_LETTERS);
+    Rect::new(at.x - w / 2.0, at.y - h / 2.0, w, h)
 }
 
 impl NodeMark {
@@ -320,8 +333,41 @@ impl NodeMark {
     /// From this radius on, a node has room for a text below its data.
     pub(crate) const ROOMY: f32 = 52.0;
 
+    /// From this radius on, a node without data has room for a word below its name.
+    const LEAST_WITH_LINE: f32 = 2.0 * LEAST_LETTERS;
+    /// From this radius on, a node has room for a brief term below its name.
+    pub const LEAST_WITH_TERM: f32 = 16.0;
+
     fn has_line_below_data(&self) -> bool {
-        self.radius >= Self::ROOMY && !last_line(self)[0].is_empty()
+        self.term.is_some() || (self.radius >= Self::ROOMY && !last_line(self)[0].is_empty())
+    }
+
+    /// Whether its data must shrink, to leave room for its term.
+    fn is_tight(&self) -> bool {
+        self.term.is_some() && self.radius < Self::ROOMY
+    }
+
+    /// How far below its middle the last line inside it is.
+    fn line_below(&self) -> f32 {
+        let share = match (shows_data(self), self.is_tight()) {
+            (true, true) => 0.48,
+            (true, false) => 0.54,
+            (false, _) if self.radius < Self::LEAST_WITH_LINE => 0.39,
+            (false, _) => 0.33,
+        };
+        share * self.radius
+    }
+
+    /// How far below its middle the tag on its rim is. It stays below a term.
+    fn rim_below(&self) -> f32 {
+        let on_rim = self.radius - 0.45 * LEAST_LETTERS;
+        if self.term.is_some() { on_rim.max(self.line_below() + 1.1 * LEAST_LETTERS) } else { on_rim }
+    }
+
+    /// The area of the tag on its rim, if it has one beside its term.
+    pub(crate) fn tag_below_term(&self) -> Option<Rect> {
+        self.term.as_ref()?;
+        Some(tag_area(on_rim(self)?, self.at.plus(pt(0.0, self.rim_below()))))
     }
 
     /// The middle, the size and the room of one of these things in the node.
@@ -340,6 +386,9 @@ impl NodeMark {
             _ => (0.39 * r, 0.41 * r),
         };
         let x = (nth as f32 - (things.len() as f32 - 1.0) / 2.0) * pitch;
+        if self.is_tight() {
+            return (self.at.plus(pt(x, -0.03 * r)), size.min(0.62 * r), 0.98 * pitch);
+        }
         (self.at.plus(pt(x, if is_roomy { 0.05 } else { 0.26 } * r)), size, 0.98 * pitch)
     }
 }

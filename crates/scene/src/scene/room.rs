@@ -91,7 +91,9 @@ impl NodeMark {
                 1.2 * LEAST_LETTERS,
             ));
         }
-        if (self.needs_term || self.is_learner) && self.name_size.is_none() {
+        if self.term.is_some() {
+            areas.extend(self.tag_below_term());
+        } else if (self.needs_term || self.is_learner) && self.name_size.is_none() {
             areas.push(Rect::centred(near(0.0, r - 0.3 * LEAST_LETTERS), 2.4 * r, 1.2 * LEAST_LETTERS));
         }
         if self.alarmed {

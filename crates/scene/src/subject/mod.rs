@@ -407,6 +407,8 @@ pub(crate) struct Message<'a> {
     pub transit: Transit,
     pub is_held: bool,
     pub is_copy: bool,
+    /// Whether its text is the name of a request from the papers.
+    pub is_named: bool,
     /// Whether it is a heartbeat, or a response that changes nothing.
     pub is_idle: bool,
     /// Whether the picture is about an event of this message.

@@ -31,6 +31,7 @@ mod phones;
 mod placed_clients;
 mod places;
 mod plain;
+mod protocol;
 mod quorum;
 mod signs;
 mod spares;

@@ -8,6 +8,7 @@ use crate::node_log::NodeLog;
 use crate::promise::Forbidden;
 use crate::words::environment::span;
 use crate::words::lists::{all_of, duration};
+use crate::words::papers::message_name;
 use crate::words::reconfiguration::{config_letter, config_short};
 use crate::words::{messages, placement, quorum, roles};
 use recraft_protocol::keys::Key;
@@ -59,7 +60,7 @@ impl Outline {
             let quorum = if shows_quorum { quorum::with_names(world, view.cluster) } else { Vec::new() };
             ClusterItem { view, nodes, quorum }
         };
-        let messages = world.flights().map(|flight| (flight.id, message(flight, world.names())));
+        let messages = world.flights().map(|flight| (flight.id, message(flight, None, world.names())));
         let spares = world.servers().filter(|server| server.node_or_disk().cluster().is_none());
         let managing = Managing::of(world);
         Self {
@@ -72,6 +73,15 @@ impl Outline {
             messages: if is_moving { Vec::new() } else { messages.collect() },
             alone: None,
             has_inspector: true,
+        }
+    }
+
+    /// Gives the listed messages their names from the papers, as the stage of the Sandbox does.
+    pub fn name_messages(&mut self, world: &World) {
+        for ((_, text), flight) in self.messages.iter_mut().zip(world.flights()) {
+            if let Cargo::Message(sent) = &flight.cargo {
+                *text = message(flight, Some(message_name(&sent.body)), world.names());
+            }
         }
     }
 }
@@ -197,7 +207,7 @@ fn commits(facts: &Facts, node: &NodeFacts) -> Vec<String> {
     details
 }
 
-fn message(flight: &Flight, names: &NodeNames) -> String {
+fn message(flight: &Flight, name: Option<String>, names: &NodeNames) -> String {
     let Flight { id, from, to, cargo, .. } = flight;
     let content = messages::content(cargo, *from, *to, names);
     let text = match cargo {
@@ -210,6 +220,10 @@ fn message(flight: &Flight, names: &NodeNames) -> String {
             )
         }
         _ => content,
+    };
+    let text = match name {
+        Some(name) => [name, text].join(signs().list),
+        None => text,
     };
     let text = if flight.is_copy { t!("{text} (a copy)", text) } else { text };
     if flight.is_held() { t!("{id}, held: {text}", id, text) } else { with_colon(id, text) }

@@ -139,7 +139,7 @@ fn nodes_and_logs() -> [Item; 17] {
             Mark::Badge,
             t!("Term"),
             t!(
-                "Each election starts a new term. Beside its data, a node shows its term only if it is not that of the only leader. Press E to see all terms. “E1 T2” is epoch 1, term 2."
+                "Each election starts a new term. In the Sandbox, every running node shows its term. Elsewhere, a node with data shows it only if it is not that of the only leader. Press E to see the terms of all nodes and entries. “E1 T2” is epoch 1, term 2."
             ),
         ),
         item(

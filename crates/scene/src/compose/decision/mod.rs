@@ -54,7 +54,7 @@ pub(super) fn picture(
     bridge::bridges(subject, motion.seen(), &mut placer);
     regions::names(subject, motion, &mut placer);
     if subject.elections.iter().any(|election| tags::count_of(election, you).is_none()) {
-        ballots::count(subject, motion, &mut scene, &mut placer);
+        ballots::count(subject, view, motion, &mut scene, &mut placer);
     }
     let ways = Ways::new(you, &scene, motion);
     let arrows = between_nodes(subject, decision, flown, &ways, &mut scene, &mut placer);

@@ -48,6 +48,7 @@ fn message<'a>(source: &'a LogSource<'a>, own: MessageId, is_in_focus: bool) -> 
         transit,
         is_held: false,
         is_copy: false,
+        is_named: false,
         is_idle: glyph == Glyph::Heartbeat,
         is_in_focus,
         change: None,

@@ -12,7 +12,9 @@ use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, Loss};
 use recraft_telling::data::written;
 use recraft_telling::glyph::Glyph;
 use recraft_telling::words::messages::{carried_change, label, remark};
+use recraft_telling::words::papers::{is_reply, message_name};
 use recraft_telling::words::spoken::{self, InSight};
+use recraft_words::punctuation::with_brackets;
 
 use crate::facts::Facts;
 use crate::subject::{Contents, Message, Origin, Transit};
@@ -26,6 +28,9 @@ pub(super) fn all<'a>(facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Vec<Messa
     // Scenarios drop messages to prepare a situation, so these messages are not shown.
     let is_dropped = |flight: &Flight| matches!(flight.fate, Fate::Lost { why: Loss::Dropped, .. });
     let flights = facts.flights.iter().filter(|flight| !is_dropped(flight));
+    if view.shows_protocol {
+        return flights.map(|flight| as_in_papers(facts, flight)).collect();
+    }
     if !cue.is_sparing {
         return flights.map(|flight| message(facts, flight)).collect();
     }
@@ -40,6 +45,21 @@ pub(super) fn all<'a>(facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Vec<Messa
 fn crosses_epochs(facts: &Facts, flight: &Flight) -> bool {
     let (Cargo::Message(message), Endpoint::Node(to)) = (&flight.cargo, flight.to) else { return false };
     facts.node(to).is_some_and(|receiver| receiver.at.epoch != message.at.epoch)
+}
+
+/// A request has its name, and the configuration change that it carries. A reply keeps its words, which say more than its name.
+fn as_in_papers<'a>(facts: &'a Facts<'a>, flight: &'a Flight) -> Message<'a> {
+    let usual = message(facts, flight);
+    let Cargo::Message(sent) = &flight.cargo else { return usual };
+    if is_reply(&sent.body) {
+        return usual;
+    }
+    let change = usual.change;
+    let text = move || match change {
+        Some(change) => with_brackets(message_name(&sent.body), change),
+        None => message_name(&sent.body),
+    };
+    Message { is_named: true, text: Box::new(text), ..usual }
 }
 
 fn in_plain_words<'a>(facts: &'a Facts<'a>, flight: &'a Flight, in_sight: InSight) -> Message<'a> {
@@ -72,6 +92,7 @@ fn message<'a>(facts: &'a Facts<'a>, flight: &'a Flight) -> Message<'a> {
         transit,
         is_held: flight.is_held(),
         is_copy: flight.is_copy,
+        is_named: false,
         is_idle: is_idle(facts, flight),
         is_in_focus: false,
         change: carried_change(&flight.cargo),
