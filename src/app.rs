@@ -13,6 +13,7 @@ mod embedding;
 mod english;
 mod events;
 mod frame;
+mod glossary;
 mod grading;
 mod header;
 mod input;
@@ -263,6 +264,7 @@ impl App {
             Msg::Input(intent, source) => self.input(intent, source),
             Msg::Act(action) => self.input(action.into(), Source::Button),
             Msg::Acts(actions) => self.input_all(actions),
+            Msg::Inspect(item) => self.inspect(item),
             Msg::Begin => self.begin(),
             Msg::Key(press) => self.press(&press),
             Msg::Resized => self.measure(),

@@ -12,7 +12,7 @@ use recraft_scene::hand::{Phase, Pointer};
 use crate::browser::{Fields, KeyPress, Peer};
 use crate::input::{Intent, Source};
 use crate::session::link::Theme;
-use crate::session::{Action, Preset};
+use crate::session::{Action, Preset, Selection};
 use crate::work::Sent;
 
 pub use crate::activity::StartAt;
@@ -33,6 +33,8 @@ pub enum Msg {
     Act(Action),
     /// Several actions that one choice stands for.
     Acts(Vec<Action>),
+    /// Select this item of the run. For a message, the run pauses, so that it stays in flight.
+    Inspect(Selection),
     Key(KeyPress),
     /// A pointer event on the stage.
     Point(Phase, Pointer),

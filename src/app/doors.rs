@@ -78,6 +78,7 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
         Msg::Act(action) => !matches!(action, Action::OpenOwnRun | Action::Move(_) | Action::TogglePlay),
         Msg::Open(Some(dialog)) | Msg::OpenAt(dialog, _) => dialog.is_about_run(),
         Msg::Show(_)
+        | Msg::Inspect(_)
         | Msg::Panels(_)
         | Msg::Present(_)
         | Msg::AddToLecture

@@ -58,12 +58,18 @@ impl App {
                 other.name() == own.name() && other.shelf() == own.shelf() && other.part() == own.part()
             };
             let worded = originals.iter().find(is_same).unwrap_or(own);
-            Entry { title: worded.title().into(), about: worded.about(), kind, does }
+            Entry { title: worded.title().into(), about: worded.about(), kind, leads_to: None, does }
         };
-        let named = |title: &str, kind, does| Entry { title: title.into(), about: String::new(), kind, does };
+        let named = |title: &str, kind, does| Entry {
+            title: title.into(),
+            about: String::new(),
+            kind,
+            leads_to: None,
+            does,
+        };
         let mut entries = self.actions();
         entries.extend(self.aids());
-        let terms = t!("Show or hide all terms on the stage");
+        let terms = t!("Show or hide the terms of entries, and outside the Sandbox those of nodes");
         entries.push(named(terms, t!("View"), Msg::Stage(StageMsg::Terms)));
         entries.push(named(t!("Who can win?"), t!("View"), Msg::Stage(StageMsg::Winners)));
         entries.push(named(t!("Which entries are safe?"), t!("View"), Msg::Stage(StageMsg::Safe)));
@@ -96,6 +102,7 @@ impl App {
             title: kept.run.title().into(),
             about: about(kept),
             kind: t!("Earlier run"),
+            leads_to: None,
             does: Msg::GoBack(kept.visit.number),
         }));
         entries.extend(self.page.library.lessons().iter().map(|lesson| {
@@ -105,6 +112,7 @@ impl App {
             title: rule_question(rule).into(),
             about: format!("{} {}", rule.name(), rule_source(rule)),
             kind: t!("Rule"),
+            leads_to: None,
             does: Msg::Rules(RulesMsg::Open(rule)),
         }));
         entries.extend(settings(self.page.session.world().settings().extensions));
@@ -117,6 +125,7 @@ impl App {
         entries.extend(
             Preset::ALL.map(|preset| named(title(preset), t!("New run"), Msg::Start { preset, seed: None })),
         );
+        entries.extend(self.definitions());
         entries
     }
 
@@ -129,6 +138,7 @@ impl App {
             title: title.into(),
             about: about.into(),
             kind: t!("Action"),
+            leads_to: None,
             does,
         };
         let mut entries = vec![
@@ -158,6 +168,7 @@ impl App {
             title: title.into(),
             about: about.into(),
             kind: t!("Page"),
+            leads_to: None,
             does,
         };
         let open = |dialog| Msg::Open(Some(dialog));
@@ -253,7 +264,7 @@ fn entry(act: Act) -> Entry {
         Ok(action) => (act.about, Msg::Act(action)),
         Err(why_not) => (why_not.clone(), Msg::Complain(why_not)),
     };
-    Entry { title: act.title, about, kind: t!("Action"), does }
+    Entry { title: act.title, about, kind: t!("Action"), leads_to: None, does }
 }
 
 fn experiments() -> [Entry; 2] {
@@ -261,6 +272,7 @@ fn experiments() -> [Entry; 2] {
         title: title.into(),
         about: about.into(),
         kind: t!("Page"),
+        leads_to: None,
         does: Msg::WhatIf(msg),
     };
     [
@@ -283,6 +295,7 @@ fn settings(now: Extensions) -> Vec<Entry> {
         title: title.into(),
         about: about.into(),
         kind: t!("Setting"),
+        leads_to: None,
         does: Msg::OpenAt(dialog, control),
     };
     let timing = [

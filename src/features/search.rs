@@ -1,4 +1,5 @@
-//! The search for everything that the page can do: actions, views, lessons, settings and scenarios.
+//! The search for everything that the page can do: actions, views, lessons, settings and scenarios. It also defines the
+//! words of the papers.
 
 use std::rc::Rc;
 
@@ -10,7 +11,7 @@ use yew::prelude::*;
 
 use crate::browser::{focus, value_of};
 use crate::msg::Msg;
-use crate::ui::element::{button, div, el, p, span};
+use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::press::press;
 
 pub const FIELD: &str = "search-field";
@@ -24,6 +25,8 @@ pub struct Entry {
     pub about: String,
     /// The kind of the result, in words.
     pub kind: &'static str,
+    /// Only a definition has this sentence. It says where the result leads.
+    pub leads_to: Option<String>,
     pub does: Msg,
 }
 
@@ -112,11 +115,7 @@ pub fn Search(props: &Props) -> Html {
                 .truth("aria-selected", at == chosen)
                 .attr("aria-disabled", matches!(entry.does, Msg::Complain(_)).then_some("true"))
                 .on_click(press(&props.on, Msg::Choose(Box::new(entry.does.clone()))))
-                .child(
-                    span("word")
-                        .child(&entry.title)
-                        .child((!entry.about.is_empty()).then(|| el("small").child(&entry.about))),
-                )
+                .child(text_of(entry))
                 .child(span("dim small").child(entry.kind)),
         )
     };
@@ -136,7 +135,7 @@ pub fn Search(props: &Props) -> Html {
                     (place.is_some() && !found.is_empty()).then(|| format!("found-{chosen}")),
                 )
                 .label(t!("Search actions, views, lessons, settings and scenarios"))
-                .attr("placeholder", t!("For example: crash n3, timeout, add servers"))
+                .attr("placeholder", t!("For example: crash n3, timeout, AppendEntries"))
                 .value((*wanted).clone())
                 .on_input(type_in)
                 .on_key_down(keys),
@@ -156,6 +155,18 @@ pub fn Search(props: &Props) -> Html {
                 .child(t!("Nothing has this name. Try another word, for example “leader”."))
         }))
         .into()
+}
+
+/// The title of a result, and the lines below it. A definition is never cut short.
+fn text_of(entry: &Entry) -> Element {
+    let Some(leads_to) = &entry.leads_to else {
+        let about = (!entry.about.is_empty()).then(|| el("small").child(&entry.about));
+        return span("word").child(&entry.title).child(about);
+    };
+    span("word")
+        .child(el("b").attr("translate", "no").child(&entry.title))
+        .child(el("small").class("definition").child(&entry.about))
+        .child(el("small").class("leads-to").child(leads_to))
 }
 
 /// The results, and the place of the one that Enter chooses.
@@ -225,25 +236,34 @@ fn comparable(text: &str) -> String {
     narrowed(text).replace(is_invisible, "").replace('-', " ").to_lowercase()
 }
 
-/// The entries that contain these words. If no entry contains all of them, those with the most words. First
-/// come the titles that have the words as a phrase or start with the first one, then the other titles, then the descriptions.
+/// Whether an entry defines this very name. People write both “AppendEntries” and “append entries”.
+fn defines(entry: &Entry, name: &str) -> bool {
+    let letters = |text: &str| text.replace([' ', '_', ','], "");
+    entry.leads_to.is_some() && letters(&comparable(&entry.title)) == letters(name)
+}
+
+/// The entries that contain these words. If no entry contains all of them, those with the most words. First comes their
+/// definition, then the titles that have the words as a phrase or start with the first one, then the other titles, then the descriptions.
 pub fn found<'a>(index: &'a Index, wanted: &str) -> Vec<&'a Entry> {
     let Index { entries, english, synonyms } = index;
     let wanted = comparable(&wanted.replace(['。', '，', '、', '？', '！'], " "));
     let words = words(&wanted, synonyms);
     let phrase = wanted.trim();
     let place = |entry: &Entry| {
+        if defines(entry, phrase) {
+            return (0, 0);
+        }
         let title = comparable(&format!("{} {}", entry.title, entry.kind));
         let text = format!("{title} {}", comparable(&entry.about));
         let missing = missing(&words, |word| contains(&text, word, synonyms));
         let place = match words.first() {
-            _ if title.starts_with(phrase) => 0,
-            _ if words.len() > 1 && title.contains(phrase) => 1,
-            Some(first) if title.split(' ').next() == Some(first) => 2,
-            _ if words.iter().all(|word| title.contains(word)) => 3,
-            _ if words.iter().all(|word| contains(&title, word, synonyms)) => 4,
-            _ if text.contains(phrase) => 5,
-            _ => 6,
+            _ if title.starts_with(phrase) => 1,
+            _ if words.len() > 1 && title.contains(phrase) => 2,
+            Some(first) if title.split(' ').next() == Some(first) => 3,
+            _ if words.iter().all(|word| title.contains(word)) => 4,
+            _ if words.iter().all(|word| contains(&title, word, synonyms)) => 5,
+            _ if text.contains(phrase) => 6,
+            _ => 7,
         };
         (missing, place)
     };
@@ -256,6 +276,10 @@ pub fn found<'a>(index: &'a Index, wanted: &str) -> Vec<&'a Entry> {
     let least = found.iter().map(|((missing, _), _)| *missing).min().unwrap_or(0);
     found.retain(|((missing, _), _)| *missing == least && (least == 0 || least < words.len()));
     found.sort_by_key(|(place, _)| *place);
+    // In English, a term and the variable for it can have the same name and definition.
+    found.dedup_by(|(_, one), (_, other)| {
+        one.leads_to.is_some() && (&one.title, &one.about) == (&other.title, &other.about)
+    });
     found.into_iter().map(|(_, entry)| entry).take(SHOWN_MAX).collect()
 }
 
@@ -265,8 +289,13 @@ mod tests {
 
     #[test]
     fn a_search_needs_all_words_and_sorts_by_match() {
-        let entry =
-            |title: &str, kind| Entry { title: title.into(), about: String::new(), kind, does: Msg::Dismiss };
+        let entry = |title: &str, kind| Entry {
+            title: title.into(),
+            about: String::new(),
+            kind,
+            leads_to: None,
+            does: Msg::Dismiss,
+        };
         let entries = [
             entry("See the logs", "View"),
             entry("Logs", "View"),
@@ -291,6 +320,7 @@ mod tests {
             title: format!("Crash {node}"),
             about: String::new(),
             kind: "Action",
+            leads_to: None,
             does: Msg::Dismiss,
         };
         let index = Index::new(vec![crash("ada"), crash(&shown)]);
@@ -305,6 +335,7 @@ mod tests {
             title: title.into(),
             about: about.into(),
             kind: "Action",
+            leads_to: None,
             does: Msg::Dismiss,
         };
         let entries = [
@@ -327,8 +358,13 @@ mod tests {
 
     #[test]
     fn chinese_entries_are_found_without_spaces_and_by_their_english_names() {
-        let entry =
-            |title: &str| Entry { title: title.into(), about: String::new(), kind: "", does: Msg::Dismiss };
+        let entry = |title: &str| Entry {
+            title: title.into(),
+            about: String::new(),
+            kind: "",
+            leads_to: None,
+            does: Msg::Dismiss,
+        };
         let mut index =
             Index::new(["让 n1 崩溃", "让 n3 崩溃", "选举超时", "变更 c1 的成员"].map(entry).into());
         index.add_english(Index::new(

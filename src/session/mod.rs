@@ -11,6 +11,7 @@ pub mod branches;
 mod commands;
 pub mod draft;
 mod event;
+pub mod examples;
 pub mod extensions;
 pub mod feed;
 mod hold;
