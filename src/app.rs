@@ -43,7 +43,7 @@ use recraft_scene::hand::Phase;
 use recraft_sim::command::Command;
 use yew::prelude::*;
 
-use crate::browser::{self, FocusKeeper, Listener};
+use crate::browser::{self, FocusKeeper, Listener, SectionKeeper};
 use crate::features::editor::Editor;
 use crate::features::explorer::Explorer;
 use crate::features::first_screen::FirstScreen;
@@ -124,6 +124,7 @@ pub struct App {
     /// Whether the page shows the latest changes, but [`App::after_rendering`] has not run for them.
     is_new: Cell<bool>,
     focus: Option<FocusKeeper>,
+    sections: SectionKeeper,
     _composition: Option<[Listener; 3]>,
     _pointer: Vec<Listener>,
     _keys: Option<[Listener; 2]>,
@@ -209,6 +210,7 @@ impl App {
         };
         self.diagram.connect(has_diagram, &self.page);
         self.stage.pin(&self.page);
+        self.sections.keep();
         self.scroll_to_news();
         self.reader.scroll(&self.page);
         self.page.places.move_focus(rendering);
@@ -253,6 +255,7 @@ impl App {
             }
             Msg::Point(phase, pointer) => match self.stage.point(phase, pointer, page) {
                 _ if phase == Phase::Gone && self.lanes.waits_to_open => {}
+                _ if self.is_inspecting() && !self.page.places.has_card => {}
                 Change::Nothing => return false,
                 Change::View => return true,
                 Change::Run => {}
@@ -271,6 +274,7 @@ impl App {
             Msg::Print(prints) => self.print(prints),
             Msg::Start { preset, seed } => self.start_run(preset, seed),
             Msg::ExplainCrown(node) => explain_crown(node, page),
+            Msg::CloseWhy => page.session.inquire(None),
             Msg::SaveDiagram => self.diagram.save(page),
             Msg::PresenterPanel(view) => page.places.presenter_panel = view,
             Msg::Show(tab) => page.places.show(tab),

@@ -89,6 +89,8 @@ pub enum Msg {
     Sandbox,
     /// Go on with the run of a story in the Sandbox, and let time run there.
     PlayInSandbox,
+    /// Fold the answer about a crown.
+    CloseWhy,
     /// Open or close the legend.
     Legend,
     /// Turn the rings into the board, or back.

@@ -150,9 +150,12 @@ impl App {
             self.present(false);
         } else if self.page.session.editor().is_some() {
             self.page.act(Action::Edit(None));
-        } else if self.legend.is_open() {
+        } else if self.legend.is_pane() {
             self.legend.toggle(&mut self.page);
         } else {
+            if self.legend.is_shown(&self.page) {
+                self.legend.toggle(&mut self.page);
+            }
             self.page.places.more = false;
             self.page.act(Action::Select(None));
         }

@@ -20,7 +20,6 @@ use crate::features::inspector::view::node::node_of_story;
 use crate::features::introductions;
 use crate::features::lanes;
 use crate::features::lecture::sheet::{banner as lecture_banner, bar as lecture_bar};
-use crate::features::legend;
 use crate::features::lessons::ending::{self, Ending};
 use crate::features::moves::targets::targets;
 use crate::features::now::now;
@@ -76,16 +75,19 @@ impl App {
         let width = self.page.device.width();
         let presenting = self.page.places.presenting;
         let floats = self.inspector_floats();
-        let side = || self.side(width);
+        let side = self.side(width);
+        let has_tall_card = side.is_some() && self.page.has_tall_card();
+        let (floating, column) = if floats { (side, None) } else { (None, side) };
         let heading = if self.has_heading_in_header() { self.heading() } else { None };
         // In a lecture, the question about a slide stands alone.
         let only_asks = self.is_lecturing() && self.stage.is_unanswered_slide(&self.page);
         let has_presenter_bar = presenting && self.panels.task.is_none() && !only_asks;
         let work = self
             .work("div")
+            .class_if("tall-card", has_tall_card)
             .child(self.question_of_item())
             .child((!self.guide().has_card()).then(|| self.now()))
-            .child(div("stage-area").child(self.stage()).child(floats.then(side)))
+            .child(div("stage-area").child(self.stage()).child(floating))
             .child(questions(&self.stage, &self.page))
             .child(self.presenter_panel())
             .child((!self.page.has_task_beside()).then(|| self.card()))
@@ -111,7 +113,7 @@ impl App {
                                     .then(|| p("awaited").role("status").child(t!("Opening…"))),
                             )
                             .child(work)
-                            .child((!floats).then(side)),
+                            .child(column),
                     )
                     .child(lecture_bar(&self.lectures, &self.page))
                     .child(lecture_banner(&self.lectures, &self.page))
@@ -169,7 +171,7 @@ impl App {
 
     /// The ending of a chapter, if it takes the place of the stage. The presenter view and the legend need the stage.
     pub fn shown_ending(&self) -> Option<&Ending> {
-        if self.page.places.presenting || self.legend.is_open() { None } else { self.course.ending.as_ref() }
+        if self.page.places.presenting || self.legend.is_pane() { None } else { self.course.ending.as_ref() }
     }
 
     /// Whether the buttons of the card are enough to control time.
@@ -281,7 +283,8 @@ impl App {
     fn side(&self, width: Width) -> Option<Html> {
         let floats = self.inspector_floats();
         let lane_card = lanes::cards::card(&self.lanes, &self.page).map(Html::from);
-        let is_shown = self.is_inspecting() || lane_card.is_some() || !floats;
+        let is_wanted = self.is_inspecting() || lane_card.is_some();
+        let is_shown = !floats || (is_wanted && self.page.places.has_card);
         if width == Width::Narrow || !is_shown {
             return None;
         }
@@ -445,15 +448,16 @@ impl App {
         {
             return node_of_story(card, self.page.device.palette(), &self.page.on, self.page.session.names());
         }
+        let node = if let Inspected::Node(card) = &panels.inspected { Some(card.id) } else { None };
         memo(
             inspector::inspector,
             inspector::Props {
                 inspected: panels.inspected.clone(),
-                why: why::why(&self.page).map(Html::from),
-                crown_button: match self.page.session.selection() {
-                    Some(Selection::Node(node)) => why::crown_button(node, &self.page).map(Html::from),
-                    _ => None,
-                },
+                why: if node.is_none() { why::why(&self.page).map(Html::from) } else { None },
+                map_offer: why::map_offer(&self.page).map(Html::from),
+                variants: if node.is_none() { why::variants(&self.page).map(Html::from) } else { None },
+                crown: node.and_then(|node| why::crown_section(node, &self.page)).map(Html::from),
+                legend: self.legend.section(&self.page),
                 has_pins: self.page.session.has_pins(),
                 closes: !self.page.places.panels
                     || (self.inspector_floats() && self.page.device.width() != Width::Narrow),
@@ -521,12 +525,9 @@ impl App {
         )
     }
 
-    /// Adds the legend to the inspector. It comes first, unless it would push the card of a selected item out of view.
+    /// Adds the pane of the legend to the inspector. It comes first, unless it would push the card of a selected item out of view.
     fn with_legend(&self, inspector: Html, has_card: bool) -> Html {
-        let theme = self.page.device.palette();
-        let on = self.page.on.clone();
-        let legend =
-            self.legend.seen.clone().map(|seen| memo(legend::legend, legend::Props { seen, theme, on }));
+        let legend = self.legend.pane(&self.page);
         let (above, below) = if has_card { (None, legend) } else { (legend, None) };
         fragment().child(above).child(inspector).child(below).into()
     }
@@ -537,8 +538,8 @@ impl App {
     }
 
     /// Whether the user has asked for something that the inspector shows.
-    fn is_inspecting(&self) -> bool {
-        self.page.places.more || self.legend.is_open() || self.page.session.selection().is_some()
+    pub fn is_inspecting(&self) -> bool {
+        self.page.places.more || self.legend.is_pane() || self.page.session.selection().is_some()
     }
 
     /// What the reader must know about the run on the stage, above it.

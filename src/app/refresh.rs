@@ -40,11 +40,21 @@ impl App {
         // On a slide, the future would answer the question.
         let allows_pins = self.page.embedded.is_none() && !is_fresh_slide(&self.page);
         self.page.session.allow_pins(allows_pins);
-        let has_changed = self.compute_panels() | self.lanes.refresh(&mut self.page);
+        let has_changed =
+            self.compute_panels() | self.make_room_for_card() | self.lanes.refresh(&mut self.page);
         self.embedding.report(&mut self.page);
         self.narrate();
         let has_new_symbol = self.legend.add_symbols_of(&self.stage.scene);
         has_changed || has_new_symbol
+    }
+
+    /// Returns whether a card has opened or closed.
+    fn make_room_for_card(&mut self) -> bool {
+        let had_card = self.page.places.has_card;
+        let is_wanted = self.is_inspecting() || self.lanes.selected.is_some();
+        let is_pressed = self.lanes.is_pressed() || self.stage.hand.is_pressed();
+        self.page.places.has_card = is_wanted && (had_card || !is_pressed);
+        self.page.places.has_card != had_card
     }
 
     /// Returns whether they have changed.

@@ -105,6 +105,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         rendered: Default::default(),
         is_new: Default::default(),
         focus: browser::FocusKeeper::new(),
+        sections: browser::SectionKeeper::new(),
         _composition: browser::protect_composition(),
         _pointer: listen_to_pointer(),
         _keys: listen_to_keys(on),

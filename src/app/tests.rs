@@ -2,6 +2,7 @@
 
 mod actions;
 mod aids;
+mod cards;
 mod challenges;
 mod chance;
 mod chapters;

@@ -103,7 +103,12 @@ pub fn focus(id: &str) -> bool {
     let is_outside = super::is_embedded()
         && super::is_framed()
         && document().is_some_and(|document| document.has_focus() == Ok(false));
-    !is_outside && element::<HtmlElement>(id).is_some_and(|element| element.focus().is_ok())
+    if is_outside {
+        return false;
+    }
+    let Some(element) = element::<HtmlElement>(id) else { return false };
+    super::sections::unfold_around(&element);
+    element.focus().is_ok()
 }
 
 /// The current value of the field, slider or menu that has caused an event.
@@ -227,12 +232,15 @@ pub fn take_choice(event: &Event) -> String {
 
 /// Scrolls the element with this id into view. Returns whether it exists.
 pub fn show(id: &str) -> bool {
-    element::<Element>(id).is_some_and(|element| {
-        let how = ScrollIntoViewOptions::new();
-        how.set_block(ScrollLogicalPosition::Nearest);
-        element.scroll_into_view_with_scroll_into_view_options(&how);
-        true
-    })
+    let Some(element) = element::<Element>(id) else { return false };
+    show_element(&element);
+    true
+}
+
+pub(super) fn show_element(element: &Element) {
+    let how = ScrollIntoViewOptions::new();
+    how.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&how);
 }
 
 /// Scrolls only the list that contains the element with this id, until the element is visible.

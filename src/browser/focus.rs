@@ -88,7 +88,7 @@ impl Place {
     }
 }
 
-fn all(parent: &Element, selector: &str) -> Vec<HtmlElement> {
+pub(super) fn all(parent: &Element, selector: &str) -> Vec<HtmlElement> {
     let Ok(found) = parent.query_selector_all(selector) else { return Vec::new() };
     (0..found.length()).filter_map(|place| found.get(place)?.dyn_into().ok()).collect()
 }

@@ -31,6 +31,7 @@ mod pointer_activity;
 mod random;
 mod result;
 mod save;
+mod sections;
 mod serve;
 #[cfg(test)]
 pub mod simulated;
@@ -68,6 +69,7 @@ pub use pointer::{pin, pressed, pressed_beside, wheel};
 pub use pointer_activity::watch_pointer_activity;
 pub use result::tell_result;
 pub use save::save;
+pub use sections::SectionKeeper;
 pub use serve::serve_page;
 pub use stage::Stage;
 pub use stopwatch::{Stopwatch, timed};
@@ -89,6 +91,7 @@ pub use {
     media::Media,
     pointer::click_count,
     random::fresh_seed,
+    sections::prevent_default,
     update::prepare_update,
     words::reload,
     worker::{Worker, now_ms, opened_at_us},
@@ -97,7 +100,8 @@ pub use {
 #[cfg(test)]
 pub use simulated::{
     FrameLoop, MarkdownParser, Media, Timeout, Worker, click_count, entry, fetch, fresh_seed, is_embedded,
-    now_ms, opened_at_us, pack, place, prepare_update, push_entry, query, reload, replace_entry, value_of,
+    now_ms, opened_at_us, pack, place, prepare_update, prevent_default, push_entry, query, reload,
+    replace_entry, value_of,
 };
 
 /// The page's window. Native tests have none, so most adapters do nothing there.

@@ -130,6 +130,8 @@ pub const fn click_count(_: &MouseEvent) -> i32 {
     1
 }
 
+pub const fn prevent_default(_: &Event) {}
+
 pub fn value_of(_: &Event) -> String {
     BROWSER.with_borrow(|browser| browser.typed.clone())
 }

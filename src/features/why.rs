@@ -1,4 +1,4 @@
-//! The top of a card: one question, the lines of its answer, and the same run without each recent pin.
+//! The question of a card, the lines of its answer, and the same run without each recent pin.
 
 use std::ops::Range;
 
@@ -18,6 +18,7 @@ use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
 
 use crate::activity::Activity;
+use crate::features::inspector::view::parts::{folded, folded_by};
 use crate::features::other_settings::{Alternative, changes_method_later, other_settings};
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
@@ -33,7 +34,7 @@ const LINES_MAX: usize = 12;
 /// A pin with a longer title is named by its label.
 const TITLE_COLUMNS_MAX: usize = 28;
 
-/// `None` if the open card has no question.
+/// The question with its answer. `None` if the open card has no question.
 pub fn why(page: &Page) -> Option<Element> {
     let session = &page.session;
     // While a pin is held, the page shows another run.
@@ -60,12 +61,15 @@ pub fn why(page: &Page) -> Option<Element> {
             fragment()
                 .child(lines(why.question(), answer, page))
                 .child(ends_epoch.then(|| p("dim small").child(scope)))
-                .child(request.and_then(|request| map_offer(request, page)))
                 .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
-                .child(is_pre_vote.then(|| other_settings(&[Alternative::PreVote], page)))
-                .child(variants(why, page)),
+                .child(is_pre_vote.then(|| other_settings(&[Alternative::PreVote], page))),
         ),
     )
+}
+
+/// The answer that the open card shows.
+fn answered(session: &Session) -> Option<&Why> {
+    session.why().filter(|why| why.answer.is_some() && session.trial().is_none())
 }
 
 /// The button that closes the captions of a scenario, so that the card can answer. `None` if a question may be graded.
@@ -132,18 +136,27 @@ fn repair_button(
     )
 }
 
-/// The button that asks about the crown of a node. `None` if the node has none, or if the card already has the answer.
-pub fn crown_button(node: NodeId, page: &Page) -> Option<Element> {
-    let session = &page.session;
-    if !session.has_pins()
-        || session.awaits_pins()
-        || session.why().is_some()
-        || !session.world().server(node)?.node()?.is_leader()
-    {
+/// The question about the crown of a node. `None` if the node has none, or if the run has no aids.
+fn crown_question(node: NodeId, session: &Session) -> Option<String> {
+    if !session.has_pins() || session.awaits_pins() || !session.world().server(node)?.node()?.is_leader() {
         return None;
     }
-    let name = t!("Why is {node} the leader?", node = session.names().of(node));
-    Some(button("button").id("why-crown").on_click(press(&page.on, Msg::ExplainCrown(node))).child(name))
+    Some(t!("Why is {node} the leader?", node = session.names().of(node)))
+}
+
+/// The section of a card that explains the crown of a node. It stays while the user follows the answer to a time without the crown.
+pub fn crown_section(node: NodeId, page: &Page) -> Option<Element> {
+    let session = &page.session;
+    let question = crown_question(node, session);
+    let Some(answer) = why(page) else {
+        return Some(folded_by("why-crown", question?, None, Msg::ExplainCrown(node), &page.on));
+    };
+    let title = question.unwrap_or_else(|| t!("Why?").into());
+    let content = div("").child(answer).child(
+        variant_list(page)
+            .map(|list| section("why-part").child(el("h3").child(t!("The same run without …"))).child(list)),
+    );
+    Some(folded_by("why-crown", title, Some(content.into()), Msg::CloseWhy, &page.on))
 }
 
 pub fn explain_crown(node: NodeId, page: &mut Page) {
@@ -273,7 +286,9 @@ fn first_drawn_from(index: usize, folded: &Range<usize>) -> usize {
     if index > folded.start && index < folded.end { folded.end } else { index }
 }
 
-fn map_offer(request: &Pin, page: &Page) -> Option<Element> {
+/// The actions that open the fault map of the request which the card explains.
+pub fn map_offer(page: &Page) -> Option<Element> {
+    let request = &page.session.pin(answered(&page.session)?.request()?)?.pin;
     if !can_be_mapped(request) {
         return None;
     }
@@ -282,7 +297,7 @@ fn map_offer(request: &Pin, page: &Page) -> Option<Element> {
         .id("map-show")
         .on_click(press(&page.on, show.clone()))
         .child(t!("Where can this fail?"));
-    Some(div("row").child(offer).child(second_fault_button(request, Some(show), page)))
+    Some(fragment().child(offer).child(second_fault_button(request, Some(show), page)))
 }
 
 /// "With n3 down". It edits the run, and then sends `then`.
@@ -302,7 +317,14 @@ pub fn second_fault_button(request: &Pin, then: Option<Msg>, page: &Page) -> Opt
     )
 }
 
-fn variants(why: &Why, page: &Page) -> Option<Element> {
+/// The section that answers the question of the card for the same run without each recent pin. It is open at first.
+pub fn variants(page: &Page) -> Option<Element> {
+    let list = div("why-part").child(variant_list(page)?);
+    Some(folded("why-variants", t!("The same run without …"), None).attr("open", true).child(list))
+}
+
+fn variant_list(page: &Page) -> Option<Element> {
+    let why = answered(&page.session)?;
     why.variants.first()?;
     let crowned_us = why.answer.as_ref()?.end_us;
     let session = &page.session;
@@ -342,12 +364,7 @@ fn variants(why: &Why, page: &Page) -> Option<Element> {
     });
     let hint =
         p("dim small").child(t!("Each is one replay with this seed, so it can also differ by chance."));
-    Some(
-        fragment()
-            .child(el("h3").child(t!("The same run without …")))
-            .child(el("ul").children(items))
-            .child(hint),
-    )
+    Some(fragment().child(el("ul").children(items)).child(hint))
 }
 
 #[cfg(test)]

@@ -53,6 +53,12 @@ impl Page {
         self.session.has_task() && has_view && has_column
     }
 
+    /// Whether a card reaches from the header down to the bar, beside the stage and the lanes.
+    pub fn has_tall_card(&self) -> bool {
+        let has_room = self.is_whole_page() && self.device.width() != Width::Narrow;
+        has_room && self.is_sandbox() && !self.places.panels && !self.session.guide().has_card()
+    }
+
     pub const fn is_whole_page(&self) -> bool {
         self.embedded.is_none() && !self.places.presenting
     }

@@ -27,6 +27,8 @@ pub struct Places {
     other_panels: bool,
     /// Whether the panel with more things to try is open.
     pub more: bool,
+    /// Whether a card is open. It takes room from the stage and the lanes, so it does not open while a pointer is down.
+    pub has_card: bool,
     /// How far the lanes are unfolded. With `None`, they open at the first fault.
     pub lanes: Option<Detail>,
     /// The height of the panel below the stage, in CSS pixels, if the user has changed it.

@@ -51,7 +51,7 @@ pub use hold::Hold;
 pub use lesson::{Challenges, Grading, LessonCard, QuestionStatus, key_at_turn, question_counts};
 pub use log::LogSession;
 pub use moves::{ChallengeCard, MoveCard, MoveKind, MoveRules, MoveStep, Outcome, Rewind, Tool, buttons_max};
-pub use node_state::{NodeChanges, Part, time_fact};
+pub use node_state::{Follower, NodeChanges, Part, Variables, time_fact};
 pub use past::LookAt;
 pub use playback::Playback;
 pub use preset::Preset;

@@ -2,7 +2,7 @@
 
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::{Node, Role};
-use recraft_protocol::types::{EpochTerm, NodeId, NodeSet};
+use recraft_protocol::types::{EpochTerm, Index, NodeId};
 use recraft_sim::event::Event;
 use recraft_sim::flight::Endpoint;
 use recraft_sim::server::Server;
@@ -11,7 +11,7 @@ use recraft_telling::words::lists::ranges;
 use recraft_telling::words::outside::timer_words;
 use recraft_telling::words::roles;
 use recraft_words::punctuation::signs;
-use recraft_words::{NodeNames, t};
+use recraft_words::t;
 
 use super::past::place_of;
 use super::{Selection, Session};
@@ -29,26 +29,82 @@ pub fn time_fact(at: EpochTerm) -> (&'static str, String) {
 /// A part of a node's state: its name, and its value in words.
 pub type Part = (&'static str, String);
 
+/// The variables of Figure 2 of the Raft paper, with the epoch.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Variables {
+    pub at: EpochTerm,
+    pub voted_for: Option<NodeId>,
+    /// The index of the last entry.
+    pub last: Index,
+    /// `None` while the node is down.
+    pub commit: Option<Index>,
+    /// `None` while the node is down.
+    pub applied: Option<Index>,
+    /// Empty unless the node is a leader.
+    pub followers: Vec<Follower>,
+}
+
+/// What a leader knows about the log of another node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Follower {
+    pub node: NodeId,
+    pub next: Index,
+    pub matched: Index,
+}
+
+impl Variables {
+    pub fn of(server: &Server) -> Self {
+        let disk = server.node_or_disk();
+        let followers = match server.node().map(Node::role) {
+            Some(Role::Leader(leading)) => leading
+                .progress
+                .iter()
+                .map(|(&node, progress)| Follower { node, next: progress.next, matched: progress.matched })
+                .collect(),
+            _ => Vec::new(),
+        };
+        Self {
+            at: disk.at(),
+            voted_for: disk.voted_for(),
+            last: disk.log().last().index,
+            commit: server.node().map(Node::commit),
+            applied: server.node().map(Node::applied),
+            followers,
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+struct State {
+    variables: Variables,
+    parts: Vec<Part>,
+}
+
 /// The state of the selected node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NodeChanges {
     node: Option<NodeId>,
     last_seq: u64,
-    before: Vec<Part>,
-    now: Vec<Part>,
+    before: State,
+    now: State,
 }
 
 impl NodeChanges {
     /// The parts of the state. A part that the last event has changed comes with its previous value.
     pub fn parts(&self) -> impl Iterator<Item = (&Part, Option<&str>)> {
-        self.now.iter().map(|part| {
+        self.now.parts.iter().map(|part| {
             let before =
-                self.before.iter().find(|(name, _)| *name == part.0).map(|(_, value)| value.as_str());
+                self.before.parts.iter().find(|(name, _)| *name == part.0).map(|(_, value)| value.as_str());
             (part, before.filter(|before| *before != part.1))
         })
     }
 
-    fn take(&mut self, node: NodeId, last_seq: u64, now: Vec<Part>) {
+    /// The variables before the last event. `None` if this is the state of another node.
+    pub fn variables_before(&self, node: NodeId) -> Option<&Variables> {
+        (self.node == Some(node)).then_some(&self.before.variables)
+    }
+
+    fn take(&mut self, node: NodeId, last_seq: u64, now: State) {
         if self.node != Some(node) {
             *self = Self { node: Some(node), last_seq, before: now.clone(), now };
             return;
@@ -69,13 +125,17 @@ impl Session {
 
     /// Updates the state of the selected node, so that the inspector can show what has changed.
     pub(super) fn watch(&mut self) {
-        let Some(Selection::Node(id)) = self.selected.item else { return };
+        let Some(Selection::Node(id)) = self.selected.item else {
+            // Many events can pass until the node is selected again.
+            self.record.node_changes = NodeChanges::default();
+            return;
+        };
         let world = self.world();
         let Some(server) = world.server(id) else { return };
         let own = |event: &&Event| place_of(event) == Some(Endpoint::Node(id));
         // This runs many times a second, so it searches only the latest events.
         let last_seq = world.events().rev().take(400).find(own).map_or(0, |event| event.seq);
-        let now = parts(server, world);
+        let now = State { variables: Variables::of(server), parts: parts(server, world) };
         self.record.node_changes.take(id, last_seq, now);
     }
 }
@@ -103,7 +163,7 @@ fn parts(server: &Server, world: &World) -> Vec<Part> {
         parts.push((t!("In progress"), stage));
     }
     if server.is_up() {
-        in_memory(node, &mut parts, world.names());
+        in_memory(node, &mut parts);
         let timers = [Timer::Election, Timer::Heartbeat, Timer::Pull, Timer::Merge];
         parts.push((
             t!("Active timers"),
@@ -113,32 +173,10 @@ fn parts(server: &Server, world: &World) -> Vec<Part> {
     parts
 }
 
-fn in_memory(node: &Node, parts: &mut Vec<Part>, names: &NodeNames) {
+fn in_memory(node: &Node, parts: &mut Vec<Part>) {
     parts.push((t!("Committed"), node.commit().to_string()));
     parts.push((t!("Applied"), node.applied().to_string()));
     parts.push((t!("Sessions"), node.machine().sessions.len().to_string()));
-    match node.role() {
-        Role::PreCandidate { votes } | Role::Candidate { votes, .. } => {
-            parts.push((t!("Votes"), set(votes, names)));
-        }
-        Role::Leader(leading) => {
-            let peers = leading.progress.iter();
-            let known: Vec<String> = peers
-                .map(|(peer, progress)| {
-                    t!("{peer}: {matched}", peer = names.of(peer), matched = progress.matched)
-                })
-                .collect();
-            parts.push((
-                t!("Match index"),
-                if known.is_empty() { t!("none").into() } else { known.join(signs().list) },
-            ));
-        }
-        _ => {}
-    }
-}
-
-fn set(nodes: &NodeSet, names: &NodeNames) -> String {
-    if nodes.is_empty() { t!("none").into() } else { names.list(nodes) }
 }
 
 fn names<T: ToString>(items: impl Iterator<Item = T>) -> String {
@@ -156,7 +194,7 @@ mod tests {
     fn changed_values_are_marked_until_the_next_event() {
         let node = NodeId(1);
         let mut node_changes = NodeChanges::default();
-        let part = |value: &str| vec![("Term", value.to_owned())];
+        let part = |value: &str| State { parts: vec![("Term", value.to_owned())], ..State::default() };
         let changed = |node_changes: &NodeChanges| {
             node_changes.parts().filter_map(|(_, before)| before.map(str::to_owned)).collect::<Vec<_>>()
         };

@@ -31,6 +31,15 @@ impl Page {
         self.find(&format!(".card[data-inspecting='{name}'], .card[data-message='{name}']")).map(drop)
     }
 
+    /// Opens a section of the card, unless it is already open. `id` is the id of its title.
+    pub fn unfold(&self, id: &str) -> Outcome {
+        let title = self.find(&format!("#{id}"))?;
+        if self.all(&format!("[open] > #{id}"))?.is_empty() {
+            title.click()?;
+        }
+        self.find(&format!("[open] > #{id}")).map(drop)
+    }
+
     /// Waits until a cluster has a leader, and returns its name.
     pub fn leader(&self, cluster: &str) -> Outcome<String> {
         self.wait_for(&format!("a leader of {cluster}"), || {

@@ -271,11 +271,17 @@ fn a_crashed_node_shows_only_its_persistent_state() {
     let node = leader(&session).unwrap_or(NodeId(1));
     session.act(Action::Select(Some(Selection::Node(node))));
     let Inspected::Node(before) = Inspected::of(&session) else { panic!("the node is selected") };
-    assert!(before.commit.is_some() && before.data.is_some() && before.last > 0);
+    assert!(before.variables.commit.is_some() && before.data.is_some() && before.variables.last > 0);
     session.act(Action::Do(Command::Crash { node }));
     let Inspected::Node(after) = Inspected::of(&session) else { panic!("the node is selected") };
-    assert_eq!((after.commit, after.data.as_ref(), after.last), (None, None, before.last));
-    assert_eq!((after.at, after.voted_for), (before.at, before.voted_for));
+    assert_eq!(
+        (after.variables.commit, after.data.as_ref(), after.variables.last),
+        (None, None, before.variables.last)
+    );
+    assert_eq!(
+        (after.variables.at, after.variables.voted_for),
+        (before.variables.at, before.variables.voted_for)
+    );
     session.refresh();
     let outline = crate::features::outline::of_session(&session);
     let down = outline.clusters[0]

@@ -12,8 +12,9 @@ use yew::prelude::*;
 
 use super::{Lanes, map, notes};
 use crate::browser::value_of;
+use crate::features::inspector::view::parts::action_row;
 use crate::features::other_settings::{Alternative, other_settings};
-use crate::features::why::{crown_button, why};
+use crate::features::why::{crown_section, map_offer, variants, why};
 use crate::msg::{Dialog, LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
 use crate::session::acts::{Act, client};
@@ -37,10 +38,11 @@ pub fn card(lanes: &Lanes, page: &Page) -> Option<Element> {
         LaneItem::Lane(lane) => {
             let (row, _) = lanes.picture.rows.iter().find(|(row, _)| row.lane == *lane)?;
             let at = t!("at {at} ms", at = milliseconds(page.session.world().now_us()));
+            let crown = if let Lane::Node(node) = lane { crown_section(*node, page) } else { None };
             frame(&row.name, at, page)
-                .child(why(page))
-                .child(additions(*lane, page))
                 .child(between_steps(page.session.world().now_us(), &page.session))
+                .child(additions(*lane, page))
+                .child(crown)
         }
     })
 }
@@ -77,27 +79,31 @@ fn of_pin(NamedPin { pin, label, title }: &NamedPin, lanes: &Lanes, page: &Page)
     };
     let is_cut = matches!(pin.command, Command::CutLink { .. });
     let has_repair = page.session.lanes_now().pins.iter().any(|other| other.pin.fault() == Some(pin.id));
-    // A request begins with its question. A fault begins with its buttons, because its map changes with each press.
+    let place = pin.can_move().then(|| {
+        div("row").child(time_field(pin, page)).child(pin.node().map(|node| node_menu(pin, node, page)))
+    });
+    // The map of a fault changes with each press, so it follows the buttons. A request has its question or its map above them.
     let map = map::card_part(pin, lanes.aimed_at, page);
+    let explains = !has_map(pin) && map.is_none();
     let (above, below) = if has_map(pin) { (None, map) } else { (map.or_else(|| why(page)), None) };
     frame(label, t!("at {at} ms", at = milliseconds(pin.at_us)), page)
+        .child((label != title).then(|| p("subtitle").child(sentence(title, names))))
         .child(above)
-        .child(between_steps(pin.at_us, &page.session))
+        .child(place)
         .child(
-            div("row")
+            action_row()
+                .child(if explains { map_offer(page) } else { map::hide_button(page) })
                 .child(nudge("pin-earlier", t!(in "pin": "Earlier"), false))
                 .child(nudge("pin-later", t!(in "pin": "Later"), true))
                 .child(switch)
                 .child(remove),
         )
-        .child(pin.can_move().then(|| {
-            div("row").child(time_field(pin, page)).child(pin.node().map(|node| node_menu(pin, node, page)))
-        }))
         .child(why_idle(pin, names).map(|why| p("note warn").id("pin-idle").child(why)))
+        .child(between_steps(pin.at_us, &page.session))
+        .child(has_repair.then(|| p("dim small").child(t!("Its repair moves with it."))))
         .child(is_cut.then(|| other_settings(&[Alternative::PreVote], page)))
         .child(below)
-        .child((label != title).then(|| p("dim small").child(sentence(title, names))))
-        .child(has_repair.then(|| p("dim small").child(t!("Its repair moves with it."))))
+        .child(if explains { variants(page) } else { None })
 }
 
 fn time_field(pin: &Pin, page: &Page) -> Element {
@@ -149,17 +155,17 @@ fn additions(lane: Lane, page: &Page) -> Element {
     let on = &page.on;
     let faults = |node| {
         let acts = ["crash", "isolate", "pause"].map(|id| session.act_on(Some(Selection::Node(node)), id));
-        div("row").children(acts.into_iter().flatten().map(|act| act_button(&as_edit(act, session), on)))
+        action_row().children(acts.into_iter().flatten().map(|act| act_button(&as_edit(act, session), on)))
     };
-    let more = |msg| button("button quiet").id("lane-more").on_click(press(on, msg)).child(t!("More"));
+    let more = |msg| button("button").id("lane-more").on_click(press(on, msg)).child(t!("More"));
     let inspect = |item| more(Msg::Act(Action::Select(Some(item))));
     match lane {
         Lane::Node(node) if session.world().server(node).is_some() => fragment()
             .child(el("h3").child(t!("Add a fault or a repair")))
-            .child(faults(node).child(inspect(Selection::Node(node))).child(crown_button(node, page))),
+            .child(faults(node).child(inspect(Selection::Node(node)))),
         Lane::Cluster(cluster) if let Some(view) = session.world().cluster(cluster) => {
             let Some(leader) = view.leader else {
-                return div("row").child(inspect(Selection::Cluster(cluster)));
+                return action_row().child(inspect(Selection::Cluster(cluster)));
             };
             let title = t!("Add a fault to the leader, {leader}", leader = session.names().of(leader));
             fragment()
@@ -170,26 +176,26 @@ fn additions(lane: Lane, page: &Page) -> Element {
         Lane::Client(_) => {
             let writes = client::writes(session);
             let buttons = writes.iter().map(|write| acting(button("button").child(&write.title), write, on));
-            div("row").children(buttons).child(more(Msg::More(true)))
+            action_row().children(buttons).child(more(Msg::More(true)))
         }
-        Lane::Network | Lane::Settings | Lane::Steps | Lane::Notes => div("row")
+        Lane::Network | Lane::Settings | Lane::Steps | Lane::Notes => action_row()
             .child(session.act_on(None, "heal").map(|heal| act_button(&heal, on)))
             .child(more(Msg::More(true))),
     }
 }
 
 fn of_settings(page: &Page) -> Element {
-    let others = button("button quiet")
+    let others = button("button")
         .id("lane-more")
         .on_click(press(&page.on, Msg::Open(Some(Dialog::Protocol))))
         .child(t!("Change any setting from the cursor on…"));
-    let mistakes = button("button quiet")
+    let mistakes = button("button")
         .id("lane-mistakes")
         .on_click(press(&page.on, Msg::Open(Some(Dialog::Mistakes))))
         .child(t!("Break a rule…"));
     frame(t!(in "lane": "Settings"), String::new(), page)
         .child(other_settings(&Alternative::ALL, page))
-        .child(div("row").child(others).child(mistakes))
+        .child(action_row().child(others).child(mistakes))
 }
 
 /// The step that the open card explains. After an edit, this is no longer the one that was clicked.
@@ -227,12 +233,18 @@ fn of_step(step: &Bar, page: &Page) -> Element {
     let open = |id, tab: Tab| {
         button("button")
             .id(id)
+            .title(t!("See its messages"))
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::View(tab, step.until_us))))
             .child(tab.name())
     };
     let name = step.labels.first().map_or("", String::as_str);
     frame(name, t!("from {at}", at = duration(step.from_us)), page)
         .child(why(page))
-        .child(el("h3").child(t!("See its messages")))
-        .child(div("row").child(open("step-diagram", Tab::SpaceTime)).child(open("step-events", Tab::Events)))
+        .child(
+            action_row()
+                .child(map_offer(page))
+                .child(open("step-diagram", Tab::SpaceTime))
+                .child(open("step-events", Tab::Events)),
+        )
+        .child(variants(page))
 }

@@ -227,22 +227,20 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
             .child(list(map, choice, page)),
     };
     let question = el("h3").class("question").id(MAP).attr("tabindex", "-1").child(question);
-    let hide = || {
-        div("row").child(
-            button("button")
-                .id("map-hide")
-                .on_click(press(&page.on, Msg::Lanes(LanesMsg::Map(request.id, None))))
-                .child(t!("Hide the map")),
-        )
-    };
     Some(
         frame
             .child(question)
             .child(aimed_at.and_then(|node| offer_at_cursor(node, page)))
             .child(choices(choice, request, pin, page))
-            .child(result)
-            .child(matches!(choice, MapChoice::Request(..)).then(hide)),
+            .child(result),
     )
+}
+
+/// The action that closes the map of a request.
+pub(super) fn hide_button(page: &Page) -> Option<Element> {
+    let MapChoice::Request(request, _) = page.session.map_choice()? else { return None };
+    let hide = Msg::Lanes(LanesMsg::Map(request, None));
+    Some(button("button").id("map-hide").on_click(press(&page.on, hide)).child(t!("Hide the map")))
 }
 
 /// Says what the map has for this node at the cursor, and offers to add that fault to the run.

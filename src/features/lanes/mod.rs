@@ -45,6 +45,8 @@ use pointer::Press;
 const USUAL_WIDTH: f32 = 1_200.0;
 /// When the cursor leaves the window, it comes back at this share of the width.
 const CURSOR_SHARE: f32 = 0.3;
+/// Up to this share of the width, a pin has room for its label.
+const PIN_SHARE_MAX: f32 = 0.88;
 
 #[derive(Default)]
 pub struct Lanes {
@@ -224,6 +226,7 @@ impl Lanes {
             page.places.more = false;
             let subject = subject_of(item, page.session.world().now_us());
             page.session.inquire(subject);
+            self.keep_in_view(item, page);
             // The question is at the top of the card.
             browser::scroll_to_start("side");
             browser::scroll_to_start(cards::CARD);
@@ -231,6 +234,23 @@ impl Lanes {
             page.places.focus(view::id_of(closed));
         }
         self.selected = item;
+    }
+
+    /// Ties the window to a pin whose card is about to make the lanes narrower.
+    fn keep_in_view(&mut self, item: &LaneItem, page: &Page) {
+        if page.places.has_card || !page.has_tall_card() {
+            return;
+        }
+        let at_us = match *item {
+            LaneItem::Pin(id) => page.session.pin(id).map(|named| named.pin.at_us),
+            LaneItem::Note(id) => page.session.note(id).map(|note| note.at_us),
+            LaneItem::Lane(_) | LaneItem::Step(_) => None,
+        };
+        let Some(at_us) = at_us else { return };
+        let plot = self.picture.plot();
+        let share = (self.picture.axis.x(at_us) - plot.start) / (plot.end - plot.start);
+        self.window = Window { at_us, share: share.clamp(0.0, PIN_SHARE_MAX) };
+        self.scrolled_at_us = Some(page.session.world().now_us());
     }
 
     pub const fn is_pressed(&self) -> bool {
@@ -360,7 +380,7 @@ impl Lanes {
     /// The open lanes around the window as an SVG document.
     pub fn svg(&self, page: &Page, theme: Theme) -> String {
         let detail = if model::detail(page) == Detail::Clusters { Detail::Clusters } else { Detail::Nodes };
-        let space = Space { width: USUAL_WIDTH, height: 0.0, lane_px: Some(28.0) };
+        let space = Space { width: USUAL_WIDTH, height: 0.0, lane_px: Some(28.0), is_beside_card: false };
         let window = model::of_run(&page.session, detail, space, self.window);
         // A file cannot scroll, so it is as wide as the steps need.
         let width = (window.plot().start + window.axis.x(u64::MAX) - window.axis.x(0)).ceil();

@@ -46,15 +46,16 @@ pub fn detail(page: &Page) -> Detail {
 /// The height does not depend on the run, so that a new lane does not move the stage.
 pub fn space(page: &Page, width: f32) -> Space {
     let has_touch = page.device.has_touch();
+    let is_beside_card = page.places.has_card && page.has_tall_card();
     if detail(page) == Detail::Steps {
         let height = if page.embedded.is_some() && !has_touch { 38.0 } else { 44.0 };
-        return Space { width, height, lane_px: None };
+        return Space { width, height, lane_px: None, is_beside_card };
     }
     // The height of a figure follows from its content.
     let window_px = if page.embedded.is_some() { 0.0 } else { browser::height_below(0.0) as f32 };
     let share = if page.session.compared_branch().is_some() { COMPARED_SHARE } else { OPEN_SHARE };
     let height = (share * window_px).min(window_px - OTHERS_PX).clamp(HEIGHT_PX_MIN, HEIGHT_PX_MAX).round();
-    Space { width, height, lane_px: Some(if has_touch { 17.0 } else { 15.0 }) }
+    Space { width, height, lane_px: Some(if has_touch { 17.0 } else { 15.0 }), is_beside_card }
 }
 
 pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -> Picture {

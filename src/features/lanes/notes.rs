@@ -7,10 +7,11 @@ use yew::{Callback, InputEvent, KeyboardEvent, SubmitEvent};
 
 use super::cards::frame;
 use crate::browser::value_of;
+use crate::features::inspector::view::parts::action_row;
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
 use crate::session::notes::NOTE_MAX;
-use crate::ui::element::{Element, button, div, el, p};
+use crate::ui::element::{Element, button, el, p};
 use crate::ui::press::{press, send};
 use crate::ui::words::milliseconds;
 
@@ -37,7 +38,7 @@ pub(super) fn card(note: &Note, picture: &Picture, page: &Page) -> Element {
     frame(t!(in "lane": "Note"), t!("at {at} ms", at = milliseconds(note.at_us)), page)
         .child(el("form").on_submit(close).child(label))
         .child(
-            div("row")
+            action_row()
                 .child(
                     sends("pin-earlier", LanesMsg::MoveNote(id, earlier_us)).child(t!(in "pin": "Earlier")),
                 )

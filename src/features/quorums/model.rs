@@ -37,14 +37,19 @@ pub struct Quorums {
 impl Quorums {
     /// The quorums of the selected cluster, or else of the busiest one.
     pub fn of(session: &Session) -> Self {
+        match chosen(session).or_else(|| busiest(&Facts::of(session.world()))) {
+            Some(cluster) => Self::of_cluster(cluster, session),
+            None => Self::without_cluster(),
+        }
+    }
+
+    fn without_cluster() -> Self {
+        Self { says: t!("No cluster has any nodes left.").to_owned(), members: 3, ..Self::default() }
+    }
+
+    pub fn of_cluster(cluster: ClusterId, session: &Session) -> Self {
         let world = session.world();
-        let facts = Facts::of(world);
-        let chosen = chosen(session).or_else(|| busiest(&facts));
-        let view = chosen.and_then(|cluster| world.cluster(cluster));
-        let Some(view) = view else {
-            let says = t!("No cluster has any nodes left.").to_owned();
-            return Self { says, members: 3, ..Self::default() };
-        };
+        let Some(view) = world.cluster(cluster) else { return Self::without_cluster() };
         let waiting = waiting_for(world, view.cluster);
         let speaks = view.leader.or_else(|| view.nodes.first());
         let node = speaks.and_then(|id| world.server(id)).map(Server::node_or_disk);

@@ -32,12 +32,20 @@ pub fn quorums(props: &ViewProps<Quorums>) -> Html {
                     }),
                 ))
                 .child(p("says").role("status").child(with_full_stop(&quorums.says)))
-                .child(group(t!("Votes being counted"), &quorums.counting, props))
-                .child(group(t!("An election needs"), &quorums.election, props))
-                .child(group(t!("A commit needs"), &quorums.commit, props))
-                .child(quorums.change.as_ref().map(|change| overlap(change, &props.names))),
+                .child(counts(props)),
         )
         .child(component::<Calculator>(figure_5::Props { members: quorums.members }))
+        .into()
+}
+
+/// What is being counted, and what an election and a commit need. The element around it sets `--hue`.
+pub fn counts(props: &ViewProps<Quorums>) -> Html {
+    let quorums = &props.shown;
+    fragment()
+        .child(group(t!("Votes being counted"), &quorums.counting, props))
+        .child(group(t!("An election needs"), &quorums.election, props))
+        .child(group(t!("A commit needs"), &quorums.commit, props))
+        .child(quorums.change.as_ref().map(|change| overlap(change, &props.names)))
         .into()
 }
 

@@ -264,7 +264,7 @@ pub fn tools(stage: &Stage, page: &Page) -> Html {
     let has_network_tools = hand.cutting || page.places.panels || page.session.guide() != Guide::Script;
     toolbar(t!("Zoom and network tools"), hand, on)
         .child(if has_network_tools { Some(network_tools(hand, page)) } else { None })
-        .child(page.embedded.is_none().then(|| {
+        .child((page.embedded.is_none() && !page.is_sandbox()).then(|| {
             word_button("button quiet icon", Icon::Legend, t!("Legend"), t!("What am I looking at? (K)"))
                 .id("legend-button")
                 .on_click(press(on, Msg::Legend))

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::features::inspector::cards::{Inspected, StartCard};
 use crate::features::inspector::view::key_form::key_form;
 use crate::features::inspector::view::network::{Partition, PartitionProps};
-use crate::features::inspector::view::parts::{actions, titled};
+use crate::features::inspector::view::parts::{action_grid, folded, rare_actions, titled};
 use crate::msg::Msg;
 use crate::session::TaskCard;
 use crate::ui::element::{component, div, p};
@@ -20,7 +20,7 @@ pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>, names: &Node
     div("card task-tools")
         .child(p("dim small").child(t!("Select a node or a message on the stage to act on it.")))
         .child(asks.then(|| titled(t!("Read or write a key")).child(key_form(0, &card.asking, on))))
-        .child(actions(card.acts.iter().filter(|act| act.id == "heal"), on))
+        .child(action_grid(card.acts.iter().filter(|act| act.id == "heal"), on))
         .child((!card.cut && task.allows(ActionKind::Partition)).then(|| {
             component::<Partition>(PartitionProps {
                 nodes: card.nodes.clone(),
@@ -37,7 +37,8 @@ pub fn all_tools(task: &TaskCard, inspected: &Inspected, on: &Callback<Msg>, nam
         Inspected::Nothing(card) => tools(task, card, on, names),
         Inspected::Node(card) => div("card task-tools")
             .child(p("dim small").child(names.of(card.id)))
-            .child(actions(card.acts.iter(), on))
+            .child(action_grid(card.acts.iter().filter(|act| !act.is_rare), on))
+            .child(folded("more-acts", t!("More"), None).child(rare_actions(card.acts.iter(), on)))
             .into(),
         _ => Html::default(),
     }

@@ -50,7 +50,7 @@ pub struct Act {
     pub title: String,
     /// What you will see.
     pub about: String,
-    /// Whether its button is behind “More”.
+    /// Whether its button is in a folded section of its card.
     pub is_rare: bool,
     /// What it does, or why this is impossible now.
     pub does: Result<Action, String>,

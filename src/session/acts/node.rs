@@ -33,8 +33,7 @@ pub(super) const ACTS: [Entry<NodeId>; 14] = [
     entry("be", Some(('y', || t!("Be the selected node"))), |session, node| {
         let about = t!("The run stops when this node must decide something, and you decide in its place.");
         let act =
-            Act::new(t!("Be {node}", node = session.names().of(node)), about, Action::You(YouStep::Be(node)))
-                .named(t!("Be this node"));
+            Act::new(t!("Be {node}", node = session.names().of(node)), about, Action::You(YouStep::Be(node)));
         let is_guided = session.has_lesson() || session.has_task();
         Some(act.unless(is_guided.then(|| t!("Close the lesson or the task first."))))
     }),
@@ -93,10 +92,10 @@ pub(super) const ACTS: [Entry<NodeId>; 14] = [
         Some(act.rare())
     }),
     entry("crash-region", None, |session, node| {
-        Some(region::crash(session, session.world().environment().region_of(node)?))
+        Some(region::crash(session, session.world().environment().region_of(node)?).rare())
     }),
     entry("cut-region", None, |session, node| {
-        Some(region::cut_off(session, session.world().environment().region_of(node)?))
+        Some(region::cut_off(session, session.world().environment().region_of(node)?).rare())
     }),
     entry("own-clock", None, |session, node| {
         let set = |speed_ppm| Action::Do(Command::SetClock { node, speed_ppm });
@@ -218,9 +217,9 @@ fn pause(session: &Session, node: NodeId) -> Act {
         return Act::new(t!("Resume {node}", node = session.names().of(node)), about, resume)
             .named(t!("Resume"));
     }
+    // The button has the name of the node, because the bar has a Pause, too.
     let about = t!("Its process stands still, but keeps its memory. The others think that it has crashed.");
     Act::new(t!("Pause {node}", node = session.names().of(node)), about, Action::Do(Command::Pause { node }))
-        .named(t!("Pause"))
 }
 
 /// Ends the election timer of a node. A leader has a heartbeat timer instead.

@@ -28,7 +28,7 @@ pub enum Subject {
 }
 
 impl Subject {
-    /// The card of a node or a working cluster begins with its buttons, so these have no subject.
+    /// The card of a node or a working cluster begins with its state, so these have no subject.
     pub fn of(item: Selection, world: &World) -> Option<Self> {
         match item {
             Selection::Entry(cluster, id) => Some(Self::Entry(cluster, id)),

@@ -58,7 +58,7 @@ fn each_act_is_answered_aloud_and_a_grey_button_says_why() {
         page.find("#write")?.click()?;
         wait_for_speech(page, "apple")?;
         page.press("k")?;
-        page.wait_until("the focus in the legend", || Ok(focused_id(page)? == "legend-close"))
+        page.wait_until("the focus in the legend", || Ok(focused_id(page)? == "legend-button"))
     });
 }
 
@@ -78,7 +78,7 @@ fn the_focus_reaches_its_place_on_a_busy_machine() {
         page.script::<()>(BUSY_MACHINE)?;
         // A part of the page makes the element that gets the focus, after a pause.
         page.press("k")?;
-        page.find("#legend-close:focus")?;
+        page.find("[open] > #legend-button:focus")?;
         page.press("w")?;
         page.find("#key:focus").map(drop)
     });

@@ -131,6 +131,7 @@ fn the_node_panel_can_isolate_nodes_and_start_elections() {
         page.find("#isolate")?.click()?;
         page.wait_until("a way back", || Ok(page.find("#isolate")?.text()? == "Reconnect"))?;
         page.find("#isolate")?.click()?;
+        page.unfold("more-acts")?;
         page.find("#link")?.choose("Link to n5")?;
         page.by_role("button", &format!("Cut n5 → {other}"))?.click()?;
         page.by_role("button", &format!("Restore n5 → {other}"))?.click()?;
@@ -201,6 +202,7 @@ fn learners_and_leadership_transfer_work_after_they_are_enabled() {
         page.find("#play")?.click()?;
         let old = page.leader("c1")?;
         page.select("c1")?;
+        page.unfold("learner-section")?;
         page.expect_accessible("a cluster that takes learners")?;
         page.find("#new-learner")?.click()?;
         page.find("#learn-n4")?.click()?;

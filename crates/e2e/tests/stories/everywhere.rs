@@ -59,7 +59,7 @@ fn check_sheets(page: &Page) -> Outcome {
     page.press("k")?;
     page.find("#legend")?;
     audit(page, "the legend")?;
-    click(page, "#legend-close")
+    click(page, "#legend-button")
 }
 
 /// Elects a leader, writes a key, and crashes a node. Then undoes the crash, crashes another node instead,

@@ -120,6 +120,7 @@ fn select(page: &Page, name: &str) -> Outcome {
 /// Writes a key in the form of the selected cluster, and waits for the response in the event list.
 fn write(page: &Page, cluster: &str, name: &str, value: &str) -> Outcome {
     select(page, cluster)?;
+    page.unfold("data-section")?;
     page.find("#key")?.fill(name)?;
     page.find("#value")?.fill(value)?;
     page.find("#write")?.click()?;

@@ -6,6 +6,7 @@ use recraft_e2e::{Outcome, Page, in_each_browser, key};
 /// Writes a key, and waits for the response.
 fn write(page: &Page) -> Outcome {
     page.find("#outline-c1")?.script::<()>("element.click();", &serde_json::Value::Null)?;
+    page.unfold("data-section")?;
     page.find("#key")?.fill("k")?;
     page.find("#value")?.fill("1")?;
     page.find("#write")?.click()?;

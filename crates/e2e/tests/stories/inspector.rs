@@ -16,12 +16,11 @@ fn buttons_stay_in_their_places_when_a_node_crashes() {
     in_each_browser(|page| {
         let leader = open_with_leader(page)?;
         page.select(&leader)?;
-        let places = || -> Outcome<Vec<[f64; 4]>> {
-            page.all(".card .actions > *")?.iter().map(Element::place).collect()
-        };
+        let places =
+            || -> Outcome<Vec<[f64; 4]>> { page.all("#actions > *")?.iter().map(Element::place).collect() };
         let before = places()?;
         page.find("#crash")?.click()?;
-        page.wait_for_text("unknown while it is down")?;
+        page.wait_for_text("lost in the crash")?;
         assert_eq!(places()?, before);
         assert_eq!(page.find("#crash")?.text()?, "Restart");
         assert!(!page.find("#timeout")?.is_enabled()?);
@@ -34,6 +33,7 @@ fn a_cluster_shows_its_data_and_the_last_response() {
     in_each_browser(|page| {
         open_with_leader(page)?;
         page.select("c1")?;
+        page.unfold("data-section")?;
         page.find("#key")?.fill("apple")?;
         page.find("#value")?.fill("red")?;
         page.find("#write")?.click()?;
@@ -57,6 +57,7 @@ fn a_client_asks_for_all_letters_of_a_fast_typist() {
     in_each_browser(|page| {
         open_with_leader(page)?;
         page.select("c1")?;
+        page.unfold("data-section")?;
         page.find("#play")?.click()?;
         for (name, button, asked) in [("pear", "write", "put pear = 1"), ("plum", "read", "get plum")] {
             page.find("#key")?;
@@ -113,6 +114,7 @@ fn a_phone_panel_opens_at_the_top_and_scrolls_completely() {
         page.resize(Size::PHONE)?;
         let leader = open_with_leader(page)?;
         page.select(&leader)?;
+        page.unfold("data-section")?;
         let at_the_top = |what: &str| page.wait_until(what, || Ok(scrolled(page)?[0] == 0.0));
         let to_the_end = || -> Outcome {
             page.script::<()>("document.getElementById('panel').scrollTop = 1e6;")?;

@@ -2,7 +2,7 @@
 
 use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
-const LAPTOP: Size = Size { name: "laptop", width: 1280, height: 720 };
+pub(crate) const LAPTOP: Size = Size { name: "laptop", width: 1280, height: 720 };
 pub(crate) const SMALL_PHONE: Size = Size { name: "small phone", width: 375, height: 553 };
 
 /// Five nodes, paused in a split, in which the leader n1 has just crashed. The crash is `#pin-1`.

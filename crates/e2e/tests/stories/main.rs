@@ -10,6 +10,7 @@ mod board;
 mod branches;
 mod by_hand;
 mod caption;
+mod cards;
 mod chapters;
 mod contrast;
 mod controls;

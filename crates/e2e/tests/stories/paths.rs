@@ -101,6 +101,7 @@ fn running_splits_can_be_inspected_and_running_merges_cancelled() {
         click(page, "#play")?;
         wait_for_leaders(page, &["c1"])?;
         select(page, "c1")?;
+        page.unfold("data-section")?;
         page.find("#key")?.fill("apple")?;
         click(page, "#read")?;
         page.wait_for_text("gets a response to “get apple”")?;

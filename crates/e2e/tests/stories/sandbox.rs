@@ -154,7 +154,8 @@ fn the_search_acts_on_all_keys_of_a_fast_typist() {
 fn the_legend_explains_only_symbols_on_the_stage() {
     in_each_browser(|page| {
         page.open("preset=five&seed=7&speed=1")?;
-        page.find("#legend-button")?.click()?;
+        assert!(page.all(".stage #legend-button")?.is_empty());
+        page.find(".card.start #legend-button")?.click()?;
         let shown = || page.find("#legend")?.text();
         let first = shown()?;
         assert!(first.contains("Follower") && first.contains("Election timer"), "{first}");
@@ -164,7 +165,7 @@ fn the_legend_explains_only_symbols_on_the_stage() {
         page.wait_until("a message in the legend", || Ok(shown()?.contains("Heartbeat")))?;
         page.find("#play")?.click()?;
         page.expect_accessible("the legend")?;
-        page.find("#legend-close")?.click()?;
+        page.find("#legend-button")?.click()?;
         assert_eq!(page.all("#legend")?.len(), 0);
         assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("legend-button"));
         page.press("k")?;

@@ -16,16 +16,32 @@ const RUN_GAP_PX: f32 = 5.0;
 /// How far the axis may shrink before it scrolls. Open lanes keep their words, and a slim row shows as much as it can.
 const SQUEEZE_OPEN: f32 = 0.9;
 const SQUEEZE_SLIM: f32 = 0.25;
+/// A card takes about a quarter of the width, so open lanes shrink further beside it.
+const SQUEEZE_BESIDE_CARD: f32 = 0.65;
 /// In a narrower row, no step would keep its name.
 const NARROW_PX: f32 = 400.0;
 
 /// The room for a picture.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Space {
     pub width: f32,
     pub height: f32,
     /// The least height of a lane. If the lanes need more room, the picture is higher. `None` is a slim row without names.
     pub lane_px: Option<f32>,
+    /// Whether a card has taken some of the width.
+    pub is_beside_card: bool,
+}
+
+impl Space {
+    fn squeeze(self) -> f32 {
+        if self.lane_px.is_none() && self.width >= NARROW_PX {
+            SQUEEZE_SLIM
+        } else if self.is_beside_card {
+            SQUEEZE_BESIDE_CARD
+        } else {
+            SQUEEZE_OPEN
+        }
+    }
 }
 
 /// The aids for a pin that is being dragged.
@@ -51,7 +67,7 @@ pub struct Picture {
 
 impl Default for Picture {
     fn default() -> Self {
-        Self::new(Vec::new(), &(0..1), Space { width: 0.0, height: 0.0, lane_px: None }, Window::default())
+        Self::new(Vec::new(), &(0..1), Space::default(), Window::default())
     }
 }
 
@@ -59,13 +75,7 @@ impl Picture {
     pub fn new(rows: Vec<Row>, time: &Range<u64>, space: Space, window: Window) -> Self {
         let is_slim = space.lane_px.is_none();
         let plot = plot(space.width, is_slim);
-        let axis = Axis::fitted(
-            &rows,
-            time,
-            &plot,
-            if is_slim && space.width >= NARROW_PX { SQUEEZE_SLIM } else { SQUEEZE_OPEN },
-            window,
-        );
+        let axis = Axis::fitted(&rows, time, &plot, space.squeeze(), window);
 
         let levels = rows.iter().map(|row| row.levels).sum::<usize>().max(1) as f32;
         let rows_before = rows.iter().filter(|row| row.is_before).count();

@@ -1,12 +1,19 @@
 //! The inspector's card of a cluster.
 
+use std::rc::Rc;
+
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::Configuration;
+use recraft_protocol::node::Node;
 use recraft_protocol::settings::Settings;
-use recraft_protocol::types::{ClusterId, Epoch, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, Epoch, Index, NodeId, NodeSet, Term};
+use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
+use recraft_sim::world::World;
+use recraft_telling::words::roles;
 
 use crate::features::data::model::{Stored, furthest};
+use crate::features::quorums::model::Quorums;
 use crate::session::acts::Act;
 use crate::session::recovery::RecoveryPlan;
 use crate::session::{Selection, Session};
@@ -20,6 +27,10 @@ pub struct ClusterCard {
     pub epoch: Epoch,
     /// The current configuration, from which a change is planned.
     pub config: Configuration,
+    /// The state of its members and learners.
+    pub members: Vec<Member>,
+    /// `None` if it has ended, or if no node is in it yet.
+    pub quorums: Option<Rc<Quorums>>,
     /// The members that are down.
     pub down: NodeSet,
     pub leader: Option<NodeId>,
@@ -45,6 +56,35 @@ pub struct ClusterCard {
     pub recovery: Option<RecoveryPlan>,
 }
 
+/// A row in the table of members.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Member {
+    pub node: NodeId,
+    /// Its role. A node can also be down or paused.
+    pub title: &'static str,
+    pub is_leader: bool,
+    /// The cluster in which the node is. It can still be an earlier one, to which its term and vote then belong.
+    pub cluster: Option<ClusterId>,
+    pub term: Term,
+    pub voted_for: Option<NodeId>,
+    pub last: Index,
+}
+
+impl Member {
+    fn of(server: &Server, world: &World) -> Self {
+        let disk = server.node_or_disk();
+        Self {
+            node: server.id(),
+            title: roles::title_of(server, world),
+            is_leader: server.node().is_some_and(Node::is_leader),
+            cluster: disk.cluster(),
+            term: disk.at().term,
+            voted_for: disk.voted_for(),
+            last: disk.log().last().index,
+        }
+    }
+}
+
 impl ClusterCard {
     /// The card of any cluster in the lineage, even if it has no nodes any more.
     pub fn new(record: &ClusterRecord, session: &Session) -> Self {
@@ -60,10 +100,15 @@ impl ClusterCard {
         let ended = record.ended_us.is_some();
         let others = views.iter().filter(|other| !other.ended && other.cluster != record.cluster);
         let is_down = |node| world.server(node).is_some_and(|server| !server.is_up());
+        let servers =
+            config.members.iter().chain(config.learners.iter()).filter_map(|node| world.server(node));
         Self {
             id: record.cluster,
             hue: session.hue_of(record.cluster),
             epoch: record.epoch,
+            members: servers.map(|server| Member::of(server, world)).collect(),
+            quorums: (view.is_some() && !ended)
+                .then(|| Rc::new(Quorums::of_cluster(record.cluster, session))),
             down: config.members.iter().filter(|&node| is_down(node)).collect(),
             leader: view.and_then(|view| view.leader),
             data: view

@@ -21,11 +21,11 @@ use crate::session::past::event as event_of;
 use crate::session::{Selection, Session};
 
 pub use client::ClientCard;
-pub use cluster::ClusterCard;
+pub use cluster::{ClusterCard, Member};
 pub use entry::EntryCard;
 pub use event::EventCard;
 pub use message::{Arrival, Happening, MessageCard};
-pub use node::{NodeCard, Peer};
+pub use node::{LogCell, NodeCard, Vote};
 
 /// The selected item with its card.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,43 +4,56 @@ use std::rc::Rc;
 
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::{Node, Role};
-use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId};
+use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
 use recraft_script::task::ActionKind;
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::facts::plain_raft;
+use recraft_telling::node_log::NodeLog;
 use recraft_telling::words::roles;
 use recraft_words::t;
 
 use crate::features::data::model::Stored;
 use crate::session::acts::Act;
 use crate::session::feed::Line;
-use crate::session::{NodeChanges, Selection, Session};
+use crate::session::{NodeChanges, Selection, Session, Variables};
 
 use super::{Asking, DATA_MAX, RECENT_MAX};
+
+/// How many entries at the end of the log are shown.
+const CELLS_MAX: u64 = 8;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeCard {
     pub id: NodeId,
     pub up: bool,
-    /// Its role, for example "leader of c1".
-    pub role: String,
+    /// Its role, for example "leader". A node can also be down or paused.
+    pub title: &'static str,
+    pub is_leader: bool,
     /// Whether the run is plain Raft. Then the name of the only cluster is not shown.
     pub plain: bool,
     /// The role explained in a sentence.
     pub meaning: &'static str,
     pub hue: Option<u16>,
     pub cluster: Option<ClusterId>,
-    /// Its epoch and term.
-    pub at: EpochTerm,
-    /// The node for which it voted in this term.
-    pub voted_for: Option<NodeId>,
+    pub variables: Variables,
+    /// The same before its last event.
+    pub before: Option<Variables>,
+    /// Whether the run has a second epoch.
+    pub has_epochs: bool,
+    /// Whether its disk was deleted, and nothing has been written since.
+    pub has_empty_disk: bool,
+    /// The end of its log.
+    pub cells: Vec<LogCell>,
     /// The leader, as far as this node knows.
     pub leader: Option<NodeId>,
-    pub last: Index,
-    /// The commit index. It is only in memory, so it is unknown while the node is down.
-    pub commit: Option<Index>,
+    /// The answer of each voter. Empty unless it is a candidate or a pre-candidate.
+    pub votes: Vec<(NodeId, Vote)>,
+    /// How many other members and learners its cluster has.
+    pub peer_count: usize,
+    /// The nodes that are down. This node does not know them.
+    pub down: NodeSet,
     /// The timer that runs out next, with the remaining microseconds.
     pub timer: Option<(&'static str, u64)>,
     pub acts: Vec<Act>,
@@ -48,8 +61,6 @@ pub struct NodeCard {
     /// The other nodes. The first flag says whether the link to that node is cut, the second whether the link
     /// back is cut.
     pub links: Vec<(NodeId, bool, bool)>,
-    /// On a leader: how much of the log the other nodes have.
-    pub peers: Vec<Peer>,
     /// Its data. Like the commit index, it is only in memory, so there is none while the node is down.
     pub data: Option<Stored>,
     /// All parts of its state, and what its last event has changed.
@@ -61,41 +72,57 @@ pub struct NodeCard {
     pub no_cut: Option<String>,
 }
 
-/// How much of the log another node has.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Peer {
-    pub node: NodeId,
-    /// The highest index at which its log is known to match the leader's log.
-    pub matched: Index,
-    /// Whether it is running. The leader does not know this.
-    pub up: bool,
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LogCell {
+    pub id: LogId,
+    /// The hue of the cluster in which the entry was appended.
+    pub hue: u16,
+    /// Whether the node knows that the entry is committed.
+    pub is_committed: bool,
+}
+
+/// What a candidate has heard from a voter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Vote {
+    Granted,
+    Refused,
+    Unanswered,
+    /// In a Pre-Vote.
+    Promised,
+    /// A pre-candidate does not note refusals, so the voter may have answered.
+    NotPromised,
 }
 
 impl NodeCard {
     pub fn new(server: &Server, session: &Session) -> Self {
         let world = session.world();
         let node = server.node_or_disk();
+        let config = node.configuration();
         Self {
-            asking: Asking::of(session, &node.configuration().ranges, Some(server.id())),
+            asking: Asking::of(session, &config.ranges, Some(server.id())),
             no_cut: session
                 .task_refuses(ActionKind::of(&Command::CutLink { from: node.id(), to: node.id() })),
             id: server.id(),
             up: server.is_up(),
-            role: role(server, world),
+            title: roles::title_of(server, world),
+            is_leader: server.node().is_some_and(Node::is_leader),
             plain: plain_raft(world),
             meaning: meaning(server, world),
             hue: node.cluster().map(|cluster| session.hue_of(cluster)),
             cluster: node.cluster(),
-            at: node.at(),
-            voted_for: node.voted_for(),
+            variables: Variables::of(server),
+            before: session.node_changes().variables_before(server.id()).cloned(),
+            has_epochs: world.lineage().iter().any(|record| record.epoch > 0),
+            has_empty_disk: has_empty_disk(server, world),
+            cells: cells(server, session),
             leader: if server.is_up() { node.leader() } else { None },
-            last: node.log().last().index,
-            commit: server.is_up().then(|| node.commit()),
+            votes: server.node().map_or_else(Vec::new, votes),
+            peer_count: (config.members.len() + config.learners.len()).saturating_sub(1),
+            down: world.servers().filter(|other| !other.is_up()).map(Server::id).collect(),
             timer: timer(server, world.now_us()),
             acts: session.acts(Some(Selection::Node(server.id()))),
             waits: session.waits_of_node(server.id()),
             links: links(server.id(), world),
-            peers: server.node().map_or_else(Vec::new, |node| peers(node, world)),
             data: server.node().map(|node| Stored::of(node, DATA_MAX)),
             state: session.node_changes().clone(),
             recent: recent(server.id(), session),
@@ -103,20 +130,18 @@ impl NodeCard {
     }
 }
 
-fn role(server: &Server, world: &World) -> String {
-    let node = server.node_or_disk();
-    let title = roles::title_of(server, world);
-    if plain_raft(world) {
-        return title.into();
-    }
-    match node.cluster() {
-        None => title.into(),
-        Some(cluster) if server.is_up() && node.is_leader() => t!("{title} of {cluster}", title, cluster),
-        Some(cluster) => t!("{title}, in {cluster}", title, cluster),
-    }
+fn has_empty_disk(server: &Server, world: &World) -> bool {
+    let disk = server.node_or_disk();
+    world.has_lost_data(server.id())
+        && disk.cluster().is_none()
+        && disk.at().term == 0
+        && disk.log().last().index == 0
 }
 
 fn meaning(server: &Server, world: &World) -> &'static str {
+    if has_empty_disk(server, world) {
+        return t!("Its disk is empty. It has lost its term, its vote and its log.");
+    }
     match server.node() {
         None => {
             t!("It is not running. Its term, vote and log are still on disk; everything in memory is lost.")
@@ -142,11 +167,31 @@ fn links(id: NodeId, world: &World) -> Vec<(NodeId, bool, bool)> {
     others.map(|other| (other, cut(id, other), cut(other, id))).collect()
 }
 
-fn peers(node: &Node, world: &World) -> Vec<Peer> {
-    let Role::Leader(leading) = node.role() else { return Vec::new() };
-    let up = |node: NodeId| world.server(node).is_some_and(Server::is_up);
-    let all = leading.progress.iter();
-    all.map(|(&node, progress)| Peer { node, matched: progress.matched, up: up(node) }).collect()
+fn cells(server: &Server, session: &Session) -> Vec<LogCell> {
+    let log = NodeLog::of(server.durable());
+    let commit = server.node().map_or(0, Node::commit);
+    let first = log.last().saturating_sub(CELLS_MAX) + 1;
+    (first..=log.last())
+        .filter_map(|index| log.at(index))
+        .map(|page| LogCell {
+            id: page.entry.id,
+            hue: session.hue_of(page.cluster),
+            is_committed: page.entry.id.index <= commit,
+        })
+        .collect()
+}
+
+fn votes(node: &Node) -> Vec<(NodeId, Vote)> {
+    let vote = |voter| match node.role() {
+        Role::Candidate { votes, .. } if votes.contains(voter) => Some(Vote::Granted),
+        Role::Candidate { refusals, .. } if refusals.contains(voter) => Some(Vote::Refused),
+        Role::Candidate { .. } => Some(Vote::Unanswered),
+        Role::PreCandidate { votes } if votes.contains(voter) => Some(Vote::Promised),
+        Role::PreCandidate { .. } => Some(Vote::NotPromised),
+        Role::Spare | Role::Follower { .. } | Role::Leader(_) => None,
+    };
+    let voters = node.configuration().election_quorum().voters();
+    voters.iter().filter_map(|voter| Some((voter, vote(voter)?))).collect()
 }
 
 /// The latest events of a node. All lost messages share one line. An isolated leader loses several in each

@@ -7,7 +7,7 @@ use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::key_form::key_form;
-use super::parts::{heading, recent, waiting};
+use super::parts::{action_row, event_list, folded, heading, waiting};
 use crate::browser::value_of;
 use crate::features::inspector::cards::ClientCard;
 use crate::msg::Msg;
@@ -26,17 +26,23 @@ pub fn client_card(card: &ClientCard, props: &super::Props) -> Html {
     };
     let count =
         t!("{answered} of {asked} requests answered", answered = client.answered, asked = client.asked);
+    let has_actions = card.asking.is_some() || props.map_offer.is_some();
     div("card client")
         .key("client")
         .attr("data-inspecting", name.clone())
         .child(heading(&name, "", None, on))
+        .child(p("subtitle").child(count))
+        .child(p("dim").child(standing))
         .child(placement(card, names, on))
         .child(waiting(None, &card.waits, names))
         .child(props.why.clone())
-        .child(p("dim").child(standing))
-        .child(card.asking.as_ref().map(|asking| key_form(client.client.0, asking, on)))
-        .child(p("dim").child(count))
-        .child(recent(&card.recent, on))
+        .child(has_actions.then(|| {
+            action_row()
+                .child(card.asking.as_ref().map(|asking| key_form(client.client.0, asking, on)))
+                .child(props.map_offer.clone())
+        }))
+        .child(props.variants.clone())
+        .child(folded("latest-events", t!("Latest events"), None).child(event_list(&card.recent, on)))
         .into()
 }
 

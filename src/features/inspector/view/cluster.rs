@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_protocol::config::{Configuration, Stage};
+use recraft_protocol::config::Stage;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_sim::command::Command;
@@ -15,71 +15,126 @@ use yew::prelude::*;
 use super::key_form::key_form;
 use super::members::{self, MembersEditor};
 use super::merge::merge_editor;
-use super::parts::{actions, data, heading, titled, waiting};
+use super::parts::{actions, data, data_hint, folded, heading, rare_actions, role_in, titled, waiting};
 use super::recovery::recovery_editor;
 use super::split::split_editor;
-use crate::features::inspector::cards::ClusterCard;
+use crate::features::ViewProps;
+use crate::features::inspector::cards::{ClusterCard, Member};
+use crate::features::quorums::view::counts;
 use crate::msg::Msg;
 use crate::session::draft::{Draft, Planned};
 use crate::session::{Action, Editor};
 use crate::ui::colour::css;
-use crate::ui::element::{SLOT, button, div, el, fragment, keyed, p, span};
+use crate::ui::element::{Element, SLOT, button, div, el, keyed, p, span};
 use crate::ui::fact::fact;
 use crate::ui::press::{act, cluster_link, node_link};
 
 pub fn cluster_card(card: &Rc<ClusterCard>, props: &super::Props) -> Html {
     let super::Props { editor, theme, ref on, ref names, .. } = *props;
-    let planned = props.planned.as_ref();
     let swatch = Some(css(card.hue, 2, Tone::Solid, theme));
-    div("card cluster")
+    let frame = div("card cluster")
         .key("cluster")
         .attr("data-inspecting", card.id.to_string())
         .child(heading(&card.id.to_string(), &standing(card), swatch, on))
-        .child(props.why.clone())
-        .child(if card.ended {
-            fragment().child(p("dim").child(meaning(card))).child(descendants(card, on))
-        } else {
-            fragment()
-                .child(editors(card, editor, planned, theme, on, names))
-                .child(p("dim").child(meaning(card)))
-                .child(stage(card, names))
-                .child(facts(card, on, names))
-                .child(titled(t!("Read or write its keys")).child(key_form(card.id.0, &card.asking, on)))
-                .child(learners(card, on, names))
-                .child(holds(card, on, names))
-        })
+        .child(props.why.clone());
+    if card.ended {
+        return frame.child(p("dim").child(meaning(card))).child(descendants(card, on)).into();
+    }
+    let editor = open_editor(card, editor, props.planned.as_ref(), theme, on, names);
+    let has_actions = editor.is_none();
+    let other_changes = rare_actions(card.acts.iter(), on).filter(|_| has_actions);
+    frame
+        .child(editor)
+        .child(member_table(card, on, names))
+        .child(facts(card, on))
+        .child(has_actions.then(|| actions(card.acts.iter(), on)))
+        // It comes and goes while the run plays, and must not move the buttons.
+        .child(stage(card, names))
+        .child(props.variants.clone())
+        .child(quorum_section(card, props))
+        .child(data_section(card, on, names))
+        .child(learners(card, on, names))
+        .child(
+            other_changes
+                .map(|buttons| folded("more-acts", t!("Recovery and the manager"), None).child(buttons)),
+        )
         .into()
 }
 
-/// The data of the cluster, and the node from which it was read.
-fn holds(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
-    let Some((from, copy)) = &card.data else { return Html::default() };
-    let words = if card.leader == Some(*from) {
-        t!("According to {node}, the leader.", node = SLOT)
-    } else {
-        t!("According to {node}, which has applied the most entries.", node = SLOT)
+fn member_table(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Element {
+    let row = |member: &Member| {
+        let role = match member.cluster {
+            Some(other) if other != card.id => role_in(member.title, member.is_leader, other),
+            _ => member.title.into(),
+        };
+        let vote = match member.voted_for {
+            Some(node) => el("td").child(names.of(node)),
+            None => el("td").class("dim").child(t!("none")),
+        };
+        el("tr")
+            .key(member.node.0)
+            .id(format!("member-{}", member.node))
+            .child(el("th").attr("scope", "row").child(node_link(on, member.node, names)))
+            .child(el("td").class_if("leads", card.leader == Some(member.node)).child(role))
+            .child(el("td").child(el("b").child(member.term.to_string())))
+            .child(vote)
+            .child(el("td").child(member.last))
     };
-    titled(t!("Stored data"))
-        .child(data(copy))
-        .child(p("dim small").around(&words, node_link(on, *from, names)))
-        .into()
+    let columns = [
+        t!(in "column": "role"),
+        t!(in "column": "term"),
+        t!(in "column": "vote"),
+        t!(in "column": "last entry"),
+    ];
+    let head =
+        el("tr").child(el("td")).children(columns.map(|name| el("th").attr("scope", "col").child(name)));
+    el("table")
+        .class("values members")
+        .label(t!("Members"))
+        .child(el("thead").child(head))
+        .child(el("tbody").children(card.members.iter().map(row)))
+}
+
+fn quorum_section(card: &ClusterCard, props: &super::Props) -> Element {
+    let super::Props { theme, ref on, ref names, .. } = *props;
+    let counts = card.quorums.clone().map(|shown| {
+        counts(&ViewProps { shown, selection: None, theme, names: names.clone(), on: on.clone() })
+    });
+    // While no node is in the cluster, there is nothing to count.
+    let counts = counts.unwrap_or_else(|| p("").child(quorums(card, names)).into());
+    folded("quorum-section", t!("Quorums"), None).child(
+        div("")
+            .style(format!("--hue:{}", css(card.hue, 2, Tone::Solid, theme)))
+            .child(counts)
+            .child(p("dim small").child(meaning(card))),
+    )
+}
+
+/// The data of the cluster, the node from which it was read, and the form for requests.
+fn data_section(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Element {
+    let stored = card.data.as_ref().map(|(from, copy)| {
+        let words = if card.leader == Some(*from) {
+            t!("According to {node}, the leader.", node = SLOT)
+        } else {
+            t!("According to {node}, which has applied the most entries.", node = SLOT)
+        };
+        titled(t!("Stored data"))
+            .child(data(copy))
+            .child(p("dim small").around(&words, node_link(on, *from, names)))
+    });
+    let form = titled(t!("Read or write its keys")).child(key_form(card.id.0, &card.asking, on));
+    let hint = card.data.as_ref().map(|(_, copy)| data_hint(copy));
+    folded("data-section", t!("Data, reads and writes"), hint).child(div("").child(stored).child(form))
 }
 
 fn list(items: impl Iterator<Item = Html>) -> Html {
     span("names").children(items).into()
 }
 
-fn facts(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
-    let Configuration { members, ranges, .. } = &card.config;
+fn facts(card: &ClusterCard, on: &Callback<Msg>) -> Html {
+    let ranges = &card.config.ranges;
     el("dl")
         .class("facts")
-        .child(fact(t!("Members"), list(members.iter().map(|node| node_link(on, node, names)))))
-        .child(fact(
-            t!("Leader"),
-            card.leader
-                .map_or_else(|| span("dim").child(t!("none")).into(), |node| node_link(on, node, names)),
-        ))
-        .child(fact(t!("Quorum"), quorums(card, names)))
         // Before the first split or merge, there is only one epoch, and the cluster owns all keys.
         .child((card.epoch > 0).then(|| fact(t!("Epoch"), card.epoch)))
         .child((card.epoch > 0 || card.candidates.len() > 1).then(|| fact(t!("Keys"), keys_alone(ranges))))
@@ -144,33 +199,34 @@ fn stage(card: &ClusterCard, names: &NodeNames) -> Html {
     waiting(words.as_deref(), &card.waits, names)
 }
 
-fn editors(
+/// The editor that takes the place of the actions. It comes first, because the user works in it.
+fn open_editor(
     card: &Rc<ClusterCard>,
     editor: Option<Editor>,
     planned: Option<&Planned>,
     theme: Theme,
     on: &Callback<Msg>,
     names: &NodeNames,
-) -> Html {
+) -> Option<Element> {
     if let Some(plan) = &card.recovery {
-        return titled(t!("Forced recovery")).child(recovery_editor(card.id, plan, on, names)).into();
+        return Some(titled(t!("Forced recovery")).child(recovery_editor(card.id, plan, on, names)));
     }
     // Without an editor, a draft has its buttons on the stage.
-    let draft = if editor.is_some() { planned.map(|planned| (&planned.draft, &planned.hues)) } else { None };
-    match (draft, editor) {
-        (Some((Draft::Split(draft), hues)), _) => {
-            titled(t!(in "button": "Split")).child(split_editor(card, draft, hues, theme, on, names)).into()
+    let editor = editor?;
+    match planned.map(|planned| (&planned.draft, &planned.hues)) {
+        Some((Draft::Split(draft), hues)) => {
+            Some(titled(t!(in "button": "Split")).child(split_editor(card, draft, hues, theme, on, names)))
         }
-        (Some((Draft::Merge(draft), _)), _) => {
-            titled(t!(in "button": "Merge")).child(merge_editor(card, draft, on, names)).into()
+        Some((Draft::Merge(draft), _)) => {
+            Some(titled(t!(in "button": "Merge")).child(merge_editor(card, draft, on, names)))
         }
-        (None, Some(Editor::Members)) => titled(t!("Change members"))
-            .child(keyed::<MembersEditor>(
+        None if editor == Editor::Members => {
+            Some(titled(t!("Change members")).child(keyed::<MembersEditor>(
                 card.id.0,
                 members::Props { card: card.clone(), names: names.clone(), on: on.clone() },
-            ))
-            .into(),
-        _ => actions(card.acts.iter(), on),
+            )))
+        }
+        None => None,
     }
 }
 
@@ -185,7 +241,7 @@ fn learners(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
         };
         act(on, Action::Do(command))
     };
-    titled(t!("Learners"))
+    let content = div("")
         .child(p("dim small").child(t!("They receive the log, but they cannot vote.")))
         .children(learners.iter().map(|node| {
             div("row").key(node.0).child(span("grow").child(node_link(on, node, names))).child(
@@ -210,6 +266,6 @@ fn learners(card: &ClusterCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
                         .on_click(act(on, Action::Do(Command::AddSpare { node: card.next_node })))
                         .child(t!("New node")),
                 ),
-        )
-        .into()
+        );
+    folded("learner-section", t!("Learners"), Some(learners.len().to_string())).child(content).into()
 }

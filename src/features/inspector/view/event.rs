@@ -4,12 +4,12 @@ use recraft_sim::flight::FlightId;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
-use super::parts::{heading, titled};
+use super::parts::{action_row, folded, heading, titled};
 use crate::features::inspector::cards::{EntryCard, EventCard};
 use crate::features::rules::rule_behind;
 use crate::msg::{Msg, RulesMsg};
 use crate::session::{Action, Selection, Travel, time_fact};
-use crate::ui::element::{SLOT, button, div, el, fragment, p, span, text};
+use crate::ui::element::{Element, SLOT, button, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, cluster_link, link, node_link, press};
@@ -22,19 +22,23 @@ pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Ht
     let nodes = &sentence.nodes;
     let cluster = sentence.cluster;
     let message = |(flight, text): &(FlightId, String)| link(on, Selection::Flight(*flight), text);
+    let go_there = button("button")
+        .id("go-there")
+        .title(t!("Show everything as it was at this moment"))
+        .on_click(act(on, Action::Travel(Travel::ToEvent(event.seq))))
+        .child(t!("Go to this moment"));
+    let see_rule = rule_behind(event).map(|_| {
+        button("button")
+            .id("see-rule")
+            .title(t!("Show the rule that decided this, with its values"))
+            .on_click(press(on, Msg::Rules(RulesMsg::Decided(event.seq))))
+            .child(t!("See the rule"))
+    });
     div("card event")
         .key("event")
         .attr("data-event", event.seq.to_string())
         .child(heading(sentence.kind.title(), &role, None, on))
-        .child(
-            button("button")
-                .id("go-there")
-                .title(t!("Show everything as it was at this moment"))
-                .on_click(act(on, Action::Travel(Travel::ToEvent(event.seq))))
-                .child(t!("Go to this moment")),
-        )
         .child(p("say").child(&sentence.text))
-        .child(walk(card.along.as_deref(), on))
         .child(
             el("dl")
                 .class("facts")
@@ -48,15 +52,10 @@ pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Ht
                 .child(cluster.map(|cluster| fact(t!("Cluster"), cluster_link(on, cluster))))
                 .child(card.cause.as_ref().map(|cause| fact(t!("Caused by"), message(cause)))),
         )
-        .child(rule_behind(event).map(|_| {
-            button("button")
-                .id("see-rule")
-                .title(t!("Show the rule that decided this, with its values"))
-                .on_click(press(on, Msg::Rules(RulesMsg::Decided(event.seq))))
-                .child(t!("See the rule"))
-        }))
+        .child(action_row().child(walk(card.along.as_deref(), on)).child(go_there).child(see_rule))
         .child((!card.sent.is_empty()).then(|| {
-            titled(t!("Messages sent")).child(
+            let count = card.sent.len() + card.more;
+            folded("messages-sent", t!("Messages sent"), Some(count.to_string())).child(
                 el("ul")
                     .class("sent")
                     .children(card.sent.iter().map(|sent| el("li").child(message(sent))))
@@ -70,7 +69,7 @@ pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Ht
 }
 
 /// The buttons for the previous and the next event.
-fn walk(along: Option<&str>, on: &Callback<Msg>) -> Html {
+fn walk(along: Option<&str>, on: &Callback<Msg>) -> Element {
     let label = match along {
         Some(name) => t!("Events of {name}", name),
         None => t!("Events").to_owned(),
@@ -83,12 +82,11 @@ fn walk(along: Option<&str>, on: &Callback<Msg>) -> Html {
             .child(icon.draw())
             .child(name)
     };
-    div("actions walk")
+    div("walk")
         .role("group")
         .label(label)
         .child(button("event-before", false, t!("Previous event ([)"), Icon::Previous, t!("Previous")))
         .child(button("event-after", true, t!("Next event (])"), Icon::Following, t!(in "event": "Next")))
-        .into()
 }
 
 pub fn entry_card(card: &EntryCard, props: &super::Props) -> Html {
@@ -114,7 +112,6 @@ pub fn entry_card(card: &EntryCard, props: &super::Props) -> Html {
             on,
         ))
         .child(props.why.clone())
-        .child(walk(None, on))
         .child(p("say mono").child(&card.text))
         .child(card.boundary.then(|| {
             p("note").child(t!("This entry ends the epoch. The entries after it belong to another cluster."))
@@ -154,5 +151,7 @@ pub fn entry_card(card: &EntryCard, props: &super::Props) -> Html {
                 }),
             ))
         }))
+        .child(action_row().child(walk(None, on)))
+        .child(props.variants.clone())
         .into()
 }

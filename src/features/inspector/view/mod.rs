@@ -1,4 +1,6 @@
 //! The inspector. It has a component for each kind of item, and one for when nothing is selected.
+//!
+//! Every card has the same order: title, state, one row of actions, folded sections.
 
 mod client;
 mod cluster;
@@ -14,6 +16,7 @@ pub mod parts;
 mod recovery;
 mod split;
 mod start;
+mod variables;
 
 use recraft_scene::palette::Theme;
 use recraft_words::{NodeNames, t};
@@ -35,10 +38,16 @@ use start::start_card;
 #[derive(PartialEq)]
 pub struct Props {
     pub inspected: Inspected,
-    /// The question at the top of the card, with its answer.
+    /// The question of the card, with its answer.
     pub why: Option<Html>,
-    /// The button that asks why the selected node is the leader.
-    pub crown_button: Option<Html>,
+    /// The buttons that open the fault map of that answer.
+    pub map_offer: Option<Html>,
+    /// The section that answers the question for other runs.
+    pub variants: Option<Html>,
+    /// The section that says why the selected node is the leader.
+    pub crown: Option<Html>,
+    /// The section with the legend, if nothing is selected.
+    pub legend: Option<Html>,
     /// Whether closing it hides the panel.
     pub closes: bool,
     /// Whether another run of the user has been kept.

@@ -1,4 +1,4 @@
-//! The inspector of a node: its role and why, what it waits for, and how to change it.
+//! The inspector of a node: its state, what it waits for, and how to change it.
 
 use recraft_scene::palette::{Theme, Tone, step_of_term};
 use recraft_words::{NodeNames, t, tn};
@@ -6,58 +6,89 @@ use yew::prelude::*;
 
 use super::key_form::key_form;
 use super::links::{self, Links};
-use super::parts::{actions, data, heading, recent, titled, waiting};
-use crate::features::inspector::cards::{NodeCard, Peer};
+use super::parts::{
+    actions, data, data_hint, folded, heading, heading_with, rare_actions, recent, role_in, titled, waiting,
+};
+use super::variables::variables;
+use crate::features::inspector::cards::NodeCard;
 use crate::msg::Msg;
 use crate::session::{Part, time_fact};
 use crate::ui::colour::css;
-use crate::ui::element::{button, component, div, el, fragment, p, span, text};
+use crate::ui::element::{Element, SLOT, button, component, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
 use crate::ui::press::{cluster_link, node_link, press};
 
 pub fn node_card(card: &NodeCard, props: &super::Props) -> Html {
     let super::Props { theme, ref on, ref names, .. } = *props;
     let node = card.id;
-    let swatch = card.hue.map(|hue| css(hue, step_of_term(card.at.term), Tone::Solid, theme));
+    let links = component::<Links>(links::Props {
+        names: names.clone(),
+        node,
+        links: card.links.clone(),
+        no_cut: card.no_cut.clone(),
+        on: on.clone(),
+    });
+    let linked_role = match card.cluster {
+        Some(cluster) if !card.plain => {
+            fragment().around(&role_in(card.title, card.is_leader, SLOT), cluster_link(on, cluster))
+        }
+        _ => fragment().child(card.title),
+    };
     div("card node")
         .key("node")
         .attr("data-inspecting", card.id.to_string())
-        .child(heading(&names.of(card.id), &card.role, swatch, on))
-        .child(props.why.clone())
+        .child(heading_with(&names.of(node), Some(linked_role), swatch(card, theme), on))
+        .child(p("subtitle").id("next-timer").child(next_timer(card)))
+        .child(variables(card, theme, on, names))
         .child(actions(card.acts.iter(), on))
-        .child(props.crown_button.clone())
-        .child(
-            (card.up && card.cluster.is_some()).then(|| {
-                titled(t!("Ask this node to write or read")).child(key_form(node.0, &card.asking, on))
-            }),
-        )
-        .child(component::<Links>(links::Props {
-            names: names.clone(),
-            node,
-            links: card.links.clone(),
-            no_cut: card.no_cut.clone(),
-            on: on.clone(),
-        }))
-        .child(p("dim").child(card.meaning))
+        // It comes and goes while the run plays, and must not move the buttons.
         .child(waiting(None, &card.waits, names))
-        .child(facts(card, on, names))
+        .child(props.crown.clone())
+        .child(requests(card, on))
         .child(
-            (!card.peers.is_empty())
-                .then(|| titled(t!("Replication progress")).child(peers(card, on, names))),
+            folded("more-acts", t!("Links, disk and clock"), None)
+                .child(div("").child(links).child(rare_actions(card.acts.iter(), on))),
         )
-        .child(card.data.as_ref().map(|copy| titled(t!("Its copy of the data")).child(data(copy))))
-        .child(whole(card))
-        .child(recent(&card.recent, on))
+        .child(
+            folded("whole-state", t!("Full state and latest events"), None)
+                .child(div("").child(whole(card)).child(recent(&card.recent, on))),
+        )
         .into()
+}
+
+fn swatch(card: &NodeCard, theme: Theme) -> Option<String> {
+    card.hue.map(|hue| css(hue, step_of_term(card.variables.at.term), Tone::Solid, theme))
+}
+
+fn next_timer(card: &NodeCard) -> String {
+    match card.timer {
+        Some((timer, left_us)) => t!("{timer} in {left} ms", timer, left = left_us / 1000),
+        None => t!("No timer is running").into(),
+    }
+}
+
+/// Its copy of the data, and the form that asks it. `None` while it is down.
+fn requests(card: &NodeCard, on: &Callback<Msg>) -> Option<Element> {
+    let copy = card.data.as_ref()?;
+    let form = card
+        .cluster
+        .map(|_| titled(t!("Ask this node to write or read")).child(key_form(card.id.0, &card.asking, on)));
+    Some(
+        folded("data-section", t!("Data, reads and writes"), Some(data_hint(copy)))
+            .child(div("").child(titled(t!("Its copy of the data")).child(data(copy))).child(form)),
+    )
 }
 
 /// In a story, the card has no forms. It leads to the Sandbox, where time runs.
 pub fn node_of_story(card: &NodeCard, theme: Theme, on: &Callback<Msg>, names: &NodeNames) -> Html {
-    let swatch = card.hue.map(|hue| css(hue, step_of_term(card.at.term), Tone::Solid, theme));
+    let role = match card.cluster {
+        Some(cluster) if !card.plain => role_in(card.title, card.is_leader, cluster),
+        _ => card.title.into(),
+    };
     let to_sandbox = button("button to-sandbox").id("to-sandbox").on_click(press(on, Msg::PlayInSandbox));
-    let card = div("card node")
+    let card = div("card node of-story")
         .attr("data-inspecting", card.id.to_string())
-        .child(heading(&names.of(card.id), &card.role, swatch, on))
+        .child(heading(&names.of(card.id), &role, swatch(card, theme), on))
         .child(to_sandbox.child(t!("Change it in the Sandbox")))
         .child(p("dim").child(card.meaning))
         .child(waiting(None, &card.waits, names))
@@ -66,17 +97,18 @@ pub fn node_of_story(card: &NodeCard, theme: Theme, on: &Callback<Msg>, names: &
     div("inspector").child(card).into()
 }
 
+/// The state in plain words, without the names of the papers.
 fn facts(card: &NodeCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let none = || span("dim").child(t!("none")).into();
     let named = |node| if node == card.id { text(t!("itself")) } else { node_link(on, node, names) };
     let leader = card.leader.map_or_else(|| span("dim").child(t!("unknown")).into(), named);
-    let (name, value) = time_fact(card.at);
+    let (name, value) = time_fact(card.variables.at);
     let time = fact(name, text(value));
-    let vote = fact(t!("Voted for"), card.voted_for.map_or_else(none, named));
-    let log = fact(t!("Log"), tn!(card.last, "{count} entry", "{count} entries"));
+    let vote = fact(t!("Voted for"), card.variables.voted_for.map_or_else(none, named));
+    let log = fact(t!("Log"), tn!(card.variables.last, "{count} entry", "{count} entries"));
     let cluster = (!card.plain)
         .then(|| fact(t!("Cluster"), card.cluster.map_or_else(none, |cluster| cluster_link(on, cluster))));
-    let Some(commit) = card.commit else {
+    let Some(commit) = card.variables.commit else {
         return fragment()
             .child(
                 titled(t!("On disk"))
@@ -115,32 +147,5 @@ fn whole(card: &NodeCard) -> Html {
                 .child(before.map(|before| span("before").child(t!(" was {before}", before)))),
         )
     };
-    el("details")
-        .class("whole")
-        .child(el("summary").id("whole-state").child(t!("Full state")))
-        .child(el("dl").class("facts").children(card.state.parts().map(part)))
-        .into()
-}
-
-fn peers(card: &NodeCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
-    let last = card.last.max(1);
-    let share = |index: u64| index.min(last) * 100 / last;
-    let row = |peer: &Peer| {
-        el("li")
-            .key(peer.node.0)
-            .child(node_link(on, peer.node, names))
-            .child(span("bar").style(format!("--held:{}%", share(peer.matched))))
-            .child(span("dim small").child(known(peer, card.last)))
-    };
-    el("ul").class("peers").children(card.peers.iter().map(row)).into()
-}
-
-/// How much of another node's log the leader knows. Also says if that node is down, which the leader does not
-/// know.
-fn known(peer: &Peer, last: u64) -> String {
-    let held = match peer.matched {
-        0 => t!("not known yet").to_owned(),
-        matched => t!("{matched} of {last}", matched, last),
-    };
-    if peer.up { held } else { t!("{held}; down", held) }
+    el("dl").class("facts whole").children(card.state.parts().map(part)).into()
 }

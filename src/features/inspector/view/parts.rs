@@ -1,5 +1,6 @@
 //! The parts that several inspectors share.
 
+use std::fmt::Display;
 use std::rc::Rc;
 
 use recraft_protocol::quorum::majority;
@@ -7,9 +8,10 @@ use recraft_sim::command::{Command, Part};
 use recraft_telling::words::keys::keys;
 use recraft_telling::words::lists::sentence;
 use recraft_words::wide::columns;
-use recraft_words::{NodeNames, t};
+use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
+use crate::browser::prevent_default;
 use crate::features::data::model::Stored;
 use crate::features::events::told;
 use crate::msg::Msg;
@@ -28,13 +30,18 @@ const REASONS_MAX: usize = 2;
 /// The name and the description of the selected item, and a button that clears the selection. It always has
 /// one line, so that the buttons below it do not move.
 pub fn heading(title: &str, role: &str, swatch: Option<String>, on: &Callback<Msg>) -> Html {
+    heading_with(title, (!role.is_empty()).then(|| fragment().child(role.to_owned())), swatch, on)
+}
+
+/// The same with a description that can contain links.
+pub fn heading_with(title: &str, role: Option<Element>, swatch: Option<String>, on: &Callback<Msg>) -> Html {
     el("header")
         .class("heading")
         .child(
             el("h2")
                 .child(swatch.map(|colour| span("swatch").style(format!("--hue:{colour}"))))
                 .child(el("span").child(title.to_owned()))
-                .child((!role.is_empty()).then(|| span("role").child(role.to_owned()))),
+                .child(role.map(|role| span("role").child(role))),
         )
         .child(
             icon_button(Icon::Close, t!("Clear selection"), t!("Clear selection (Esc)"))
@@ -43,15 +50,45 @@ pub fn heading(title: &str, role: &str, swatch: Option<String>, on: &Callback<Ms
         .into()
 }
 
+/// The role of a node together with its cluster, for example "leader of c1".
+pub fn role_in(title: &str, is_leader: bool, cluster: impl Display) -> String {
+    let cluster = cluster.to_string();
+    if is_leader {
+        t!("{title} of {cluster}", title, cluster)
+    } else {
+        t!("{title}, in {cluster}", title, cluster)
+    }
+}
+
 /// A part of a card, with a title.
 pub fn titled(title: &'static str) -> Element {
     el("section").child(el("h3").child(title))
 }
 
-/// A section of a card that opens on request. The hint at the right says what it contains now.
+/// A section of a card that opens on request. The hint at the right says what it contains now. It stays open in the
+/// next card that has a section with this id.
 pub fn folded(id: &'static str, title: impl Piece, hint: Option<String>) -> Element {
     let summary = el("summary").id(id).child(el("span").child(title));
     el("details").class("fold").child(summary.child(hint.map(|hint| span("hint").child(hint))))
+}
+
+/// A section whose content is made on request. It is open while it has content, and a press on its title sends `toggle`.
+pub fn folded_by(
+    id: &'static str,
+    title: impl Piece,
+    content: Option<Html>,
+    toggle: Msg,
+    on: &Callback<Msg>,
+) -> Element {
+    let press = on.reform(move |event: MouseEvent| {
+        prevent_default(&event);
+        toggle.clone()
+    });
+    el("details")
+        .class("fold controlled")
+        .attr("open", content.is_some())
+        .child(el("summary").id(id).on_click(press).child(el("span").child(title)))
+        .child(content)
 }
 
 /// The current reconfiguration, and what the item waits for. Empty if it is idle.
@@ -66,6 +103,11 @@ pub fn waiting(stage: Option<&str>, sentences: &[String], names: &NodeNames) -> 
         .into()
 }
 
+/// How many keys there are, for the title of a section.
+pub fn data_hint(Stored { pairs, more }: &Stored) -> String {
+    tn!(pairs.len() + more, "{count} key", "{count} keys")
+}
+
 pub fn data(Stored { pairs, more }: &Stored) -> Html {
     if pairs.is_empty() {
         return p("dim small").child(t!("No keys yet.")).into();
@@ -78,50 +120,59 @@ pub fn data(Stored { pairs, more }: &Stored) -> Html {
         .into()
 }
 
-/// The latest events of a node or client. Pressing one selects it.
+/// The latest events of a node or client, with a title.
 pub fn recent(lines: &[Rc<Line>], on: &Callback<Msg>) -> Html {
     if lines.is_empty() {
         return Html::default();
     }
-    titled(t!("Latest events"))
-        .child(el("ol").class("recent").children(lines.iter().map(|line| {
-            let event = Selection::Event(line.event.seq);
-            el("li").key(line.event.seq).child(told(
-                event,
-                line.event.at_us,
-                &line.sentence().text,
-                false,
-                on,
-            ))
-        })))
-        .into()
+    titled(t!("Latest events")).child(event_list(lines, on)).into()
 }
 
-/// The buttons of an item, and why some of them do not work now. Under a task, there can be many reasons. Then the buttons
-/// say the others when they are pressed.
+/// Pressing an event selects it.
+pub fn event_list(lines: &[Rc<Line>], on: &Callback<Msg>) -> Element {
+    el("ol").class("recent").children(lines.iter().map(|line| {
+        let event = Selection::Event(line.event.seq);
+        el("li").key(line.event.seq).child(told(event, line.event.at_us, &line.sentence().text, false, on))
+    }))
+}
+
+/// The row for the main actions of a card. It follows the state, and sticks to the bottom if the state is too long.
+pub fn action_row() -> Element {
+    div("actions main-actions").id("actions")
+}
+
+/// The row with the main actions of an item, and why some of them do not work now.
 pub fn actions<'a>(acts: impl Iterator<Item = &'a Act>, on: &Callback<Msg>) -> Html {
-    let (rare, usual): (Vec<&Act>, Vec<&Act>) = acts.partition(|act| act.is_rare);
-    let grid = |acts: &[&Act]| {
-        let wide = |act: &Act| columns(&act.name) > NARROW_MAX;
-        div("actions").children(acts.iter().map(|act| act_button(act, on).class_if("wide", wide(act))))
-    };
+    let usual: Vec<&Act> = acts.filter(|act| !act.is_rare).collect();
+    fragment().child(action_row().children(buttons(&usual, on))).children(reasons(&usual)).into()
+}
+
+/// The other actions of an item, for a folded section. `None` if it has none.
+pub fn rare_actions<'a>(acts: impl Iterator<Item = &'a Act>, on: &Callback<Msg>) -> Option<Element> {
+    let rare: Vec<&Act> = acts.filter(|act| act.is_rare).collect();
+    (!rare.is_empty()).then(|| div("actions").children(buttons(&rare, on)))
+}
+
+/// Actions in two columns, within a part of a card.
+pub fn action_grid<'a>(acts: impl Iterator<Item = &'a Act>, on: &Callback<Msg>) -> Html {
+    let acts: Vec<&Act> = acts.collect();
+    fragment().child(div("actions").children(buttons(&acts, on))).children(reasons(&acts)).into()
+}
+
+fn buttons(acts: &[&Act], on: &Callback<Msg>) -> Vec<Element> {
+    acts.iter().map(|act| act_button(act, on).class_if("wide", columns(&act.name) > NARROW_MAX)).collect()
+}
+
+/// Why some actions do not work now. They follow the buttons, so that these keep their places. Under a task, there can be many
+/// reasons. Then the buttons say the others when they are pressed.
+fn reasons(acts: &[&Act]) -> Vec<Element> {
     let mut reasons: Vec<&String> = Vec::new();
-    for why_not in usual.iter().filter_map(|act| act.does.as_ref().err()) {
+    for why_not in acts.iter().filter_map(|act| act.does.as_ref().err()) {
         if !reasons.contains(&why_not) {
             reasons.push(why_not);
         }
     }
-    fragment()
-        .child(grid(&usual).id("actions"))
-        .child((!rare.is_empty()).then(|| {
-            el("details")
-                .class("rare")
-                .child(el("summary").id("more-acts").child(t!("More")))
-                .child(grid(&rare))
-        }))
-        // They come last, so that the buttons keep their places.
-        .children(reasons.into_iter().take(REASONS_MAX).map(|why_not| p("dim small").child(why_not)))
-        .into()
+    reasons.into_iter().take(REASONS_MAX).map(|why_not| p("dim small").child(why_not)).collect()
 }
 
 /// Changes the draft of an editor when the user changes a field. A busy page draws later than clicks arrive,

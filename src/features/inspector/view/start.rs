@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::key_form::key_form;
 use super::network::{Partition, PartitionProps, network};
-use super::parts::{actions, titled};
+use super::parts::{action_grid, titled};
 use crate::features::inspector::cards::StartCard;
 use crate::msg::{Dialog, LanesMsg, Msg};
 use crate::session::Action;
@@ -62,6 +62,7 @@ pub fn start_card(card: &StartCard, props: &super::Props) -> Html {
                         ),
                 ),
         )
+        .child(props.legend.clone())
         .child(titled(t!("Read or write a key")).child(key_form(0, &card.asking, on)).child(load(card, on)))
         .child(
             titled(t!("Network"))
@@ -75,7 +76,7 @@ pub fn start_card(card: &StartCard, props: &super::Props) -> Html {
                     )
                     .class("wide"),
                 )
-                .child(actions(card.acts.iter().filter(|act| act.id != "load"), on))
+                .child(action_grid(card.acts.iter().filter(|act| act.id != "load"), on))
                 .child((!card.cut).then(|| {
                     component::<Partition>(PartitionProps {
                         nodes: card.nodes.clone(),
