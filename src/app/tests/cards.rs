@@ -87,8 +87,10 @@ fn a_crash_loses_the_memory_and_a_deleted_disk_is_empty() {
 #[test]
 fn a_long_log_shows_its_last_eight_entries() {
     let mut lab = after_a_write();
-    lab.run(&"#offer-write ".repeat(9));
-    lab.play_for_ms(1_000);
+    for _ in 0..9 {
+        lab.run("#offer-write");
+        lab.play_for_ms(200);
+    }
     lab.run("1");
     assert_eq!(value(&lab, "log"), "11111111terms of entries 4 to 11");
 }
@@ -112,7 +114,7 @@ fn the_section_about_a_crown_opens_and_folds() {
 #[test]
 fn the_legend_is_a_section_of_more_only_in_the_sandbox() {
     let has = |lab: &Lab, id| lab.controls().contains_key(id);
-    let mut lab = Lab::open(FIVE);
+    let mut lab = after_a_write();
     assert!(!has(&lab, "legend-button"));
     lab.run("1 k");
     assert!(has(&lab, "legend") && has(&lab, "more-close") && !has(&lab, "legend-close"));

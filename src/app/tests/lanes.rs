@@ -130,6 +130,8 @@ fn a_click_and_a_cancelled_drag_change_nothing() {
     let pin = lab.on_lane(NodeId(1), lab.time_of(CRASH_OF_N1));
     lab.tap(pin);
     assert_eq!(lab.text("pin-switch"), "Switch off");
+    // The lanes have made room for the card.
+    let pin = lab.on_lane(NodeId(1), lab.time_of(CRASH_OF_N1));
     let away = pin.plus(pt(80.0, 0.0));
     lab.point(Phase::Down, pin);
     lab.point(Phase::Move, away);
