@@ -2,8 +2,8 @@
 
 use recraft_checks::shared_vec::SharedVec;
 use recraft_sim::command::{Command, TimedCommand};
-use recraft_sim::delivery::Delivery;
-use recraft_sim::flight::{Endpoint, Flight, FlightId, Loss};
+use recraft_sim::delivery::{Delivery, Receiver};
+use recraft_sim::flight::{Flight, FlightId, Loss};
 
 use crate::cursor::Cursor;
 use crate::forecast::FORECAST_STEPS;
@@ -17,8 +17,8 @@ pub struct MessageFate {
     pub delivery: Delivery,
     /// Whether the copy stopped at its limit, so that more may happen later.
     pub is_cut_short: bool,
-    /// Whether the node was paused when the copy stopped. If it was not, a waiting message waits for the disk.
-    pub is_receiver_paused: bool,
+    /// The state of the receiver when the copy stopped. It explains why a message waits, or is lost on arrival.
+    pub receiver: Receiver,
     /// The progress at which the copy stopped.
     end: u64,
     /// The commands of the branch. The same commands give the same run.
@@ -91,7 +91,7 @@ impl History {
             flight: flight.clone(),
             delivery: if is_blocked { cut } else { delivery.clone() },
             is_cut_short,
-            is_receiver_paused: is_receiver_paused(&copy, flight),
+            receiver: copy.world.receiver(flight.to),
             end: progress(&copy),
             commands: branch.commands.clone(),
             delivered_at,
@@ -112,8 +112,11 @@ impl History {
         while progress(copy) < limit {
             if let Some((flight, delivery)) = copy.world.followed() {
                 let is_waiting = matches!(delivery, Delivery::Waiting { .. });
-                let needs_command =
-                    if is_waiting { is_receiver_paused(copy, flight) } else { flight.is_held() };
+                let needs_command = if is_waiting {
+                    copy.world.receiver(flight.to) == Receiver::Paused
+                } else {
+                    flight.is_held()
+                };
                 let gets_commands = copy.given < until.given.min(commands.len());
                 if delivery.is_final() || (needs_command && !gets_commands) {
                     return true;
@@ -129,8 +132,4 @@ impl History {
         }
         copy.world.followed().is_some_and(|(_, delivery)| delivery.is_final())
     }
-}
-
-fn is_receiver_paused(cursor: &Cursor, flight: &Flight) -> bool {
-    matches!(flight.to, Endpoint::Node(node) if cursor.world.is_paused(node))
 }

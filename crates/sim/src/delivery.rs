@@ -39,6 +39,15 @@ impl Delivery {
     }
 }
 
+/// Whether a receiver can handle messages at some moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Receiver {
+    /// It can, although it may have to wait for its disk first.
+    Running,
+    Paused,
+    Down,
+}
+
 /// The step in which the receiver handles a message.
 #[derive(Clone, Debug)]
 pub struct Handling {

@@ -101,7 +101,7 @@ fn the_fate_follows_each_command_and_its_undo() {
         (Command::Catch { flight: OVERTAKEN }, "n5 will accept it"),
         (Command::Drop { flight: OVERTAKEN }, "It was lost: It was dropped on purpose."),
         (Command::Pause { node: N5 }, "It will wait: n5 will be paused."),
-        (Command::Crash { node: N5 }, "It will be lost: n5 will be down"),
+        (Command::Crash { node: N5 }, "It will be lost: n5 will be down."),
     ] {
         let mut session = after_split();
         assert!(fate(&mut session, OVERTAKEN).starts_with(refused));

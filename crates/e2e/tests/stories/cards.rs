@@ -3,6 +3,7 @@
 use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
 use crate::lanes::{LAPTOP, SMALL_PHONE, middle};
+use crate::stage::selected_message_point;
 
 /// Five nodes at 337 ms, after a write (`#pin-0`) and a split (`#pin-1`). Only n1 has entered its new cluster.
 fn after_a_split(page: &Page, size: Size) -> Outcome {
@@ -40,6 +41,42 @@ fn expect_in_lanes(page: &Page, pin: &str) -> Outcome {
     assert!(left <= x && x + pin_width <= left + width, "{pin} is at {x}, and the lanes are {width} wide");
     assert!(left + width <= page.find("#side")?.place()?[0], "the card covers the lanes");
     Ok(())
+}
+
+#[test]
+fn one_click_on_a_message_shows_why_it_will_be_refused() {
+    in_each_browser(|page| {
+        after_a_split(page, LAPTOP)?;
+        // The buttons beside a selected message show where it is. Another card leaves it at that point.
+        page.select("m64")?;
+        page.find("#stage .view")?.focus()?;
+        page.wait_for_rest()?;
+        expect_in_sight(page, "#fate, #fields tr, #actions .button")?;
+        page.find("#fate.no")?;
+        let (x, y) = selected_message_point(page)?;
+        page.select("n2")?;
+        page.find("#stage .view")?.focus()?;
+        page.wait_for_rest()?;
+        page.click_at(x, y)?;
+
+        page.find(".card[data-message=m64]")?;
+        page.wait_for_text("The message is from epoch 0, but n5 will already be in epoch 1.")?;
+        let values: Vec<String> = page.script(
+            "return [...document.querySelectorAll('#fields .deciding td')].map((it) => it.innerText.trim());",
+        )?;
+        assert_eq!(values, ["0", "1"]);
+        page.expect_accessible("the card of a message")?;
+        page.expect_contrast("the card of a message")?;
+
+        page.find("#arrive")?.click()?;
+        page.find("#fate.yes")?;
+        page.wait_for_text("n5 accepted it")?;
+        page.by_role("button", "AppendEntries reply to n1 (I have entry 4)")?.click()?;
+        page.find(".card[data-message]:not([data-message=m64])")?;
+        page.resize(SMALL_PHONE)?;
+        expect_in_sight(page, "#fate strong, #actions .button")?;
+        page.expect_no_trouble()
+    });
 }
 
 #[test]

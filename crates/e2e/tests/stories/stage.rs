@@ -98,7 +98,7 @@ fn select_a_message(page: &Page, except: &[&str]) -> Outcome<String> {
 }
 
 /// The point of the message to which the buttons belong.
-fn selected_message_point(page: &Page) -> Outcome<At> {
+pub(crate) fn selected_message_point(page: &Page) -> Outcome<(f64, f64)> {
     let found: [f64; 3] = page.script(
         "const box = document.querySelector('.message-tools').getBoundingClientRect();
          return [box.left + box.width / 2, box.top, box.bottom];",

@@ -4,8 +4,9 @@ use recraft_protocol::io::{Input, Timer};
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::NodeId;
 
-use crate::delivery::{Delivery, Handling, Transition};
+use crate::delivery::{Delivery, Handling, Receiver, Transition};
 use crate::flight::{Cargo, Endpoint, Flight, FlightId, Loss};
+use crate::server::Server;
 use crate::world::World;
 
 #[derive(Clone, Debug)]
@@ -53,6 +54,16 @@ impl World {
     #[must_use]
     pub fn is_in_flight(&self, id: FlightId) -> bool {
         self.flights.is_unsettled(id)
+    }
+
+    #[must_use]
+    pub fn receiver(&self, end: Endpoint) -> Receiver {
+        match end {
+            Endpoint::Node(node) if self.is_paused(node) => Receiver::Paused,
+            Endpoint::Node(node) if !self.server(node).is_some_and(Server::is_up) => Receiver::Down,
+            Endpoint::Manager if !self.manager.is_up() => Receiver::Down,
+            Endpoint::Node(_) | Endpoint::Manager | Endpoint::Client(_) => Receiver::Running,
+        }
     }
 
     #[inline]

@@ -2,7 +2,7 @@
 
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{Epoch, LogId, Term};
-use recraft_sim::delivery::Handling;
+use recraft_sim::delivery::{Handling, Receiver};
 use recraft_sim::event::Event;
 use recraft_sim::flight::{Cargo, Flight, Loss};
 use recraft_words::{NodeNames, t};
@@ -51,23 +51,26 @@ impl FateWriter<'_> {
         end(self.flight.from, self.names)
     }
 
+    /// A receiver that is not down loses a message only if too many others wait in it.
     #[must_use]
-    pub fn lost(self, why: Loss) -> FateText {
+    pub fn lost(self, why: Loss, receiver: Receiver) -> FateText {
         let title = match self.tense {
             Tense::Future => t!("It will be lost"),
             Tense::Past => t!("It was lost"),
         };
+        let to = self.receiver();
+        let is_down = receiver == Receiver::Down;
         let reason = match (self.tense, why) {
             (Tense::Future, Loss::Chance) => t!("the network will lose it by chance").to_owned(),
             (Tense::Future, Loss::Dropped) => t!("a later command drops it").to_owned(),
-            (Tense::Future, Loss::ReceiverDown) => {
-                t!("{to} will be down, or have no room for it", to = self.receiver())
+            (Tense::Future, Loss::ReceiverDown) if is_down => t!("{to} will be down", to),
+            (Tense::Future, Loss::ReceiverDown) => t!("too many messages will be waiting in {to}", to),
+            (Tense::Past, Loss::ReceiverDown) if is_down => t!("{to} was down", to),
+            (Tense::Past, Loss::ReceiverDown) => t!("too many messages were waiting in {to}", to),
+            (Tense::Past, Loss::Cut) => t!("{to} could not be reached from the sender", to),
+            (Tense::Future, Loss::Cut) | (Tense::Past, Loss::Chance | Loss::Dropped) => {
+                loss(why, self.flight.to, self.names)
             }
-            (Tense::Past, Loss::ReceiverDown) => {
-                t!("{to} was down, or had no room for it", to = self.receiver())
-            }
-            (Tense::Past, Loss::Cut) => t!("{to} could not be reached from the sender", to = self.receiver()),
-            _ => loss(why, self.flight.to, self.names),
         };
         FateText { mood: Mood::No, title: title.to_owned(), sentences: vec![sentence(&reason, self.names)] }
     }
@@ -87,9 +90,9 @@ impl FateWriter<'_> {
 
     /// Why the message waits in its receiver. In the past tense, it has arrived and still waits.
     #[must_use]
-    pub fn waiting(self, is_paused: bool) -> FateText {
+    pub fn waiting(self, receiver: Receiver) -> FateText {
         let node = self.receiver();
-        let (title, reason) = match (self.tense, is_paused) {
+        let (title, reason) = match (self.tense, receiver == Receiver::Paused) {
             (Tense::Future, true) => (t!("It will wait"), t!("{node} will be paused.", node)),
             (Tense::Future, false) => (t!("It will wait"), t!("{node} must write to its disk first.", node)),
             (Tense::Past, true) => (t!("It has arrived, and waits"), t!("{node} is paused.", node)),

@@ -152,7 +152,7 @@ fn told(fate: &MessageFate, arrival: Arrival, session: &Session) -> FateText {
     let mut text = match &fate.delivery {
         Delivery::InFlight if fate.is_cut_short => return neutral(t!("It is on its way"), Some(too_far)),
         Delivery::InFlight => return neutral(t!("It will be held"), Some(t!("A later command holds it."))),
-        Delivery::Lost { why, .. } => return writer.lost(*why),
+        Delivery::Lost { why, .. } => return writer.lost(*why, fate.receiver),
         Delivery::Waiting { .. } if fate.is_cut_short && has_happened => {
             return neutral(
                 t!("It has arrived"),
@@ -160,11 +160,8 @@ fn told(fate: &MessageFate, arrival: Arrival, session: &Session) -> FateText {
             );
         }
         Delivery::Waiting { .. } => {
-            let mut text = if has_arrived {
-                present(fate, arrival, session)
-            } else {
-                writer.waiting(fate.is_receiver_paused)
-            };
+            let mut text =
+                if has_arrived { present(fate, arrival, session) } else { writer.waiting(fate.receiver) };
             if fate.is_cut_short {
                 text.sentences.push(too_far.into());
             }
@@ -185,11 +182,11 @@ fn told(fate: &MessageFate, arrival: Arrival, session: &Session) -> FateText {
 fn present(fate: &MessageFate, arrival: Arrival, session: &Session) -> FateText {
     let writer = FateWriter { flight: &fate.flight, tense: Tense::Past, names: session.names() };
     let is_over = fate.delivery.is_final() && fate.has_happened(session.history());
-    match (arrival, &fate.delivery, fate.flight.to) {
+    match (arrival, &fate.delivery) {
         (Arrival::Due(_), ..) => neutral(t!("It is on its way"), None),
         (Arrival::Held, ..) => neutral(t!("It is held"), Some(t!("It does not move until you release it."))),
-        (Arrival::Lost(_), Delivery::Lost { why, .. }, _) => writer.lost(*why),
-        (_, _, Endpoint::Node(node)) if !is_over => writer.waiting(session.world().is_paused(node)),
+        (Arrival::Lost(_), Delivery::Lost { why, .. }) => writer.lost(*why, fate.receiver),
+        _ if !is_over => writer.waiting(session.world().receiver(fate.flight.to)),
         _ => neutral(t!("It has arrived"), None),
     }
 }

@@ -9,14 +9,14 @@ use recraft_words::punctuation::paragraph;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
-use super::parts::{actions, folded, heading};
+use super::parts::{action_row, folded, heading};
 use crate::features::inspector::cards::{Arrival, Happening, MessageCard};
 use crate::msg::{LanesMsg, Msg};
 use crate::session::{Action, Selection};
 use crate::ui::element::{Element, button, div, el, p, span, text};
 use crate::ui::gloss::{variable, with_variables};
 use crate::ui::icon::Icon;
-use crate::ui::press::{link, node_link, press, press_all};
+use crate::ui::press::{acting, link, node_link, press, press_all};
 use crate::ui::words::milliseconds;
 
 pub fn message_card(card: &MessageCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
@@ -36,7 +36,7 @@ pub fn message_card(card: &MessageCard, on: &Callback<Msg>, names: &NodeNames) -
         .child(fate(card))
         .child(card.content.as_ref().map(|content| p("say").child(content)))
         .child((!card.fields.is_empty()).then(|| fields(card, names)))
-        .child(actions(card.acts.iter(), on))
+        .child(actions(card, on))
         .child(happenings(card, on, names))
         .child(card.has_own_name.then(|| p("dim small").child(t!("The papers do not name this message."))))
         .child(about(card))
@@ -76,7 +76,7 @@ fn fate(card: &MessageCard) -> Element {
         Mood::Neutral => None,
     };
     let is_held = card.arrival == Arrival::Held;
-    let mut title = div("verdict-line").child(el("strong").child(icon.map(Icon::draw)).child(&fate.title));
+    let mut title = div("fate-title").child(el("strong").child(icon.map(Icon::draw)).child(&fate.title));
     if card.is_predicted && !is_held {
         title = title.child(el("small").child(t!("if you change nothing")));
     }
@@ -147,6 +147,15 @@ fn entry(entry: &CarriedEntry) -> Element {
         .child(entry.letter.map(|letter| span("letter").child(letter)))
         .child(span("content").title(entry.content.clone()).child(&entry.content))
         .child(span("dim").child(&entry.term))
+}
+
+/// The buttons stay after the arrival, so that the one that delivered the message keeps the focus.
+fn actions(card: &MessageCard, on: &Callback<Msg>) -> Element {
+    action_row().children(card.acts.iter().map(|act| {
+        // Only a held message waits for the user.
+        let is_primary = card.arrival == Arrival::Held && act.id == "hold";
+        acting(button("button").id(act.id).child(&act.name).class_if("primary", is_primary), act, on)
+    }))
 }
 
 /// What happens at the receiver. A time leads to that moment, and a message to its card.
