@@ -1,5 +1,6 @@
 //! The runs in which the fates of messages are checked.
 
+use recraft_history::History;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_search::explore::Knobs;
@@ -7,6 +8,7 @@ use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::flight::FlightId;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
+use recraft_sim::traffic::Sent;
 
 pub(super) fn knobs(nth: u64) -> Knobs {
     match nth % 20 {
@@ -33,35 +35,44 @@ pub(super) fn staged() -> Vec<(&'static str, Run, u64)> {
             100_000,
         ),
         ("a node stays paused", run([(0, Command::Pause { node: NodeId(2) }), (1, timeout(1))]), 100_000),
-        ("a removed node returns", returning_node(), 2_500_000),
+        ("a removed node returns", returning_node(), 1_500_000),
     ]
 }
 
 /// n5 misses its own removal, so its log stays shorter than the entry that removed it. The lagging n4 asks for its vote. Then
-/// n5 is added again, and gets a snapshot from before that entry.
+/// a snapshot from before that entry reaches n5 twice: as a spare node, and as a member again.
 fn returning_node() -> Run {
     let [n1, n4, n5] = [1, 4, 5].map(NodeId);
-    let cluster = ClusterId(1);
+    let mut setup = Setup::one_cluster(5, 1);
+    setup.settings.extensions.pre_vote = true;
     let write = Operation::Put { key: "apple".into(), value: "red".into() };
-    let commands = [
-        (1, Command::Timeout { node: n1 }),
+    let mut commands = vec![
+        (0, Command::Timeout { node: n1 }),
         (100_000, Command::Crash { node: n4 }),
         (100_000, Command::Crash { node: n5 }),
         (100_000, Command::RequestAt { client: ClientId(1), node: n1, operation: write }),
         (200_000, Command::Compact { node: n1, up_to: None }),
-        (200_000, Command::ChangeMembers { cluster, add: NodeSet::new(), remove: [5].into() }),
-        (300_000, Command::Partition { groups: vec![[5].into()] }),
-        (1_000_000, Command::Heal),
-        (1_000_000, Command::Restart { node: n5 }),
-        (1_000_000, Command::Timeout { node: n5 }),
-        (1_200_000, Command::Partition { groups: vec![[4, 5].into()] }),
-        (1_200_000, Command::Restart { node: n4 }),
-        (1_200_000, Command::Timeout { node: n4 }),
-        (1_300_000, Command::Crash { node: n4 }),
-        (1_300_000, Command::Heal),
-        (1_400_000, Command::ChangeMembers { cluster, add: [5].into(), remove: NodeSet::new() }),
+        (200_000, Command::Restart { node: n5 }),
     ];
-    Run { setup: Setup::one_cluster(5, 1), ..run(commands) }
+    let mut history = History::new(Run { setup: setup.clone(), ..run(commands.clone()) });
+    history.play_to(400_000);
+    let is_snapshot = |sent: &&Sent| sent.cargo.state_bytes() > 0;
+    let &Sent { id: flight, at, .. } = history.world().traffic().iter().find(is_snapshot).unwrap();
+    commands.extend([
+        (at.us, Command::Catch { flight }),
+        (at.us, Command::Crash { node: n5 }),
+        (at.us, Command::ChangeMembers { cluster: ClusterId(1), add: NodeSet::new(), remove: [5].into() }),
+        (1_100_000, Command::Restart { node: n5 }),
+        (1_100_000, Command::Timeout { node: n5 }),
+        (1_300_000, Command::Partition { groups: vec![[4, 5].into()] }),
+        (1_300_000, Command::Restart { node: n4 }),
+        (1_300_000, Command::Timeout { node: n4 }),
+        (1_400_000, Command::Crash { node: n4 }),
+        (1_400_000, Command::Heal),
+        (1_400_000, Command::Duplicate { flight }),
+        (1_400_000, Command::Arrive { flight }),
+    ]);
+    Run { setup, ..run(commands) }
 }
 
 /// A run of three nodes with commands at these microseconds.

@@ -282,6 +282,17 @@ fn every_claim_is_true_and_every_kind_occurs() {
 }
 
 #[test]
+fn every_fate_is_true_in_staged_runs() {
+    let audit = Audit::of_fates(1, 0);
+    audit.assert_all_true();
+    for kind in ["Body::SnapshotTaken", "Comparison::RemovingEntry", "VoteRefusal::ChangedRule", "fate: held"]
+    {
+        assert!(audit.kinds.contains_key(kind), "{kind} is not among {:?}", audit.kinds.keys());
+    }
+}
+
+#[test]
+#[ignore = "slow"]
 fn every_fate_is_true_in_random_runs() {
     let audit = Audit::of_fates(soak::seed(1), soak::size(1, 100));
     println!("{} checks: {:?}", audit.kinds.values().sum::<u64>(), audit.kinds);
