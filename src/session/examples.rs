@@ -70,7 +70,8 @@ impl<'a> Examples<'a> {
                 Some(Selection::Node(spare.id()))
             }
             Wanted::Cluster => first_cluster,
-            Wanted::OneOfSeveralClusters => first_cluster.filter(|_| self.clusters.len() > 1),
+            // Right after a split, most nodes are still in the cluster that has ended.
+            Wanted::OneOfSeveralClusters => first_cluster.filter(|_| self.world.clusters().len() > 1),
         }
     }
 

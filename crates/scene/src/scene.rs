@@ -493,7 +493,7 @@ pub struct FlightMark {
 impl FlightMark {
     /// Whether its label is shown because of a configuration change, not because the user asked for it.
     pub(crate) const fn is_news(&self) -> bool {
-        self.news && !self.whole
+        self.news && !self.whole && self.label_group.is_none()
     }
 }
 

@@ -78,6 +78,7 @@ fn a_word_selects_its_example_in_the_run() {
         lab.look_up(words);
         assert_eq!(lab.name_of_selected_message(), name);
     }
+    assert_eq!(lab.look_up("shard"), "Shows it in c2.");
     assert_eq!(lab.look_up("C_joint"), "Shows it in entry 3.");
     let Some(Selection::Entry(_, id)) = lab.session().selection() else { panic!("no entry is selected") };
     let log = NodeLog::of(lab.session().world().server(NodeId(1)).unwrap().durable());

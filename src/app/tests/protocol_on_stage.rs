@@ -53,10 +53,10 @@ fn in_a_split_each_term_can_be_read_and_each_message_can_be_clicked() {
         let scene = lab.stage_of_size(size);
         let drawn = svg(&scene);
         assert_eq!([">term 0<", ">term 1<"].map(|term| drawn.matches(term).count()), [1, 4], "{size:?}");
-        assert!(drawn.contains(">4 × NotifyCommit<"), "{size:?}");
         for id in &flights {
             assert!(can_be_clicked(&scene, *id), "{id} at {size:?}");
         }
+        assert!(drawn.contains(">4 × NotifyCommit<"), "{size:?}");
     }
     assert!(lab.text("outline-m64").starts_with("m64: AppendEntries, n1 to n5: "));
 }

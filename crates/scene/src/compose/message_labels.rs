@@ -25,11 +25,24 @@ enum Side {
     Below,
     Left,
     Right,
+    /// Diagonally beside it: to the right or left, and so many lines down or up.
+    Corner(i8, i8),
 }
 
 impl Side {
     /// The best comes first.
     const ALL: [Self; 6] = [Self::Outer, Self::Inner, Self::Above, Self::Below, Self::Left, Self::Right];
+    /// The name of a request tries these too, because its message often stands between its sender and other messages.
+    const CORNERS: [Self; 8] = [
+        Self::Corner(1, -1),
+        Self::Corner(-1, -1),
+        Self::Corner(1, 1),
+        Self::Corner(-1, 1),
+        Self::Corner(1, -2),
+        Self::Corner(-1, -2),
+        Self::Corner(1, 2),
+        Self::Corner(-1, 2),
+    ];
 }
 
 /// What has become of a label.
@@ -79,7 +92,8 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
                 && !symbols.iter().any(|(id, other)| *id != flight.id && other.overlaps(&area))
         };
         let is_repeated = shown.iter().any(|(group, other)| *group == flight.label_group && *other == text);
-        let choices = || last_side.into_iter().chain(Side::ALL);
+        let corners: &[Side] = if flight.label_group.is_some() { &Side::CORNERS } else { &[] };
+        let choices = || last_side.into_iter().chain(Side::ALL).chain(corners.iter().copied());
         let side = if is_wanted {
             let covered = |side: &Side| space.covered_by(&area(*side));
             choices().find(is_free).or_else(|| choices().min_by(|a, b| covered(a).total_cmp(&covered(b))))
@@ -136,6 +150,7 @@ const fn rank(flight: &FlightMark) -> u8 {
 fn middle(flight: &FlightMark, text: &str, side: Side) -> Point {
     let size = flight.label_size();
     let up = pt(0.0, 1.5 * flight.size + 0.7 * size);
+    let half = flight.label_box(text, flight.at).w / 2.0;
     let aside = match side {
         Side::Outer => flight.heading.left(),
         Side::Inner => flight.heading.left().times(-1.0),
@@ -143,9 +158,11 @@ fn middle(flight: &FlightMark, text: &str, side: Side) -> Point {
         Side::Right => pt(1.0, 0.0),
         Side::Above => return flight.at.minus(up),
         Side::Below => return flight.at.plus(up),
+        Side::Corner(right, down) => {
+            return flight.at.plus(pt(f32::from(right) * half, f32::from(down) * (flight.size + 0.6 * size)));
+        }
     };
     // Beside a steep path, the label begins or ends at the symbol. It slides there, because the path turns.
-    let half = flight.label_box(text, flight.at).w / 2.0;
     let slide = half * (aside.x / 0.35).clamp(-1.0, 1.0);
     flight.at.plus(aside.times(1.5 * flight.size + 0.45 * size)).plus(pt(slide, 0.0))
 }

@@ -204,7 +204,15 @@ fn down(node: &NodeMark, brush: &mut dyn Brush) {
 /// The name of a node, and its text size. A small node shows only its number, or the beginning of its name.
 fn name(node: &NodeMark, wished: f32) -> (String, f32) {
     let text = &node.name;
-    let room = if node.name_size.is_some() { 1.6 } else { NodeMark::NAME_ROOM } * node.radius;
+    let share = if node.name_size.is_some() {
+        1.6
+    } else if node.term.is_some() && node.radius < NodeMark::LEAST_WITH_LINE {
+        // Above a term, the ring of a small node leaves less room.
+        1.15
+    } else {
+        NodeMark::NAME_ROOM
+    };
+    let room = share * node.radius;
     let size =
         node.name_size.unwrap_or(wished.min(room / (BOLD * width(text, 1.0)))).min(room / width(text, 1.0));
     let fits = |text: &str| width(text, LEAST_LETTERS) <= room;
