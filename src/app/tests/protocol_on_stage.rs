@@ -56,7 +56,11 @@ fn in_a_split_each_term_can_be_read_and_each_message_can_be_clicked() {
         for id in &flights {
             assert!(can_be_clicked(&scene, *id), "{id} at {size:?}");
         }
-        assert!(drawn.contains(">4 × NotifyCommit<"), "{size:?}");
+    }
+    let labels: Vec<String> =
+        lab.stage_of_size(STAGES[0]).flights().filter_map(|mark| mark.label.clone()).collect();
+    for name in ["4 × NotifyCommit", "4 × AppendEntries (N)"] {
+        assert!(labels.iter().any(|label| label == name), "{labels:?}");
     }
     assert!(lab.text("outline-m64").starts_with("m64: AppendEntries, n1 to n5: "));
 }

@@ -74,8 +74,13 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
     }
 
     let mut shown: Vec<(Option<Endpoint>, String)> = Vec::new();
-    for flight in flights {
-        let Some(mut text) = flight.label.take() else { continue };
+    let texts: Vec<Option<String>> = flights.iter_mut().map(|flight| flight.label.take()).collect();
+    // A corner is farther from its message, so every label tries the sides before any tries the corners.
+    let names = (0..flights.len()).filter(|nth| flights[*nth].label_group.is_some());
+    let at_corners: Vec<(usize, &[Side])> = names.map(|nth| (nth, &Side::CORNERS[..])).collect();
+    for (nth, places) in (0..flights.len()).map(|nth| (nth, &Side::ALL[..])).chain(at_corners) {
+        let flight = &mut *flights[nth];
+        let Some(mut text) = texts[nth].clone().filter(|_| flight.label.is_none()) else { continue };
         let is_wanted = is_looked_at(flight) || view.labels == Labels::All;
         // Messages that say the same have one label. But votes can go to different candidates, so only ballots count them.
         let is_vote = flight.glyph == Glyph::Vote;
@@ -92,8 +97,7 @@ pub(super) fn place(mut space: Space, view: &View, sides: &mut LabelSides, scene
                 && !symbols.iter().any(|(id, other)| *id != flight.id && other.overlaps(&area))
         };
         let is_repeated = shown.iter().any(|(group, other)| *group == flight.label_group && *other == text);
-        let corners: &[Side] = if flight.label_group.is_some() { &Side::CORNERS } else { &[] };
-        let choices = || last_side.into_iter().chain(Side::ALL).chain(corners.iter().copied());
+        let choices = || last_side.into_iter().chain(places.iter().copied());
         let side = if is_wanted {
             let covered = |side: &Side| space.covered_by(&area(*side));
             choices().find(is_free).or_else(|| choices().min_by(|a, b| covered(a).total_cmp(&covered(b))))
