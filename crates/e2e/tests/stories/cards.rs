@@ -8,7 +8,7 @@ use crate::stage::selected_message_point;
 /// Five nodes at 337 ms, after a write (`#pin-0`) and a split (`#pin-1`). Only n1 has entered its new cluster.
 fn after_a_split(page: &Page, size: Size) -> Outcome {
     page.resize(size)?;
-    page.open_as_is("preset=five&seed=3&chance=keyed&panels=0")?;
+    page.open_as_is("preset=five&seed=3&chance=keyed&speed=1&panels=0")?;
     let step = "#next-step";
     for button in [step, step, step, "#offer-write", step, step, "#offer-split", step, step] {
         page.find(button)?.click()?;
@@ -19,9 +19,9 @@ fn after_a_split(page: &Page, size: Size) -> Outcome {
 
 /// Waits until nothing covers or cuts off any of these elements.
 fn expect_in_sight(page: &Page, css: &str) -> Outcome {
-    page.find(css)?;
     let script = format!(
-        "return [...document.querySelectorAll({css:?})].every((it) => {{
+        "const all = [...document.querySelectorAll({css:?})];
+         return all.length > 0 && all.every((it) => {{
              const {{ left, top, bottom, width }} = it.getBoundingClientRect();
              return [top + 3, bottom - 3].every((y) => it.contains(document.elementFromPoint(left + width / 2, y)));
          }});"

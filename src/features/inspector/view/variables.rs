@@ -94,8 +94,8 @@ fn log(card: &NodeCard, theme: Theme) -> Element {
     let last = card.variables.last;
     let before = card.before.as_ref().map(|before| before.last).filter(|before| *before != last);
     let extent = match card.cells.first().map(|cell| cell.id.index) {
-        None if last == 0 => t!("no entries").into(),
         _ if before.is_some() => t!("last entry {last}", last),
+        None if last == 0 => t!("no entries").into(),
         None => t!("a snapshot up to entry {last}", last),
         Some(first) if first == last => t!("term of entry {last}", last),
         Some(first) => t!("terms of entries {first} to {last}", first, last),
