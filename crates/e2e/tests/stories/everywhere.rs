@@ -93,7 +93,7 @@ fn check_cards(page: &Page) -> Outcome {
     page.wait_until("what has the keyboard to be in sight", || {
         let seen: bool = state.script(
             "const { left, top, width, height } = element.getBoundingClientRect();
-             return document.elementFromPoint(left + width / 2, top + height / 2) === element;",
+             return element.contains(document.elementFromPoint(left + width / 2, top + height / 2));",
             &().into(),
         )?;
         Ok(seen)

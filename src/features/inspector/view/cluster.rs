@@ -41,13 +41,16 @@ pub fn cluster_card(card: &Rc<ClusterCard>, props: &super::Props) -> Html {
         return frame.child(p("dim").child(meaning(card))).child(descendants(card, on)).into();
     }
     let editor = open_editor(card, editor, props.planned.as_ref(), theme, on, names);
-    let has_actions = editor.is_none();
-    let other_changes = rare_actions(card.acts.iter(), on).filter(|_| has_actions);
+    let other_changes = if editor.is_none() { rare_actions(card.acts.iter(), on) } else { None };
+    // An editor takes the place of this element, so the keyboard focus moves from an action to the first field.
+    let overview = || {
+        div("overview")
+            .child(member_table(card, on, names))
+            .child(facts(card, on))
+            .child(actions(card.acts.iter(), on))
+    };
     frame
-        .child(editor)
-        .child(member_table(card, on, names))
-        .child(facts(card, on))
-        .child(has_actions.then(|| actions(card.acts.iter(), on)))
+        .child(editor.unwrap_or_else(overview))
         // It comes and goes while the run plays, and must not move the buttons.
         .child(stage(card, names))
         .child(props.variants.clone())
@@ -199,7 +202,7 @@ fn stage(card: &ClusterCard, names: &NodeNames) -> Html {
     waiting(words.as_deref(), &card.waits, names)
 }
 
-/// The editor that takes the place of the actions. It comes first, because the user works in it.
+/// The editor that the user has opened with an action.
 fn open_editor(
     card: &Rc<ClusterCard>,
     editor: Option<Editor>,
