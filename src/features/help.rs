@@ -2,7 +2,9 @@
 
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::legend_mark;
-use recraft_telling::words::legend::{Item, legend};
+use recraft_telling::words::legend::{Item, Mark, legend};
+use recraft_telling::words::papers::Rpc;
+use recraft_words::punctuation::with_brackets;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -136,9 +138,11 @@ pub fn language_menu(on: &Callback<Msg>) -> Html {
 
 pub fn sign(item: &Item, theme: Theme) -> Html {
     let drawing = Html::from_html_unchecked(legend_mark(item.mark, HUE, theme, SIZE).into());
+    let rpc = if let Mark::Message(glyph) = item.mark { Rpc::of_glyph(glyph) } else { None };
+    let title = rpc.map_or_else(|| item.title.to_owned(), |rpc| with_brackets(item.title, rpc.name()));
     el("li")
         .child(el("span").attr("aria-hidden", "true").child(drawing))
-        .child(el("div").child(el("strong").child(item.title)).child(el("p").child(item.meaning)))
+        .child(el("div").child(el("strong").child(title)).child(el("p").child(item.meaning)))
         .into()
 }
 

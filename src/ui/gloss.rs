@@ -93,6 +93,8 @@ fn explained(term: impl Piece, meaning: &'static str) -> Element {
 /// The name of a variable from the papers, with its gloss.
 pub fn variable(variable: Variable) -> Element {
     explained(el("code").attr("translate", "no").child(variable.name()), variable.gloss())
+        // Their glosses float above the table, so only one is open at a time.
+        .attr("name", "variable")
 }
 
 /// Sets the names of variables in a sentence in the code font. Names that are also plain words, such as `term`, stay text.

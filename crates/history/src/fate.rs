@@ -3,7 +3,7 @@
 use recraft_checks::shared_vec::SharedVec;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::delivery::{Delivery, Receiver};
-use recraft_sim::flight::{Flight, FlightId, Loss};
+use recraft_sim::flight::{Flight, FlightId};
 
 use crate::cursor::Cursor;
 use crate::forecast::FORECAST_STEPS;
@@ -17,6 +17,8 @@ pub struct MessageFate {
     pub delivery: Delivery,
     /// Whether the copy stopped at its limit, so that more may happen later.
     pub is_cut_short: bool,
+    /// Whether it is held before a cut link, so that it cannot be delivered now.
+    pub is_blocked: bool,
     /// The state of the receiver when the copy stopped. It explains why a message waits, or is lost on arrival.
     pub receiver: Receiver,
     /// The progress at which the copy stopped.
@@ -86,10 +88,10 @@ impl History {
         let is_cut_short = !is_blocked && !self.play_out(&mut copy, until);
 
         let (flight, delivery) = copy.world.followed()?;
-        let cut = Delivery::Lost { at_us: copy.world.now_us(), why: Loss::Cut };
         Some(MessageFate {
             flight: flight.clone(),
-            delivery: if is_blocked { cut } else { delivery.clone() },
+            delivery: delivery.clone(),
+            is_blocked,
             is_cut_short,
             receiver: copy.world.receiver(flight.to),
             end: progress(&copy),

@@ -59,7 +59,7 @@ fn a_candidate_shows_its_old_term_and_the_votes() {
     let mut lab = after_a_write();
     lab.run("2 #timeout");
     assert_eq!([value(&lab, "currentTerm"), value(&lab, "votedFor")], ["2 was 1", "n2 was n1"]);
-    assert_eq!([lab.text("peer-n2"), lab.text("peer-n3")], ["n2vote granted", "n3no reply so far"]);
+    assert_eq!([lab.text("peer-n2"), lab.text("peer-n3")], ["n2vote granted", "n3no vote so far"]);
 }
 
 #[test]

@@ -194,3 +194,35 @@ fn lessons_and_tasks_predict_nothing() {
         assert!(card.happenings.is_empty() && !card.is_predicted, "{part:?}");
     }
 }
+
+#[test]
+fn a_held_message_behind_a_cut_has_no_fate_until_the_link_is_restored() {
+    let mut session = after_split();
+    session.act(Action::Do(Command::Catch { flight: OVERTAKEN }));
+    session.act(Action::Do(session.world().isolation(N5)));
+    assert_eq!(fate(&mut session, OVERTAKEN), "It is held: You cannot deliver it while its link is cut.");
+    assert!(!card(&mut session, OVERTAKEN).is_predicted);
+    session.act(Action::Do(Command::Heal));
+    assert!(fate(&mut session, OVERTAKEN).starts_with("n5 will accept it"));
+}
+
+#[test]
+fn a_follower_refuses_a_write() {
+    let mut session = after_election();
+    session.act(Action::Write { key: "x".into(), value: "1".into(), at: Some(NodeId(2)) });
+    let request = FlightId(session.world().messages_sent());
+    assert_eq!(fate(&mut session, request), "n2 will refuse it: n2 says no: not the leader; ask n1.");
+}
+
+#[test]
+fn the_receiver_has_values_only_for_fields_that_it_compares() {
+    let mut session = after_split();
+    let own = |card: &MessageCard| -> Vec<String> {
+        card.fields.iter().filter_map(|field| Some(field.own.as_ref()?.value.clone())).collect()
+    };
+    assert_eq!(own(&card(&mut session, OVERTAKEN)), ["1", "0 (epoch 1)"]);
+    let is_notice =
+        |cargo: &Cargo| matches!(cargo, Cargo::Message(it) if matches!(it.body, Body::NotifyCommit { .. }));
+    let notice = session.world().flights().find(|it| is_notice(&it.cargo)).unwrap().id;
+    assert_eq!(own(&card(&mut session, notice)), ["c1"], "a notice counts in any term and epoch");
+}

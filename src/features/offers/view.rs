@@ -15,8 +15,17 @@ use super::model::{Offers, Words};
 /// `more` says whether the panel with more things to try is open. It is `None` if this panel is always open.
 pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -> Html {
     let row = div("tries").id("offers").role("group").label(t!("Things to try"));
+    let more = more.map(|more| {
+        button("button quiet")
+            .id("more")
+            .truth("aria-expanded", more)
+            .title(t!("Write any key, change the network or the protocol, open a scenario, break a rule"))
+            .on_click(press(on, Msg::More(!more)))
+            .child(t!("More"))
+    });
     let Some(offers) = offers else {
-        return row.into();
+        // More has the legend, which is needed most while the symbols are new.
+        return row.child(more).into();
     };
     let one = |id: &'static str, act: &Act, words: &Words| {
         let (long, short) = (span("long").child(&words.long), span("short").child(&words.short));
@@ -29,14 +38,7 @@ pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -
         .child(one("offer-cut", &offers.cut, &offers.cut_words))
         .child(offers.split.as_ref().map(split))
         .child(offers.merge.as_ref().map(|merge| one("offer-merge", merge, &Words::of(merge))))
-        .child(more.map(|more| {
-            button("button quiet")
-                .id("more")
-                .truth("aria-expanded", more)
-                .title(t!("Write any key, change the network or the protocol, open a scenario, break a rule"))
-                .on_click(press(on, Msg::More(!more)))
-                .child(t!("More"))
-        }))
+        .child(more)
         .into()
 }
 

@@ -7,19 +7,18 @@ use recraft_protocol::entries::Entries;
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::message::{AppendRefusal, Body, MergeVote, Message, NO_ROUND};
 use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClusterId, Epoch, LogId, NodeId, TxId};
+use recraft_protocol::types::{ClusterId, Epoch, EpochTerm, LogId, NodeId, TxId};
 use recraft_sim::delivery::Handling;
 use recraft_sim::flight::Cargo;
 use recraft_words::punctuation::with_brackets;
 use recraft_words::{NodeNames, t};
 
-use super::{Comparison, Reaction, deciding_variable, progress};
+use super::{Comparison, Reaction, deciding_variable, obeys_terms, progress};
 use crate::words::lists::all_of;
 use crate::words::log::client_result;
-use crate::words::messages::{short_append_refusal, short_vote_refusal};
 use crate::words::papers::Variable;
 use crate::words::reconfiguration::{config_letter, config_short};
-use crate::words::refusals::{abort_reason, refusal};
+use crate::words::refusals::{abort_reason, append_refusal, refusal, vote_refusal};
 
 /// How many entries of a message are listed. The others are only counted.
 const ENTRIES_MAX: usize = 4;
@@ -146,11 +145,11 @@ impl Field {
 
 /// The term of an entry. Terms begin again in each epoch, so an entry from another epoch names it.
 fn term_of(id: LogId, epoch: Epoch) -> String {
-    if id.at.epoch == epoch || id.index == 0 {
-        id.at.term.to_string()
-    } else {
-        with_brackets(id.at.term, t!("epoch {epoch}", epoch = id.at.epoch))
-    }
+    if id.at.epoch == epoch || id.index == 0 { id.at.term.to_string() } else { term_in_epoch(id.at) }
+}
+
+fn term_in_epoch(at: EpochTerm) -> String {
+    with_brackets(at.term, t!("epoch {epoch}", epoch = at.epoch))
 }
 
 fn log_end(last: u64) -> String {
@@ -179,15 +178,21 @@ struct Reader<'a> {
 impl Reader<'_> {
     fn time(&self, has_epochs: bool) -> Vec<Field> {
         let at = self.message.at;
-        // A spare node has no term or epoch in the sender's cluster.
-        let own = self.receiver.filter(|node| node.cluster().is_some()).map(Node::at);
+        // A spare node has no term or epoch in the sender's cluster, and the messages of a pull or a merge count in any term.
+        let own = self
+            .receiver
+            .filter(|node| node.cluster().is_some() && obeys_terms(&self.message.body))
+            .map(Node::at);
         let mut list = Vec::new();
         if has_epochs || at.epoch > 0 || self.receiver.is_some_and(|node| node.at().epoch > 0) {
             list.push(paper(Variable::Epoch, at.epoch).beside(None, own.map(|own| own.epoch)));
         }
-        list.push(
-            paper(Variable::Term, at.term).beside(Some(Variable::CurrentTerm), own.map(|own| own.term)),
-        );
+        let term = paper(Variable::Term, at.term);
+        list.push(match own {
+            Some(own) if own.epoch != at.epoch => term.beside(None, Some(term_in_epoch(own))),
+            Some(own) if self.member().is_some() => term.beside(Some(Variable::CurrentTerm), Some(own.term)),
+            _ => term,
+        });
         list
     }
 
@@ -214,7 +219,10 @@ impl Reader<'_> {
             Body::RequestVote { last, .. } => self.request_vote(*last),
             Body::VoteGranted | Body::PreVoteGranted => vec![paper(Variable::VoteGranted, true)],
             Body::VoteRefused { reason: why } => {
-                vec![paper(Variable::VoteGranted, false), reason(short_vote_refusal(why))]
+                vec![
+                    paper(Variable::VoteGranted, false),
+                    reason(vote_refusal(why, self.message.from, self.message.to, names)),
+                ]
             }
             Body::TimeoutNow => Vec::new(),
             Body::Append { previous, entries, commit, round, .. } => {
@@ -329,7 +337,7 @@ impl Reader<'_> {
             paper(Variable::PrevLogTerm, self.term(previous)).beside(None, own_term),
             self.entries(entries),
             paper(Variable::LeaderCommit, commit)
-                .beside(Some(Variable::CommitIndex), self.receiver.map(Node::commit)),
+                .beside(Some(Variable::CommitIndex), self.member().map(Node::commit)),
         ];
         list.extend(round_of(round));
         list
@@ -364,7 +372,8 @@ impl Reader<'_> {
     }
 
     fn append_refused(&self, why: &AppendRefusal) -> Vec<Field> {
-        let mut list = vec![paper(Variable::Success, false), reason(short_append_refusal(why))];
+        let mut list =
+            vec![paper(Variable::Success, false), reason(append_refusal(why, self.message.to, self.names))];
         if let AppendRefusal::Mismatch { try_after, .. } = why {
             list.push(self.beside_next_index(plain(t!(in "field of a message": "try after"), try_after)));
         }

@@ -82,6 +82,11 @@ impl Reaction {
         {
             return answer;
         }
+        if let Cargo::Request(request) = cargo
+            && let Some(reason) = Reason::of_response(request, handling)
+        {
+            return Self::Refuses { reason, comparison: None, keeps_it: false };
+        }
         if !handling.events.is_empty() {
             Self::Acts
         } else if !handling.sent.is_empty() {

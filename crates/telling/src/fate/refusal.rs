@@ -1,11 +1,13 @@
 //! Why a node refuses a request, and which two values show it.
 
-use recraft_protocol::io::Refusal;
+use recraft_protocol::io::{ClientResult, Refusal};
+use recraft_protocol::machine::Command;
 use recraft_protocol::message::{AppendRefusal, Body, MergeVote, Message, VoteRefusal};
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{Epoch, Index, LogId, NodeId, Term};
 use recraft_sim::delivery::Handling;
+use recraft_sim::flight::Cargo;
 
 use super::observations;
 use crate::words::papers::Variable;
@@ -15,12 +17,25 @@ pub enum Reason {
     Vote(VoteRefusal),
     Append(AppendRefusal),
     Merge(Refusal),
+    /// The node cannot serve a client, and says whom to ask or to try again.
+    Client(ClientResult),
     /// The node stores the entries, but was in this cluster before and does not acknowledge any yet. Its reply looks like
     /// a mismatch.
     Returning,
 }
 
 impl Reason {
+    /// The reason in the response to a client, if the node turns this request away at once.
+    pub(super) fn of_response(request: &Command, handling: &Handling) -> Option<Self> {
+        let result = handling.sent.iter().find_map(|flight| match &flight.cargo {
+            Cargo::Reply(reply) if (reply.client, reply.seq) == (request.client, request.seq) => {
+                Some(&reply.result)
+            }
+            _ => None,
+        })?;
+        if matches!(result, ClientResult::Applied { .. }) { None } else { Some(Self::Client(result.clone())) }
+    }
+
     /// The reason in a reply, if the reply refuses this request.
     pub(super) fn of(request: &Message, reply: &Message, handling: &Handling) -> Option<Self> {
         let is_observed = |reason: &AppendRefusal| {
@@ -121,6 +136,7 @@ impl Comparison {
             R::Vote(V::LeaderAlive { .. } | V::Removed { .. } | V::ChangedRule)
             | R::Append(A::MissingParts { .. } | A::NeedsSnapshot)
             | R::Merge(_)
+            | R::Client(_)
             | R::Returning => None,
         }
     }

@@ -8,6 +8,7 @@ use recraft_sim::flight::{Cargo, Flight, Loss};
 use recraft_words::{NodeNames, t};
 
 use super::lists::{sentence, time};
+use super::log::client_result;
 use super::messages::{end, loss, name};
 use super::refusals::{append_refusal, refusal, vote_refusal};
 use crate::fate::{Change, Comparison, Irrelevance, Reaction, Reason, observations};
@@ -164,12 +165,14 @@ impl FateWriter<'_> {
         if let Some(comparison) = comparison {
             return self.comparison(comparison);
         }
-        let Cargo::Message(request) = &self.flight.cargo else { return String::new() };
-        let reason = match reason {
-            Reason::Vote(reason) => vote_refusal(reason, request.to, request.from, names),
-            Reason::Append(reason) => append_refusal(reason, request.from, names),
-            Reason::Merge(reason) => refusal(reason, names),
-            Reason::Returning => t!(
+        let reason = match (reason, &self.flight.cargo) {
+            (Reason::Vote(reason), Cargo::Message(request)) => vote_refusal(reason, request.to, request.from, names),
+            (Reason::Append(reason), Cargo::Message(request)) => append_refusal(reason, request.from, names),
+            // Only a node can ask for a vote, or send entries.
+            (Reason::Vote(_) | Reason::Append(_), _) => return String::new(),
+            (Reason::Merge(reason), _) => refusal(reason, names),
+            (Reason::Client(result), _) => client_result(result, names),
+            (Reason::Returning, _) => t!(
                 "it was in this cluster before; it stores the entries, but acknowledges none until its log reaches the entry that removed it"
             )
             .to_owned(),
@@ -241,15 +244,10 @@ impl FateWriter<'_> {
                 own = time_beside(own, sent)
             ),
             (C::ShortLog { previous, last: 0 }, _) => {
-                t!("The message follows entry {previous}, but {node}'s log is empty.", previous, node)
+                t!("prevLogIndex is {previous}, but {node}'s log is empty.", previous, node)
             }
             (C::ShortLog { previous, last }, _) => {
-                t!(
-                    "The message follows entry {previous}, but {node}'s log ends at index {last}.",
-                    previous,
-                    node,
-                    last
-                )
+                t!("prevLogIndex is {previous}, but {node}'s log ends at index {last}.", previous, node, last)
             }
         }
     }

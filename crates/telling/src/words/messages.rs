@@ -220,7 +220,7 @@ fn entries_label(list: &[std::sync::Arc<Entry>]) -> String {
     }
 }
 
-pub(crate) fn short_vote_refusal(reason: &VoteRefusal) -> &'static str {
+fn short_vote_refusal(reason: &VoteRefusal) -> &'static str {
     match reason {
         VoteRefusal::StaleTerm => t!("old term"),
         VoteRefusal::AlreadyVoted { .. } => t!("already voted"),
@@ -233,7 +233,7 @@ pub(crate) fn short_vote_refusal(reason: &VoteRefusal) -> &'static str {
     }
 }
 
-pub(crate) fn short_append_refusal(reason: &AppendRefusal) -> &'static str {
+fn short_append_refusal(reason: &AppendRefusal) -> &'static str {
     match reason {
         AppendRefusal::StaleTerm => t!("old term"),
         AppendRefusal::LowerEpoch => t!("old epoch"),

@@ -3,6 +3,8 @@
 use recraft_protocol::message::{Body, Candidacy};
 use recraft_words::t;
 
+use crate::glyph::Glyph;
+
 /// A remote procedure call: a request together with its replies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Rpc {
@@ -78,6 +80,26 @@ impl Rpc {
             Body::AskPassed { .. } => Self::AskPassed,
             Body::HavePassed { .. } => Self::HavePassed,
             Body::ReleaseBoundary { .. } => Self::ReleaseBoundary,
+        }
+    }
+
+    /// The call whose request has this symbol. `None` for replies, and for symbols that several calls share.
+    #[must_use]
+    pub const fn of_glyph(glyph: Glyph) -> Option<Self> {
+        match glyph {
+            Glyph::Ballot => Some(Self::RequestVote),
+            Glyph::Append | Glyph::Heartbeat => Some(Self::AppendEntries),
+            Glyph::Handover => Some(Self::TimeoutNow),
+            Glyph::Notify => Some(Self::NotifyCommit),
+            Glyph::Pull => Some(Self::PullLog),
+            Glyph::Prepare => Some(Self::Prepare2PC),
+            Glyph::Commit | Glyph::Abort => Some(Self::Commit2PC),
+            Glyph::MergeRedirect => Some(Self::MergeRedirect),
+            Glyph::Query => Some(Self::QueryOutcome),
+            Glyph::PullPart => Some(Self::PullSnapshot),
+            Glyph::HoldsAll => Some(Self::HoldsEveryPart),
+            Glyph::Removed => Some(Self::Removed),
+            _ => None,
         }
     }
 

@@ -15,6 +15,7 @@ use recraft_telling::words::{self, messages};
 use recraft_words::punctuation::with_brackets;
 use recraft_words::{NodeNames, t};
 
+use super::has_epochs;
 use crate::session::acts::Act;
 use crate::session::{Selection, Session};
 
@@ -79,8 +80,7 @@ impl MessageCard {
             Delivery::Handled(handling) if shows_fate => Some(&**handling),
             _ => None,
         };
-        let has_epochs = world.lineage().iter().any(|record| record.epoch > 0);
-        let fields = fields(&flight.cargo, handling, has_epochs, names);
+        let fields = fields(&flight.cargo, handling, has_epochs(world), names);
         let body = if let Cargo::Message(message) = &flight.cargo { Some(&message.body) } else { None };
         Self {
             id: flight.id,
@@ -91,7 +91,7 @@ impl MessageCard {
             arrival,
             is_copy: flight.is_copy,
             fate: if shows_fate { told(fate, arrival, session) } else { present(fate, arrival, session) },
-            is_predicted: shows_fate && !has_happened,
+            is_predicted: shows_fate && !has_happened && !fate.is_blocked,
             has_to_wait: handling.is_some_and(|handling| handling.at_us > handling.arrived_us),
             content: fields
                 .is_empty()
@@ -150,6 +150,9 @@ fn told(fate: &MessageFate, arrival: Arrival, session: &Session) -> FateText {
     let too_far = t!("The lab cannot look that far ahead.");
     let has_arrived = matches!(arrival, Arrival::Arrived(_));
     let mut text = match &fate.delivery {
+        Delivery::InFlight if fate.is_blocked => {
+            return neutral(t!("It is held"), Some(t!("You cannot deliver it while its link is cut.")));
+        }
         Delivery::InFlight if fate.is_cut_short => return neutral(t!("It is on its way"), Some(too_far)),
         Delivery::InFlight => return neutral(t!("It will be held"), Some(t!("A later command holds it."))),
         Delivery::Lost { why, .. } => return writer.lost(*why, fate.receiver),

@@ -14,6 +14,7 @@ use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_script::task::ActionKind;
 use recraft_sim::setup::NetworkSetup;
+use recraft_sim::world::World;
 
 use crate::session::acts::Act;
 use crate::session::acts::client::key_in;
@@ -114,6 +115,11 @@ impl Asking {
             [ActionKind::Write, ActionKind::Read].map(|kind| session.task_refuses(kind));
         Self { key_hint: key_in(ranges), at, answer: session.answer(), no_write, no_read }
     }
+}
+
+/// Whether the run has reached a second epoch. Until then, the cards leave epochs out, as plain Raft does.
+fn has_epochs(world: &World) -> bool {
+    world.lineage().iter().any(|record| record.epoch > 0)
 }
 
 /// How many of the latest events of a node or a client are shown at most.

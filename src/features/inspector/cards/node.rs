@@ -19,7 +19,7 @@ use crate::session::acts::Act;
 use crate::session::feed::Line;
 use crate::session::{NodeChanges, Selection, Session, Variables};
 
-use super::{Asking, DATA_MAX, RECENT_MAX};
+use super::{Asking, DATA_MAX, RECENT_MAX, has_epochs};
 
 /// How many entries at the end of the log are shown.
 const CELLS_MAX: u64 = 8;
@@ -86,11 +86,10 @@ pub struct LogCell {
 pub enum Vote {
     Granted,
     Refused,
-    Unanswered,
     /// In a Pre-Vote.
     Promised,
-    /// A pre-candidate does not note refusals, so the voter may have answered.
-    NotPromised,
+    /// The voter may have refused all the same. Only a real candidate notes refusals, and only those of its own term.
+    Missing,
 }
 
 impl NodeCard {
@@ -112,7 +111,7 @@ impl NodeCard {
             cluster: node.cluster(),
             variables: Variables::of(server),
             before: session.node_changes().variables_before(server.id()).cloned(),
-            has_epochs: world.lineage().iter().any(|record| record.epoch > 0),
+            has_epochs: has_epochs(world),
             has_empty_disk: has_empty_disk(server, world),
             cells: cells(server, session),
             leader: if server.is_up() { node.leader() } else { None },
@@ -185,9 +184,8 @@ fn votes(node: &Node) -> Vec<(NodeId, Vote)> {
     let vote = |voter| match node.role() {
         Role::Candidate { votes, .. } if votes.contains(voter) => Some(Vote::Granted),
         Role::Candidate { refusals, .. } if refusals.contains(voter) => Some(Vote::Refused),
-        Role::Candidate { .. } => Some(Vote::Unanswered),
         Role::PreCandidate { votes } if votes.contains(voter) => Some(Vote::Promised),
-        Role::PreCandidate { .. } => Some(Vote::NotPromised),
+        Role::Candidate { .. } | Role::PreCandidate { .. } => Some(Vote::Missing),
         Role::Spare | Role::Follower { .. } | Role::Leader(_) => None,
     };
     let voters = node.configuration().election_quorum().voters();

@@ -16,7 +16,7 @@ use crate::session::{Action, Selection};
 use crate::ui::element::{Element, button, div, el, p, span, text};
 use crate::ui::gloss::{variable, with_variables};
 use crate::ui::icon::Icon;
-use crate::ui::press::{acting, link, node_link, press, press_all};
+use crate::ui::press::{acting, link, node_link, press_all};
 use crate::ui::words::milliseconds;
 
 pub fn message_card(card: &MessageCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
@@ -172,7 +172,14 @@ fn happenings(card: &MessageCard, on: &Callback<Msg>, names: &NodeNames) -> Opti
         let mut time = el("time");
         if last_us.replace(*at_us) != Some(*at_us) {
             time = if has_links {
-                let link = button("link").title(t!("Go to this moment")).on_click(press(on, go.clone()));
+                let mut steps = vec![go.clone()];
+                if let Endpoint::Node(node) = card.to
+                    && *at_us < card.sent_us
+                {
+                    // The message does not exist yet, so its receiver takes its place.
+                    steps.insert(0, Msg::Act(Action::Select(Some(Selection::Node(node)))));
+                }
+                let link = button("link").title(t!("Go to this moment")).on_click(press_all(on, steps));
                 time.child(link.child(milliseconds(*at_us)))
             } else {
                 time.child(milliseconds(*at_us))

@@ -151,8 +151,7 @@ fn votes(card: &NodeCard, on: &Callback<Msg>, names: &NodeNames) -> Element {
             Vote::Granted => el("b").child(t!("vote granted")),
             Vote::Promised => el("b").child(t!("would grant its vote")),
             Vote::Refused => el("span").child(t!("vote refused")),
-            Vote::Unanswered => span("dim").child(t!("no reply so far")),
-            Vote::NotPromised => span("dim").child(t!("no yes so far")),
+            Vote::Missing => span("dim").child(t!("no vote so far")),
         };
         peer(voter, card, on, names).child(el("td").child(answer))
     };

@@ -28,6 +28,11 @@ pub(super) fn staged() -> Vec<(&'static str, Run, u64)> {
             run([(0, rules("function vote(me, candidate) { return false; }")), (1, timeout(1))]),
             100_000,
         ),
+        (
+            "a cut is before a held message",
+            run([(0, Command::Hold), (0, Command::Partition { groups: vec![[2].into()] }), (1, timeout(1))]),
+            100_000,
+        ),
         ("everything is held", run([(0, Command::Hold), (1, timeout(1))]), 100_000),
         (
             "a later command holds it",

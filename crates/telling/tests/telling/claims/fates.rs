@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use recraft_history::{History, MessageFate, Moment};
-use recraft_protocol::io::{Input, Output, Timer};
+use recraft_protocol::io::{ClientResult, Input, Output, Timer};
 use recraft_protocol::message::{AppendRefusal, Body, MergeVote, Message, VoteRefusal};
 use recraft_protocol::node::{Node, Role};
 use recraft_sim::command::Command;
@@ -36,7 +36,16 @@ pub(super) fn all_kinds() -> Vec<String> {
     kinds.extend(variants(claims, &["Reaction", "Irrelevance", "Change", "Reason", "Comparison"]));
     kinds.extend(variants(include_str!("../../../../sim/src/delivery.rs"), &["Delivery"]));
     kinds.extend(variants(include_str!("../../../../sim/src/flight.rs"), &["Cargo", "Loss"]));
-    let others = ["paused", "slow disk", "duplicate", "changed rule", "kept request", "held", "last change"];
+    let others = [
+        "paused",
+        "slow disk",
+        "duplicate",
+        "changed rule",
+        "kept request",
+        "held",
+        "blocked",
+        "last change",
+    ];
     kinds.extend(others.map(|name| format!("fate: {name}")));
     kinds
 }
@@ -95,10 +104,9 @@ impl Audit {
         check.that(!fate.has_happened(history) && fate.holds_for(history), "it is a prediction");
         if flight.is_held() {
             check.kinds.insert("fate: held".into());
-            if real.act(Command::Arrive { flight: flight.id }).is_err() {
-                check.that(matches!(fate.delivery, Delivery::Lost { .. }), "it cannot be delivered");
-                return self.note_fate(check, &fate);
-            }
+            let is_blocked = real.act(Command::Arrive { flight: flight.id }).is_err();
+            check.saw("blocked", is_blocked);
+            check.that(fate.is_blocked == is_blocked, "it can be delivered, or not");
         }
         check.delivery(&fate, &mut real);
         self.note_fate(check, &fate);
@@ -238,6 +246,15 @@ impl Check {
             !is_alone || world.server(node.id()).unwrap().node().is_some_and(is_same),
             "the node ends so",
         );
+        if let Cargo::Request(command) = &flight.cargo {
+            let reply =
+                out.replies.iter().find(|reply| (reply.client, reply.seq) == (command.client, command.seq));
+            let refusal =
+                reply.map(|reply| &reply.result).filter(|it| !matches!(it, ClientResult::Applied { .. }));
+            let claimed = if let Reaction::Refuses { reason, .. } = &reaction { Some(reason) } else { None };
+            self.kinds.extend(claimed.map(|reason| kind("Reason", reason)));
+            self.that(claimed.cloned() == refusal.cloned().map(Reason::Client), "the request is refused so");
+        }
         if let Cargo::Message(message) = &flight.cargo {
             self.kinds.insert(format!("Body::{}", message.body.name()));
             let replay = Replay { message, before: &step.before, after: &node, out: &out };
