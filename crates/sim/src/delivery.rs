@@ -54,6 +54,8 @@ pub struct Handling {
     pub arrived_us: u64,
     /// This is later than the arrival if the message had to wait.
     pub at_us: u64,
+    /// Whether the node was paused at the arrival. If not, a message waits only for the disk.
+    pub was_paused: bool,
     /// `None` if no running node handles the message, for example because it goes to a client.
     pub node: Option<Transition>,
     pub events: Vec<Event>,

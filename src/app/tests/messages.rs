@@ -224,5 +224,5 @@ fn the_receiver_has_values_only_for_fields_that_it_compares() {
     let is_notice =
         |cargo: &Cargo| matches!(cargo, Cargo::Message(it) if matches!(it.body, Body::NotifyCommit { .. }));
     let notice = session.world().flights().find(|it| is_notice(&it.cargo)).unwrap().id;
-    assert_eq!(own(&card(&mut session, notice)), ["c1"], "a notice counts in any term and epoch");
+    assert_eq!(own(&card(&mut session, notice)), ["not compared", "c1"]);
 }

@@ -273,8 +273,8 @@ fn notices_can_be_closed_and_embedded_runs_opened_in_full() {
         assert!(!there.contains("embed.html") && link.starts_with(&page.url()), "{there}");
         open.script::<()>("element.removeAttribute('target');", &().into())?;
         let outline = |page: &Page| -> Outcome<[String; 2]> {
-            // Only the whole lab lists pins and the steps to come.
-            page.script("const copy = document.querySelector('#outline').cloneNode(true); copy.querySelector('#outline-lanes')?.remove(); return [copy.dataset.nowUs, copy.textContent];")
+            // Only the whole lab lists pins and the steps to come, and gives a message its name from the papers.
+            page.script("const copy = document.querySelector('#outline').cloneNode(true); copy.querySelector('#outline-lanes')?.remove(); return [copy.dataset.nowUs, copy.textContent.replaceAll('RequestVote, ', '')];")
         };
         page.press(".")?;
         page.wait_until("time to go on", || Ok(outline(page)?[0] != "0"))?;

@@ -190,7 +190,7 @@ impl Traffic<'_> {
             path: if is_at_home { path } else { self.between_rims(message, home, other_home, lane) },
             share: if self.view.reduced_motion { 0.5 } else { message.share },
         };
-        // Nobody can aim at a message that races along its way, or at one of a swarm.
+        // The user cannot aim at a message that races along its way, or at one of a swarm.
         let needs_room =
             !(self.is_crowded && self.view.runs) && (self.view.slow || message.share < JUST_SENT);
         let port =

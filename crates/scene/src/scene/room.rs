@@ -120,9 +120,7 @@ impl FlightMark {
     /// The area of its label with this middle.
     pub(crate) fn label_box(&self, text: &str, middle: Point) -> Rect {
         let size = self.label_size();
-        // The name of a request is long, so its bold letters would not fit into the margin.
-        let stretch = if self.is_news() && self.label_group.is_some() { BOLD } else { 1.0 };
-        let (w, h) = (stretch * width(text, size) + 0.6 * size, 1.3 * size);
+        let (w, h) = (width(text, size) + 0.6 * size, 1.3 * size);
         Rect::new(middle.x - w / 2.0, middle.y - h / 2.0, w, h)
     }
 

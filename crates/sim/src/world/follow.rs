@@ -17,6 +17,7 @@ pub(super) struct Followed {
     delivery: Delivery,
     /// The running node that has received it. An order of the manager goes to the machine instead, and never waits.
     reader: Option<NodeId>,
+    was_paused: bool,
     /// How many messages the node handles before this one. A copy has the same content, so only the order identifies it.
     ahead: usize,
     /// The timers of the latest step of any node.
@@ -36,6 +37,7 @@ impl World {
             flight: None,
             delivery: Delivery::InFlight,
             reader: None,
+            was_paused: false,
             ahead: 0,
             timers: Vec::new(),
         };
@@ -80,12 +82,14 @@ impl World {
             _ => None,
         };
         let ahead = reader.map_or(0, |node| self.messages_waiting_in(node));
+        let was_paused = reader.is_some_and(|node| self.is_paused(node));
         let arrived_us = self.now_us;
         if let Some(followed) = &mut self.followed {
             followed.flight = Some(flight.clone());
             followed.delivery = Delivery::Waiting { arrived_us };
             followed.ahead = ahead;
             followed.reader = reader;
+            followed.was_paused = was_paused;
         }
         if reader.is_some() {
             self.hand_over(flight);
@@ -139,7 +143,16 @@ impl World {
             && let Delivery::Waiting { arrived_us } = followed.delivery
         {
             let timers = std::mem::take(&mut followed.timers);
-            let handling = Handling { arrived_us, at_us, node, events, timers, sent, earlier };
+            let handling = Handling {
+                arrived_us,
+                at_us,
+                was_paused: followed.was_paused,
+                node,
+                events,
+                timers,
+                sent,
+                earlier,
+            };
             followed.delivery = Delivery::Handled(Box::new(handling));
         }
     }

@@ -16,9 +16,10 @@ use recraft_words::{NodeNames, t};
 use super::{Comparison, Reaction, deciding_variable, obeys_terms, progress};
 use crate::words::lists::all_of;
 use crate::words::log::client_result;
+use crate::words::messages::body_content;
 use crate::words::papers::Variable;
 use crate::words::reconfiguration::{config_letter, config_short};
-use crate::words::refusals::{abort_reason, append_refusal, refusal, vote_refusal};
+use crate::words::refusals::{abort_reason, refusal};
 
 /// How many entries of a message are listed. The others are only counted.
 const ENTRIES_MAX: usize = 4;
@@ -191,6 +192,9 @@ impl Reader<'_> {
         list.push(match own {
             Some(own) if own.epoch != at.epoch => term.beside(None, Some(term_in_epoch(own))),
             Some(own) if self.member().is_some() => term.beside(Some(Variable::CurrentTerm), Some(own.term)),
+            None if self.receiver.is_some() && !obeys_terms(&self.message.body) => {
+                term.beside(None, Some(t!("not compared")))
+            }
             _ => term,
         });
         list
@@ -218,11 +222,8 @@ impl Reader<'_> {
         match &self.message.body {
             Body::RequestVote { last, .. } => self.request_vote(*last),
             Body::VoteGranted | Body::PreVoteGranted => vec![paper(Variable::VoteGranted, true)],
-            Body::VoteRefused { reason: why } => {
-                vec![
-                    paper(Variable::VoteGranted, false),
-                    reason(vote_refusal(why, self.message.from, self.message.to, names)),
-                ]
+            Body::VoteRefused { .. } => {
+                vec![paper(Variable::VoteGranted, false), self.refusal()]
             }
             Body::TimeoutNow => Vec::new(),
             Body::Append { previous, entries, commit, round, .. } => {
@@ -372,12 +373,16 @@ impl Reader<'_> {
     }
 
     fn append_refused(&self, why: &AppendRefusal) -> Vec<Field> {
-        let mut list =
-            vec![paper(Variable::Success, false), reason(append_refusal(why, self.message.to, self.names))];
+        let mut list = vec![paper(Variable::Success, false), self.refusal()];
         if let AppendRefusal::Mismatch { try_after, .. } = why {
             list.push(self.beside_next_index(plain(t!(in "field of a message": "try after"), try_after)));
         }
         list
+    }
+
+    /// The reason in a reply that says no. It is a whole clause, because the card is about the other node.
+    fn refusal(&self) -> Field {
+        reason(body_content(self.message, self.names))
     }
 
     fn beside_next_index(&self, field: Field) -> Field {

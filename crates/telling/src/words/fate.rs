@@ -35,7 +35,7 @@ pub enum Mood {
     Neutral,
 }
 
-/// Writes about one message.
+/// Puts the fate of one message into words, in one tense.
 #[derive(Clone, Copy)]
 pub struct FateWriter<'a> {
     pub flight: &'a Flight,

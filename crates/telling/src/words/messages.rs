@@ -272,7 +272,7 @@ pub fn content(cargo: &Cargo, from: Endpoint, to: Endpoint, names: &NodeNames) -
     }
 }
 
-fn body_content(message: &Message, names: &NodeNames) -> String {
+pub(crate) fn body_content(message: &Message, names: &NodeNames) -> String {
     let (from, to) = (message.from, message.to);
     match &message.body {
         Body::VoteRefused { reason } => {

@@ -204,10 +204,16 @@ fn happenings(flight: &Flight, handling: &Handling, names: &NodeNames) -> Vec<Ha
     let at = |at_us, text| Happening { at_us, text, sent: None };
     let mut list: Vec<Happening> = last_change(&flight.cargo, handling).map(of_event).into_iter().collect();
     if handling.at_us > handling.arrived_us {
-        list.push(at(handling.arrived_us, t!("This message arrives, and waits.").into()));
+        let node = messages::end(flight.to, names);
+        let waits = if handling.was_paused {
+            t!("This message arrives, and waits: {node} is paused.", node)
+        } else {
+            t!("This message arrives. {node} must write to its disk before it can act.", node)
+        };
+        list.push(at(handling.arrived_us, waits));
         // The deciding value can change while the message waits.
         list.sort_by_key(|happening| happening.at_us);
-        list.push(at(handling.at_us, t!("{node} reads it.", node = messages::end(flight.to, names))));
+        list.push(at(handling.at_us, t!("The wait is over.").into()));
     } else {
         list.push(at(handling.at_us, t!("This message arrives.").into()));
     }

@@ -181,7 +181,11 @@ impl Check {
                 real.play_to(handling.arrived_us);
                 self.that(has_arrived_at(real, handling.arrived_us), "it arrives then");
                 if handling.at_us > handling.arrived_us {
-                    self.saw("paused", node.is_some_and(|node| real.world().is_paused(node)));
+                    let is_paused = node.is_some_and(|node| real.world().is_paused(node));
+                    let has_command =
+                        real.last_command().is_some_and(|last| last.at_us == handling.arrived_us);
+                    self.that(has_command || handling.was_paused == is_paused, "it waits for this reason");
+                    self.saw("paused", is_paused);
                     self.saw("slow disk", node.is_some_and(|node| real.world().is_writing(node)));
                 }
                 real.play_to(handling.at_us);
