@@ -80,6 +80,7 @@ fn cut_the_network(page: &Page) -> Outcome {
     page.find("#stage-heal")?.click()?;
     page.by_role("button", "Cut off")?;
 
+    page.unfold("more-acts")?;
     page.by_role("button", "Cut n3 → n1")?.click()?;
     page.by_role("button", "Restore n3 → n1")?;
     page.by_role("button", "Cut n1 → n3").map(drop)
