@@ -178,7 +178,7 @@ impl Traffic<'_> {
             return Some(grid.way(from, to, lane));
         }
         let path = self.between_rims(message, from, to, lane);
-        if !self.view.shows_protocol || !matches!(message.from, Endpoint::Node(_)) {
+        if !self.view.shows_protocol {
             return Some(path);
         }
         // The port suits the places to which the nodes glide, so that it need not change on their way.
@@ -193,9 +193,16 @@ impl Traffic<'_> {
         // The user cannot aim at a message that races along its way, or at one of a swarm.
         let needs_room =
             !(self.is_crowded && self.view.runs) && (self.view.slow || message.share < JUST_SENT);
-        let port =
-            departures.port(&departure, needs_room, || Space::around(scene, &[], self.view, self.motion));
+        let port = departures.port(&departure, needs_room, || self.space(scene));
         Some(port.lead(path, from, self.size))
+    }
+
+    /// What a new message must not cover. The clients are not in the scene yet, so their seats stand for them.
+    fn space(&self, scene: &Scene) -> Space {
+        let places = self.motion.seen();
+        let mut space = Space::around(scene, &[], self.view, self.motion);
+        space.take(places.seats.iter().map(|seat| seat.area(places.voice())));
+        space
     }
 
     /// An end of a way, at the place where it belongs.

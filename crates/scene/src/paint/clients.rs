@@ -111,7 +111,8 @@ impl ClientMark {
     }
 
     /// The area of its symbol and of everything that it says.
-    pub(crate) fn area(&self) -> Rect {
+    #[must_use]
+    pub fn area(&self) -> Rect {
         let person = Rect::centred(self.at, 1.6 * self.size, 2.0 * self.size);
         self.speech().map_or(person, |speech| person.joined(&speech.why.unwrap_or(speech.bubble)))
     }

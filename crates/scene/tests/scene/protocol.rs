@@ -32,9 +32,7 @@ fn send(world: &mut World) -> Vec<FlightId> {
     while world.messages_sent() == before {
         world.run_until(world.now_us() + 100);
     }
-    let new =
-        world.flights().filter(|flight| flight.id.0 > before && matches!(flight.from, Endpoint::Node(_)));
-    new.map(|flight| flight.id).collect()
+    world.flights().map(|flight| flight.id).filter(|id| id.0 > before).collect()
 }
 
 #[test]
@@ -180,4 +178,24 @@ fn a_count_of_votes_is_never_nearer_to_another_cluster() {
         }
     }
     assert!(count > 0);
+}
+
+#[test]
+fn the_request_of_a_client_starts_clear_of_its_name_and_its_bubble() {
+    for (nodes, clients) in [(3, 1), (5, 2), (7, 2)] {
+        let requests = ["k1 puts apple = red", "k2 puts pear = green"][..clients].join("\n");
+        let world = played(&format!("nodes {nodes}\nuntil everything is settled\n{requests}"));
+        let is_request = |id| matches!(world.flight(id).unwrap().from, Endpoint::Client(_));
+        for size in STAGES {
+            let scene = still(&world, &sandbox(size, Time::Stands));
+            let marks: Vec<_> = scene.flights().filter(|mark| is_request(mark.id)).collect();
+            assert_eq!((marks.len(), scene.clients().count()), (clients, clients), "{size:?}");
+            for mark in marks {
+                for client in scene.clients() {
+                    assert!(!client.area().grown(0.5 * mark.size).holds(mark.at), "{nodes} nodes, {size:?}");
+                }
+                assert_eq!(hit(&scene, mark.at.x, mark.at.y), Some(Target::Flight(mark.id)));
+            }
+        }
+    }
 }
