@@ -4,11 +4,19 @@ use recraft_sim::flight::Flight;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::pointer::within_reach;
 use crate::msg::Msg;
+use crate::page::Page;
 use crate::session::acts::Act;
 use crate::ui::element::{button, div};
 use crate::ui::icon::Icon;
 use crate::ui::press::acting;
+
+/// The message that has buttons beside it. Only the presenter view and embedded labs need them: elsewhere, the message's card
+/// has the same buttons, and these would cover the picture.
+pub(super) fn message_with_tools(page: &Page) -> Option<&Flight> {
+    if page.is_whole_page() { None } else { within_reach(page) }
+}
 
 /// `tools` is the reference with which the page moves the buttons beside the message.
 pub fn message_tools(tools: &NodeRef, flight: &Flight, acts: &[Act], on: &Callback<Msg>) -> Html {

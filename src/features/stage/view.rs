@@ -27,9 +27,8 @@ use crate::ui::icon::Icon;
 use crate::ui::press::{act, acting, carry_out, icon_button, press, send, unless, word_button};
 
 use super::Stage;
-use super::message_tools::message_tools;
+use super::message_tools::{message_tools, message_with_tools};
 use super::node_tools::{node_tools, node_with_tools};
-use super::pointer::within_reach;
 
 /// A stage on which nothing can be changed. It is on a page that scrolls. `above` is shown on top of the canvas.
 pub fn stage_to_watch(stage: &Stage, page: &Page, above: Html) -> Html {
@@ -74,7 +73,7 @@ pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
         } else {
             session.hold_to_explain().map(|hold| on_hold(hold, on))
         })
-        .child(within_reach(page).map(|flight| {
+        .child(message_with_tools(page).map(|flight| {
             message_tools(&stage.tools, flight, &session.acts(Some(Selection::Flight(flight.id))), on)
         }))
         .child(node_with_tools(page).map(|node| node_tools(&stage.tools, node, page)))

@@ -72,12 +72,8 @@ fn the_message_panel_offers_every_message_action() {
         page.find("#hold:not(.primary)")?;
         page.find("#delay")?.click()?;
         page.wait_for_text(&format!("Command: delay message {name} by 50 ms"))?;
-        page.click_beside_message("#tool-delay")?;
         page.find("#duplicate")?.click()?;
         page.wait_for_text(&format!("Command: duplicate message {name}"))?;
-        page.click_beside_message("#tool-hold[aria-label=Hold]")?;
-        page.click_beside_message("#tool-hold[aria-label=Release]")?;
-        page.find("#hold:not(.primary)")?;
         page.find("#arrive")?.click()?;
         page.find(".card.message[data-arrival=arrived]")?;
         let other = select_a_message(page, &[&name])?;

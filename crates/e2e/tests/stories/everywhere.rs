@@ -135,7 +135,7 @@ fn check_cards(page: &Page) -> Outcome {
     page.press(key::ESCAPE)
 }
 
-fn check_message_tools(page: &Page) -> Outcome {
+fn check_message_card(page: &Page) -> Outcome {
     let name = page.wait_for("a message on its way, at rest", || {
         let (rests, found): (bool, Option<String>) = page.script(
             "const outline = document.querySelector('#outline');
@@ -147,8 +147,8 @@ fn check_message_tools(page: &Page) -> Outcome {
         Ok(found.filter(|_| rests))
     })?;
     select(page, &name)?;
-    page.find(&format!("[role=toolbar][aria-label='Message {name}']"))?;
-    audit(page, "a message and its tools")
+    page.find(&format!(".card[data-message={name}]"))?;
+    audit(page, "the card of a message")
 }
 
 fn check_tabs(page: &Page) -> Outcome {
@@ -237,7 +237,7 @@ fn check_every_view(scheme: Scheme, sizes: &[Size]) {
             page.find(".lanes-bar.unfolded")?;
             audit(page, "a comparison of branches")?;
             click(page, "#lanes-toggle")?;
-            check_message_tools(page)?;
+            check_message_card(page)?;
             check_merge_form(page)?;
             check_lesson(page)?;
             check_embedded_lab(page)?;

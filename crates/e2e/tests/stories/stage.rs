@@ -94,44 +94,70 @@ fn select_a_message(page: &Page, except: &[&str]) -> Outcome<String> {
     page.press(key::ENTER)?;
     // The outline covers the stage while it has the keyboard focus.
     page.find("#stage .view")?.focus()?;
-    page.find(&format!("[role=toolbar][aria-label='Message {name}']"))?;
     Ok(name)
 }
 
-/// The point of the message to which the buttons belong.
-pub(crate) fn selected_message_point(page: &Page) -> Outcome<(f64, f64)> {
-    let found: [f64; 3] = page.script(
-        "const box = document.querySelector('.message-tools').getBoundingClientRect();
-         return [box.left + box.width / 2, box.top, box.bottom];",
-    )?;
-    let [_, top, _, height] = stage(page)?;
-    // The buttons are 30 px above the message, or below it if there is no room above.
-    let [x, above, below] = found;
-    Ok((x, if below + 30.0 < top + height { below + 30.0 } else { above - 30.0 }))
+/// The point of the selected message: the middle of the orange ring around it, in the light theme.
+pub(crate) fn selected_message_point(page: &Page) -> Outcome<At> {
+    page.wait_for_rest()?;
+    page.wait_for("the ring of the selected message", || {
+        page.script(
+            "const canvas = document.querySelector('#stage canvas');
+             const { left, top, width } = canvas.getBoundingClientRect();
+             const scale = canvas.width / width;
+             const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+             const isOrange = (x, y) => {
+                 const at = 4 * (Math.round(y * scale) * canvas.width + Math.round(x * scale));
+                 return data[at] > 190 && data[at + 1] > 90 && data[at + 1] < 150 && data[at + 2] < 70;
+             };
+             const angles = Array.from({ length: 12 }, (_, nth) => (nth * Math.PI) / 6);
+             for (let y = 0; y < canvas.height / scale; y += 1) {
+                 for (let x = 0; x < width; x += 1) {
+                     for (let radius = 10; radius <= 24; radius += 1) {
+                         const isOnRing = (angle) => isOrange(x + radius * Math.cos(angle), y + radius * Math.sin(angle));
+                         if (isOrange(x + radius, y) && angles.every(isOnRing)) return [left + x, top + y];
+                     }
+                 }
+             }
+             return null;",
+        )
+    })
 }
 
 fn use_message_tools(page: &Page) -> Outcome {
     let name = select_a_message(page, &[])?;
-    page.click_beside_message("#tool-hold")?;
-    page.wait_for_text("It is held. If you deliver it now")?;
+    let tools = format!("[role=toolbar][aria-label='Message {name}']");
+    page.find(".card.message")?;
+    assert!(page.all(&tools)?.is_empty(), "the card has the same buttons");
+    // The presenter view has no card.
+    page.press("p")?;
+    page.find(&tools)?;
+    page.click_beside_message("#tool-hold[aria-label=Hold]")?;
+    page.click_beside_message("#tool-hold[aria-label=Release]")?;
+    page.click_beside_message("#tool-delay")?;
     page.click_beside_message("#tool-duplicate")?;
-    page.wait_for_text(&format!("Command: duplicate message {name}"))?;
+    page.expect_accessible("a message and its buttons")?;
     page.click_beside_message("#tool-arrive")?;
-    page.find(".card.message[data-arrival=arrived]")?;
+    wait_until(page, ".message-tools", false)?;
 
     // A dropped message stays visible for a moment, but its buttons disappear.
     let lost = select_a_message(page, &[&name])?;
     page.click_beside_message("#tool-drop")?;
-    page.wait_for_text(&format!("Command: drop message {lost}"))?;
     wait_until(page, ".message-tools", false)?;
+    page.press("p")?;
+    page.wait_for_text(&format!("Command: delay message {name} by 50 ms"))?;
+    page.wait_for_text(&format!("Command: duplicate message {name}"))?;
+    page.wait_for_text(&format!("Command: drop message {lost}"))?;
+    drag_a_message_off_its_path(page, &lost)
+}
 
-    let name = select_a_message(page, &[&lost])?;
+fn drag_a_message_off_its_path(page: &Page, except: &str) -> Outcome {
+    let name = select_a_message(page, &[except])?;
     let at = selected_message_point(page)?;
     page.press(key::ESCAPE)?;
-    wait_until(page, ".message-tools", false)?;
+    wait_until(page, ".card.message", false)?;
     page.click_at(at.0, at.1)?;
-    page.find(&format!("[role=toolbar][aria-label='Message {name}']"))?;
-    // Drags the message away from its path, which drops it.
+    page.find(&format!(".card[data-message={name}]"))?;
     page.drag(at, (at.0 - 90.0, at.1 + 130.0))?;
     page.wait_for_text(&format!("Command: drop message {name}"))
 }
