@@ -8,6 +8,7 @@ use recraft_telling::words::papers::{Rpc, Variable, is_reply};
 use recraft_words::punctuation::{paragraph, with_full_stop};
 use recraft_words::t;
 
+use crate::features::inspector::view::parts::TITLE;
 use crate::features::search::Entry;
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::extension_id;
@@ -93,6 +94,7 @@ impl App {
             self.page.session.pause();
         }
         self.input(Action::Select(Some(item)).into(), Source::Button);
+        self.page.places.focus(TITLE);
     }
 
     fn selects(&self, item: Selection) -> String {

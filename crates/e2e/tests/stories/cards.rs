@@ -47,7 +47,7 @@ fn expect_in_lanes(page: &Page, pin: &str) -> Outcome {
 fn one_click_on_a_message_shows_why_it_will_be_refused() {
     in_each_browser(|page| {
         after_a_split(page, LAPTOP)?;
-        // The buttons beside a selected message show where it is. Another card leaves it at that point.
+        // The ring of a selected message shows where it is. Another card leaves it at that point.
         page.select("m64")?;
         page.find("#stage .view")?.focus()?;
         page.wait_for_rest()?;
@@ -120,11 +120,15 @@ fn nothing_shifts_under_a_dragged_pin_and_a_clicked_pin_stays_in_view() {
         page.find("#offer-fault")?.click()?;
         page.find(".run-lanes.open #pin-2")?;
         page.wait_for_rest()?;
-        let places = || -> Outcome<Vec<[f64; 4]>> {
-            ["#stage", "#lanes", "#pin-0", "#pin-1", "#play"]
-                .iter()
-                .map(|css| page.find(css)?.place())
-                .collect()
+        let places = || -> Outcome<Vec<f64>> {
+            let mut places = Vec::new();
+            for css in ["#stage", "#lanes", "#pin-0", "#play"] {
+                places.extend(page.find(css)?.place()?);
+            }
+            // The split's pin gets thinner, so that the fault map shows below it.
+            let [left, top, width, _] = page.find("#pin-1")?.place()?;
+            places.extend([left, top, width]);
+            Ok(places)
         };
         let before = places()?;
         let (x, y) = middle(page, "#pin-2")?;
@@ -132,6 +136,8 @@ fn nothing_shifts_under_a_dragged_pin_and_a_clicked_pin_stays_in_view() {
         page.mouse_move(x - 40.0, y)?;
         page.find(".time-line.holding")?;
         assert_eq!(places()?, before);
+        page.wait_for_text("For the split, with this seed")?;
+        assert_eq!(places()?, before, "with the fault map");
         page.mouse_up()?;
         page.wait_until("an earlier crash", || Ok(!page.find("#pin-2")?.label()?.contains("337")))?;
         page.wait_for_rest()?;
@@ -179,6 +185,26 @@ fn a_section_stays_open_in_the_next_card_that_has_it() {
         page.press(key::ESCAPE)?;
         page.select("n2")?;
         page.find(".node details:not([open]) > #data-section")?;
+        page.expect_no_trouble()
+    });
+}
+
+#[test]
+fn a_word_from_the_search_leads_the_keyboard_to_its_card() {
+    in_each_browser(|page| {
+        for size in [LAPTOP, SMALL_PHONE] {
+            page.resize(size)?;
+            page.open_as_is("preset=three&seed=3&panels=0")?;
+            page.message_on_its_way(&[])?;
+            page.press_holding(key::CONTROL, "k")?;
+            page.find("#search-field")?.type_text("RequestVote")?;
+            page.press(key::ENTER)?;
+            page.find("#fate")?;
+            page.wait_until("the card's title to have the focus", || {
+                Ok(page.focused()?.attribute("id")?.as_deref() == Some("card-title"))
+            })?;
+            assert!(page.focused()?.text()?.starts_with("RequestVote"));
+        }
         page.expect_no_trouble()
     });
 }

@@ -26,6 +26,8 @@ use crate::ui::press::{act, act_button, carry_out, icon_button};
 /// The longest name that fits on a button of half the width, in characters.
 const NARROW_MAX: usize = 18;
 const REASONS_MAX: usize = 2;
+/// The id of the card's title. It can take the keyboard focus, so that a screen reader starts there.
+pub const TITLE: &str = "card-title";
 
 /// The name and the description of the selected item, and a button that clears the selection. It always has
 /// one line, so that the buttons below it do not move.
@@ -39,6 +41,8 @@ pub fn heading_with(title: &str, role: Option<Element>, swatch: Option<String>, 
         .class("heading")
         .child(
             el("h2")
+                .id(TITLE)
+                .attr("tabindex", "-1")
                 .child(swatch.map(|colour| span("swatch").style(format!("--hue:{colour}"))))
                 .child(el("span").child(title.to_owned()))
                 .child(role.map(|role| span("role").child(role))),
