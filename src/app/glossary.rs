@@ -94,7 +94,10 @@ impl App {
             self.page.session.pause();
         }
         self.input(Action::Select(Some(item)).into(), Source::Button);
-        self.page.places.focus(TITLE);
+        // The presenter view and embedded labs have no cards.
+        if self.page.is_whole_page() {
+            self.page.places.focus(TITLE);
+        }
     }
 
     fn selects(&self, item: Selection) -> String {

@@ -16,6 +16,8 @@ const CONTROLS: &str =
 /// outline would cover the stage.
 const BUTTONS: &str = "button:not(:disabled, [tabindex='-1'], #lesson-back, .outline *)";
 const STAGE: &str = ".stage .view";
+/// On the title of a card, Space plays the run. It must not press some button once the card is closed.
+const CARD_TITLE: &str = "#card-title";
 
 /// Where the focus was last.
 struct Place {
@@ -23,6 +25,7 @@ struct Place {
     path: Vec<(Element, u32)>,
     /// Which controls can follow it.
     heirs: &'static str,
+    is_card_title: bool,
 }
 
 pub struct FocusKeeper {
@@ -58,33 +61,44 @@ impl FocusKeeper {
 impl Place {
     fn of(control: Element) -> Self {
         let heirs = if control.matches(":focus-visible").unwrap_or(false) { CONTROLS } else { BUTTONS };
+        let is_card_title = control.matches(CARD_TITLE).unwrap_or(false);
         let position = |element: &Element| {
             std::iter::successors(element.previous_element_sibling(), Element::previous_element_sibling)
                 .count()
         };
         let path = std::iter::successors(Some(control), |element| element.parent_element());
-        Self { path: path.map(|element| (element.clone(), position(&element) as u32)).collect(), heirs }
+        Self {
+            path: path.map(|element| (element.clone(), position(&element) as u32)).collect(),
+            heirs,
+            is_card_title,
+        }
     }
 
-    /// Gives the focus to the new element with the same id, if there is one. Else the first control at this place or
-    /// after it gets it, or else the last one before it. If there is none in the same element, it looks in the next
-    /// larger one. The presenter view can be without buttons.
+    /// Gives the focus to the new element with the same id, if there is one. Else a control nearby gets it, or else the stage.
+    /// The presenter view can be without buttons.
     fn pass_on(&self) {
-        let same = self.path.first().and_then(|(control, _)| element::<HtmlElement>(&control.id()));
-        if same.is_some_and(|same| takes_focus(&same)) {
+        let (Some((gone, _)), Some((page, _))) = (self.path.first(), self.path.last()) else { return };
+        if element::<HtmlElement>(&gone.id()).is_some_and(|same| takes_focus(&same)) {
             return;
         }
+        if !self.is_card_title && self.pass_to_control() {
+            return;
+        }
+        all(page, STAGE).first().map(takes_focus);
+    }
+
+    /// The first control at this place or after it gets the focus, or else the last one before it. If there is none in the
+    /// same element, it looks in the next larger one. Returns whether it has found one.
+    fn pass_to_control(&self) -> bool {
         for ((_, position), (parent, _)) in self.path.iter().zip(&self.path[1..]) {
             let from = format!(":scope > :nth-child(n + {})", position + 1);
             let after = all(parent, &format!("{from}:is({0}), {from} {0}", self.heirs));
             let before = all(parent, self.heirs).into_iter().rev();
             if parent.is_connected() && after.into_iter().chain(before).any(|control| takes_focus(&control)) {
-                return;
+                return true;
             }
         }
-        if let Some((page, _)) = self.path.last() {
-            all(page, STAGE).first().map(takes_focus);
-        }
+        false
     }
 }
 

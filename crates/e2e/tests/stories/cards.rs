@@ -204,6 +204,9 @@ fn a_word_from_the_search_leads_the_keyboard_to_its_card() {
                 Ok(page.focused()?.attribute("id")?.as_deref() == Some("card-title"))
             })?;
             assert!(page.focused()?.text()?.starts_with("RequestVote"));
+            // Space has played the run on the title. It must not press some button once the card is closed.
+            page.press(key::ESCAPE)?;
+            page.find("#stage .view:focus")?;
         }
         page.expect_no_trouble()
     });
