@@ -14,9 +14,13 @@ use crate::scene::{Fare, FlightMark, Mark, Scene};
 use crate::subject::{Contents, Message, Subject, Transit};
 use crate::view::{Grip, Labels, Target, View};
 
+use super::clients::clients;
 use super::crowd::Crowd;
+use super::headers::key_pieces;
+use super::labels::Placer;
 use super::ports::{Departure, Departures};
 use super::space::Space;
+use super::titles::titles;
 use super::ways::best_bow;
 
 /// If two nodes exchange messages within this time, the messages travel next to each other, in microseconds.
@@ -187,6 +191,7 @@ impl Traffic<'_> {
         let departure = Departure {
             id: message.id,
             sender: home,
+            is_from_node: matches!(message.from, Endpoint::Node(_)),
             path: if is_at_home { path } else { self.between_rims(message, home, other_home, lane) },
             share: if self.view.reduced_motion { 0.5 } else { message.share },
         };
@@ -197,11 +202,16 @@ impl Traffic<'_> {
         Some(port.lead(path, from, self.size))
     }
 
-    /// What a new message must not cover. The clients are not in the scene yet, so their seats stand for them.
+    /// Where a new message must not start. The key line, the titles and the clients are not in the scene yet, so they are
+    /// placed here once more.
     fn space(&self, scene: &Scene) -> Space {
-        let places = self.motion.seen();
-        let mut space = Space::around(scene, &[], self.view, self.motion);
-        space.take(places.seats.iter().map(|seat| seat.area(places.voice())));
+        let Self { subject, view, motion, .. } = *self;
+        let mut space = Space::around(scene, &[], view, motion);
+        space.take(key_pieces(subject, view, motion, scene).iter().map(|piece| piece.frame));
+        let mut placer = Placer::default();
+        clients(subject, view, motion, &mut placer);
+        titles(subject, view, motion, &mut placer);
+        placer.place(&mut space, &mut Scene::default());
         space
     }
 

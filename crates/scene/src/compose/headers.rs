@@ -18,19 +18,24 @@ const KEY_EMS: f32 = 8.0;
 const COUNT_EMS: f32 = 2.0;
 
 pub(super) fn key_line(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
+    let pieces = key_pieces(subject, view, motion, scene);
+    scene.marks.extend(pieces.into_iter().map(Mark::Keys));
+}
+
+/// The pieces of the key line that are shown now. The scene must have its outlines.
+pub(super) fn key_pieces(subject: &Subject, view: &View, motion: &Motion, scene: &Scene) -> Vec<Keys> {
     if !subject.has_key_line() {
-        return;
+        return Vec::new();
     }
     let places = motion.seen();
     let header = Header { subject, view, groups: &subject.groups, homes: &places.homes, head: places.head };
     let pieces = (0..header.groups.len().min(header.homes.len())).filter_map(|place| header.piece(place));
-    for piece in pieces {
-        // A piece between two rows waits until the outlines have parted.
+    // A piece between two rows waits until the outlines have parted.
+    let is_shown = |piece: &Keys| {
         let is_covering = || scene.hulls().any(|hull| Rect::around(&hull.outline).overlaps(&piece.frame));
-        if motion.is_shaped(piece.cluster) || piece.frame.y == places.homes[0].cell.y || !is_covering() {
-            scene.marks.push(Mark::Keys(piece));
-        }
-    }
+        motion.is_shaped(piece.cluster) || piece.frame.y == places.homes[0].cell.y || !is_covering()
+    };
+    pieces.filter(is_shown).collect()
 }
 
 /// The groups with their places. A group and its home have the same place in their lists.

@@ -2,13 +2,15 @@
 //!
 //! The ports lie on a ring around the sender. A message takes the free one that is nearest to its direction. So messages that
 //! leave together stand side by side, and none has a head start: each is always at the true share of its path. A message keeps
-//! its port from frame to frame, so it does not jump when the run pauses or plays.
+//! its port from frame to frame, so it does not jump when the run pauses or plays. Clients and the manager stand between words,
+//! so they have further rings around the first.
 
 use recraft_protocol::table::Table;
 use recraft_sim::flight::FlightId;
 
 use crate::board::grid::WayEnd;
 use crate::geometry::{Bow, Point, Rect};
+use crate::scene::FlightMark;
 
 use super::space::Space;
 
@@ -19,38 +21,65 @@ const APART: f32 = 2.5;
 /// around, the path would cross the sender.
 const ANGLE: f32 = 0.175;
 const PORTS_ASIDE: i8 = 9;
+/// The number of rings around a client or the manager. After the first two, they end at the middle of a message's way.
+const RINGS: u8 = 6;
 /// To touch another message is so many times worse than to touch anything else, because a press may then catch the wrong one.
 const ON_MESSAGE: f32 = 8.0;
 /// Among more messages, there is no free port.
 const MESSAGES_MAX: usize = 150;
 
-/// The number of steps around the sender, from the direction of the message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Port(i8);
+pub(super) struct Port {
+    /// The ring beside the sender is 0.
+    ring: u8,
+    /// The number of steps around the sender, from the direction of the message.
+    aside: i8,
+}
 
 impl Port {
-    /// All ports. The nearest to the direction of the message comes first.
-    fn all() -> impl Iterator<Item = Self> {
-        (0..=PORTS_ASIDE).flat_map(|steps| [Self(-steps), Self(steps)]).skip(1)
+    /// The ports of a ring. The nearest to the direction of the message comes first.
+    fn on_ring(ring: u8) -> impl Iterator<Item = Self> {
+        (0..=PORTS_ASIDE).flat_map(|steps| [-steps, steps]).skip(1).map(move |aside| Self { ring, aside })
     }
 
     /// Moves the beginning of a path from the sender's rim to this port. `size` is half of the size of a symbol.
     pub(super) fn lead(self, path: Bow, sender: WayEnd, size: f32) -> Bow {
         let ahead = path.from.minus(sender.at).direction();
-        let (sin, cos) = libm::sincosf(ANGLE * f32::from(self.0));
+        let (sin, cos) = libm::sincosf(ANGLE * f32::from(self.aside));
         let outward = ahead.times(cos).plus(ahead.left().times(sin));
-        let from = sender.at.plus(outward.times(sender.gap + OUTSIDE * size));
+        let from = sender.at.plus(outward.times(sender.gap + distance_of(self.ring, size)));
         Bow { from, control: path.control.plus(from.minus(path.from).times(0.5)), to: path.to }
     }
+}
+
+/// The distance between the sender's rim and a ring.
+fn distance_of(ring: u8, size: f32) -> f32 {
+    (OUTSIDE + APART * f32::from(ring)) * size
 }
 
 /// A message that needs a port.
 pub(super) struct Departure {
     pub id: FlightId,
     pub sender: WayEnd,
+    pub is_from_node: bool,
     /// From the rim of the sender.
     pub path: Bow,
     pub share: f32,
+}
+
+impl Departure {
+    /// The ports that it can take, the best first.
+    fn ports(&self, size: f32) -> impl Iterator<Item = Port> {
+        let count = if self.is_from_node { 1 } else { RINGS };
+        let half_way = 0.5 * self.path.from.distance(self.path.to);
+        let rings = (0..count).take_while(move |&ring| ring < 2 || distance_of(ring, size) < half_way);
+        rings.flat_map(Port::on_ring)
+    }
+
+    /// Half of the side of the square that its symbol needs. The data of a client are larger than other symbols.
+    fn reach(&self, size: f32) -> f32 {
+        if self.is_from_node { 0.9 * size } else { 0.5 * FlightMark::THING * size }
+    }
 }
 
 /// The ports of the last frame.
@@ -107,8 +136,8 @@ impl Departures {
     /// The first free port, beginning with `present`. If none is free, the one at which the message covers least.
     fn best(&self, departure: &Departure, present: Port, space: &Space) -> Port {
         let mut best = (present, f32::INFINITY);
-        for port in std::iter::once(present).chain(Port::all()) {
-            let covered = self.covered(self.symbol(departure, port), space);
+        for port in std::iter::once(present).chain(departure.ports(self.size)) {
+            let covered = self.covered(departure, port, space);
             if covered < best.1 {
                 best = (port, covered);
             }
@@ -123,12 +152,13 @@ impl Departures {
         port.lead(departure.path, departure.sender, self.size).at(departure.share)
     }
 
-    /// About how many square pixels a symbol at this point would hide or lose.
-    fn covered(&self, at: Point, space: &Space) -> f32 {
+    /// About how many square pixels a message with this port would hide or lose.
+    fn covered(&self, departure: &Departure, port: Port, space: &Space) -> f32 {
+        let at = self.symbol(departure, port);
         let apart = APART * self.size;
         let near = Rect::square(at, apart);
         let others = self.symbols.iter().filter(|other| near.holds(**other));
         let overlap: f32 = others.map(|other| (apart - other.distance(at)).max(0.0).powi(2)).sum();
-        ON_MESSAGE * overlap + space.covered_by(&Rect::square(at, 0.9 * self.size))
+        ON_MESSAGE * overlap + space.covered_by(&Rect::square(at, departure.reach(self.size)))
     }
 }

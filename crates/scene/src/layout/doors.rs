@@ -2,7 +2,7 @@
 
 use recraft_protocol::types::ClientId;
 
-use crate::geometry::{Point, Rect, pt};
+use crate::geometry::{Point, pt};
 use crate::hit::inside;
 use crate::order::Order;
 
@@ -29,14 +29,6 @@ pub struct Seat {
     pub room: f32,
     /// Whether this width is on the left of the symbol. At a door, it is on the right.
     pub speaks_to_left: bool,
-}
-
-impl Seat {
-    /// The area that the client's symbol, name and bubble can take. `voice` is its text size.
-    pub(crate) fn area(&self, voice: f32) -> Rect {
-        let left = if self.speaks_to_left { self.at.x + voice - self.room } else { self.at.x - voice };
-        Rect::new(left, self.at.y - voice, self.room, 2.0 * voice)
-    }
 }
 
 /// The width that a client needs, relative to its text size.
@@ -135,11 +127,11 @@ pub(super) fn has_free_corners(places: &Places) -> bool {
 }
 
 /// The part of the stage for the key line and the clients of an oval. It reaches a little beyond the oval.
-pub(super) fn above_oval(home: &Home, voice: f32) -> Rect {
+pub(super) fn above_oval(home: &Home, voice: f32) -> crate::geometry::Rect {
     let area = home.cell;
     let hull = home.frame;
     let beyond = 0.8 * LONG_SPEECH * voice;
     let left = (hull.x - beyond).max(area.x);
     let right = (hull.right() + beyond).min(area.right());
-    Rect { x: left, w: right - left, ..area }
+    crate::geometry::Rect { x: left, w: right - left, ..area }
 }

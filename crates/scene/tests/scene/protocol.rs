@@ -3,6 +3,7 @@
 use recraft_history::lesson::Cue;
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{frame, still};
+use recraft_scene::geometry::Rect;
 use recraft_scene::hit::hit;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Face, Mark, Scene};
@@ -180,22 +181,49 @@ fn a_count_of_votes_is_never_nearer_to_another_cluster() {
     assert!(count > 0);
 }
 
+/// The areas in which a message would be hidden, or would hide words.
+fn lettered_areas(scene: &Scene) -> Vec<Rect> {
+    let mut areas = Vec::new();
+    for mark in &scene.marks {
+        match mark {
+            Mark::Client(client) => areas.push(client.area()),
+            Mark::Keys(keys) => areas.push(keys.frame),
+            Mark::Title(title) => areas.extend(title.areas()),
+            Mark::Manager(manager) => areas.push(manager.frame),
+            _ => {}
+        }
+    }
+    areas
+}
+
 #[test]
-fn the_request_of_a_client_starts_clear_of_its_name_and_its_bubble() {
-    for (nodes, clients) in [(3, 1), (5, 2), (7, 2)] {
-        let requests = ["k1 puts apple = red", "k2 puts pear = green"][..clients].join("\n");
-        let world = played(&format!("nodes {nodes}\nuntil everything is settled\n{requests}"));
-        let is_request = |id| matches!(world.flight(id).unwrap().from, Endpoint::Client(_));
-        for size in STAGES {
+fn the_messages_of_clients_and_of_the_manager_start_clear_of_all_words() {
+    const TWO: &str = "cluster c1 of n1 n2 n3 with keys up to m\ncluster c2 of n4 n5 n6 with keys from m";
+    const BOTH_WRITE: &str = "k1 puts apple = red\nk2 puts pear = green";
+    let runs = [
+        ("nodes 3", "k1 puts apple = red", 1),
+        ("nodes 5", "k1 puts apple = red", 1),
+        ("nodes 5", BOTH_WRITE, 2),
+        ("nodes 7", BOTH_WRITE, 2),
+        (TWO, BOTH_WRITE, 2),
+        (TWO, "stop and merge c1 and c2 keeping n1 n2 n3 n4 n5", 6),
+    ];
+    let mut complaints = Vec::new();
+    for (setup, commands, count) in runs {
+        let world = played(&format!("{setup}\nuntil everything is settled\n{commands}"));
+        let is_from_outside = |id| !matches!(world.flight(id).unwrap().from, Endpoint::Node(_));
+        for size in STAGES.into_iter().chain([(1440.0, 645.0), (1440.0, 430.0), (375.0, 300.0)]) {
             let scene = still(&world, &sandbox(size, Time::Stands));
-            let marks: Vec<_> = scene.flights().filter(|mark| is_request(mark.id)).collect();
-            assert_eq!((marks.len(), scene.clients().count()), (clients, clients), "{size:?}");
+            let marks: Vec<_> = scene.flights().filter(|mark| is_from_outside(mark.id)).collect();
+            assert_eq!(marks.len(), count, "{commands}, {size:?}");
             for mark in marks {
-                for client in scene.clients() {
-                    assert!(!client.area().grown(0.5 * mark.size).holds(mark.at), "{nodes} nodes, {size:?}");
+                let symbol = Rect::square(mark.at, mark.size);
+                let is_covered = lettered_areas(&scene).iter().any(|area| area.overlaps(&symbol));
+                if is_covered || hit(&scene, mark.at.x, mark.at.y) != Some(Target::Flight(mark.id)) {
+                    complaints.push(format!("{setup:?}, {commands:?}, {size:?}: {}", mark.id));
                 }
-                assert_eq!(hit(&scene, mark.at.x, mark.at.y), Some(Target::Flight(mark.id)));
             }
         }
     }
+    assert!(complaints.is_empty(), "{complaints:#?}");
 }
