@@ -79,7 +79,10 @@ pub(super) fn only(
     let frames = motion.seen().outlines.iter().map(|outline| outline.frame);
     let area = frames.reduce(|all, frame| all.joined(&frame)).unwrap_or_default().grown(-size);
     let mut departures = Departures::after(std::mem::take(motion.ports()), subject.now_us, size);
-    let traffic = Traffic { subject, view, motion, size, area, is_crowded };
+    let starts_among_words =
+        |message: &&Message| !matches!(message.from, Endpoint::Node(_)) && message.share < JUST_SENT;
+    let avoids_words = !view.runs || shown.iter().any(starts_among_words);
+    let traffic = Traffic { subject, view, motion, size, area, is_crowded, avoids_words };
     let mut lanes = Lanes::default();
     let mut announced = SmallSet::new();
     let mut crowd = Crowd::new(size);
@@ -171,6 +174,9 @@ struct Traffic<'a> {
     /// The box around all outlines. Beyond it are the keys, the clients and the ballots.
     area: Rect,
     is_crowded: bool,
+    /// Whether new messages keep clear of the key line, the titles and the clients. Placing those twice takes time, so a
+    /// playing run does it only for the messages of clients and of the manager.
+    avoids_words: bool,
 }
 
 impl Traffic<'_> {
@@ -207,11 +213,13 @@ impl Traffic<'_> {
     fn space(&self, scene: &Scene) -> Space {
         let Self { subject, view, motion, .. } = *self;
         let mut space = Space::around(scene, &[], view, motion);
-        space.take(key_pieces(subject, view, motion, scene).iter().map(|piece| piece.frame));
-        let mut placer = Placer::default();
-        clients(subject, view, motion, &mut placer);
-        titles(subject, view, motion, &mut placer);
-        placer.place(&mut space, &mut Scene::default());
+        if self.avoids_words {
+            space.take(key_pieces(subject, view, motion, scene).iter().map(|piece| piece.frame));
+            let mut placer = Placer::default();
+            clients(subject, view, motion, &mut placer);
+            titles(subject, view, motion, &mut placer);
+            placer.place(&mut space, &mut Scene::default());
+        }
         space
     }
 

@@ -212,8 +212,9 @@ fn the_messages_of_clients_and_of_the_manager_start_clear_of_all_words() {
     for (setup, commands, count) in runs {
         let world = played(&format!("{setup}\nuntil everything is settled\n{commands}"));
         let is_from_outside = |id| !matches!(world.flight(id).unwrap().from, Endpoint::Node(_));
-        for size in STAGES.into_iter().chain([(1440.0, 645.0), (1440.0, 430.0), (375.0, 300.0)]) {
-            let scene = still(&world, &sandbox(size, Time::Stands));
+        let sizes = STAGES.into_iter().chain([(1440.0, 430.0), (375.0, 300.0)]);
+        for (size, time) in sizes.flat_map(|size| [(size, Time::Stands), (size, Time::Slow)]) {
+            let scene = still(&world, &sandbox(size, time));
             let marks: Vec<_> = scene.flights().filter(|mark| is_from_outside(mark.id)).collect();
             assert_eq!(marks.len(), count, "{commands}, {size:?}");
             for mark in marks {
