@@ -12,6 +12,7 @@ use crate::features::inspector::view::parts::TITLE;
 use crate::features::search::Entry;
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::extension_id;
+use crate::features::stage::view::PICTURE;
 use crate::input::Source;
 use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
 use crate::session::examples::{Examples, Wanted};
@@ -95,9 +96,7 @@ impl App {
         }
         self.input(Action::Select(Some(item)).into(), Source::Button);
         // The presenter view and embedded labs have no cards.
-        if self.page.is_whole_page() {
-            self.page.places.focus(TITLE);
-        }
+        self.page.places.focus(if self.page.is_whole_page() { TITLE } else { PICTURE });
     }
 
     fn selects(&self, item: Selection) -> String {

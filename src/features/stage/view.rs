@@ -30,6 +30,9 @@ use super::Stage;
 use super::message_tools::{message_tools, message_with_tools};
 use super::node_tools::{node_tools, node_with_tools};
 
+/// The id of the part of the stage that takes the keyboard focus.
+pub const PICTURE: &str = "stage-picture";
+
 /// A stage on which nothing can be changed. It is on a page that scrolls. `above` is shown on top of the canvas.
 pub fn stage_to_watch(stage: &Stage, page: &Page, above: Html) -> Html {
     let tools = toolbar(t!("Zoom"), &stage.hand, &page.on).children(zoom_buttons(&stage.hand, &page.on));
@@ -118,6 +121,7 @@ fn picture(stage: &Stage, page: &Page, scrolls: bool) -> Element {
         Some(Msg::Stage(StageMsg::Wheel(by, x, y)))
     });
     div("view")
+        .id(PICTURE)
         .attr("tabindex", "0")
         .role("group")
         .on_key_down(zoom_keys(hand, on))

@@ -208,6 +208,13 @@ fn a_word_from_the_search_leads_the_keyboard_to_its_card() {
             page.press(key::ESCAPE)?;
             page.find("#stage .view:focus")?;
         }
+        // The presenter view has no card.
+        page.resize(LAPTOP)?;
+        page.open_as_is("preset=three&seed=3&present=1")?;
+        page.press_holding(key::CONTROL, "k")?;
+        page.find("#search-field")?.type_text("currentTerm")?;
+        page.press(key::ENTER)?;
+        page.find("#stage .view:focus")?;
         page.expect_no_trouble()
     });
 }
