@@ -13,6 +13,20 @@ impl Page {
         self.find(entry)?.click()
     }
 
+    /// Opens a view of the run by its name in captions, `state`, `mistakes` or `settings`. It clicks as a user does, and is the
+    /// only step that knows the way.
+    pub fn show(&self, name: &str) -> Outcome {
+        match name {
+            "state" => self.find("#tab-inspector")?.click(),
+            "mistakes" => self.find("#mistakes")?.click(),
+            "settings" => self.find("#protocol")?.click(),
+            view => {
+                self.find(&format!("#tab-{view}"))?.click()?;
+                self.find(&format!("#tab-{view}[aria-selected=true]")).map(drop)
+            }
+        }
+    }
+
     /// Opens the map at the chapter of a stop or a task, and returns its button.
     pub fn find_on_map(&self, name: &str) -> Outcome<Element<'_>> {
         self.find("#lessons-button")?.click()?;

@@ -46,7 +46,7 @@ fn network_and_timing_settings_and_a_partition_can_be_set() {
         page.find("#library")?.click()?;
         page.find("[role=dialog] #story-figure-8")?;
         page.press(key::ESCAPE)?;
-        page.find("#protocol")?.click()?;
+        page.show("settings")?;
         ["election", "heartbeat", "retry"].into_iter().try_for_each(|id| slide(page, id))?;
         page.find("#plain").map(drop)
     });
@@ -191,7 +191,7 @@ fn a_merge_can_leave_out_one_node() {
 fn learners_and_leadership_transfer_work_after_they_are_enabled() {
     in_each_browser(|page| {
         page.open("preset=three&seed=5&speed=1")?;
-        page.find("#protocol")?.click()?;
+        page.show("settings")?;
         page.by_role("checkbox", "Learners")?.click()?;
         page.by_role("checkbox", "Leadership transfer")?.click()?;
         page.press(key::ESCAPE)?;
@@ -217,7 +217,7 @@ fn learners_and_leadership_transfer_work_after_they_are_enabled() {
 fn all_settings_of_searches_and_comparisons_can_be_changed() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        page.find("#tab-explore")?.click()?;
+        page.show("explore")?;
         for id in ["with-crashes", "with-partitions", "with-messages", "with-changes", "as-here"] {
             toggle(page, id)?;
         }
@@ -227,11 +227,11 @@ fn all_settings_of_searches_and_comparisons_can_be_changed() {
         page.find("#method")?.choose("three nodes")?;
         page.wait_until("no faults to choose", || Ok(page.all("#with-crashes")?.is_empty()))?;
 
-        page.find("#tab-quorums")?.click()?;
+        page.show("quorums")?;
         slide_number(page, "change-from")?;
         slide_number(page, "change-to")?;
 
-        page.find("#tab-charts")?.click()?;
+        page.show("charts")?;
         page.find("#chart-load")?.click()?;
         page.wait_for_text("Command: let 8 clients")?;
         page.find("#charts-shelf")?.click()?;
@@ -259,9 +259,9 @@ fn a_phone_shows_views_as_tabs_and_speeds_as_menu() {
         page.resize(Size::PHONE)?;
         open_with_leader(page, "preset=three&seed=5&speed=1")?;
         page.find("#speed-menu")?.choose("10×")?;
-        page.find("#tab-events")?.click()?;
+        page.show("events")?;
         page.wait_until("the events", || Ok(!page.all("#panel .events .line")?.is_empty()))?;
-        page.find("#tab-inspector")?.click()?;
+        page.show("state")?;
         page.find("#panel .card.start").map(drop)
     });
 }

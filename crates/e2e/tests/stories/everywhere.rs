@@ -165,7 +165,7 @@ fn check_tabs(page: &Page) -> Outcome {
         }
         audit(page, tab)?;
     }
-    click(page, "#tab-charts")?;
+    page.show("charts")?;
     page.find("#charts").map(drop)
 }
 

@@ -11,19 +11,19 @@ fn wait_for_the_end(page: &Page) -> Outcome {
 fn a_search_finds_the_violation_of_a_deliberate_mistake() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        page.find("#protocol")?.click()?;
+        page.show("settings")?;
         page.by_role("checkbox", "Pre-Vote")?.click()?;
         page.find("#plain")?;
         page.press(key::ESCAPE)?;
         assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("protocol"), "the keyboard comes back");
-        page.find("#mistakes")?.click()?;
+        page.show("mistakes")?;
         page.find("#mistake-forget-vote-at-restart")?.click()?;
         page.find("#find-broken")?;
         page.press(key::ESCAPE)?;
         let wrong = page.find("#mistaken")?.text()?;
         assert!(wrong.contains("Deliberate mistakes: forgetting the vote after a restart."), "{wrong}");
 
-        page.find("#tab-explore")?.click()?;
+        page.show("explore")?;
         page.find("#goal")?.choose("“No double vote” is violated")?;
         page.find("#search")?.click()?;
         page.find("#load-find")?;
@@ -58,7 +58,7 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
 fn one_button_finds_a_run_for_a_deliberate_mistake() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        page.find("#mistakes")?.click()?;
+        page.show("mistakes")?;
         page.find("#mistake-vote-for-stale-log")?.click()?;
         page.find("#find-broken")?.click()?;
         page.find("#load-find")?;
@@ -71,7 +71,7 @@ fn one_button_finds_a_run_for_a_deliberate_mistake() {
 fn a_search_can_be_stopped_and_a_scenario_opened_instead() {
     in_each_browser(|page| {
         page.open("preset=three&seed=3")?;
-        page.find("#tab-explore")?.click()?;
+        page.show("explore")?;
         page.find("#effort")?.choose("10,000 runs")?;
         page.find("#search")?.click()?;
         page.wait_until("how far it is", || {

@@ -44,7 +44,7 @@ fn work(page: &Page) -> Outcome<String> {
     crash(page, 2)?;
     page.press_holding(key::CONTROL, "z")?;
     crash(page, 3)?;
-    page.find("#tab-data")?.click()?;
+    page.show("data")?;
     page.find("#tab-data[aria-selected=true]")?;
     page.find("#clock")?.text()
 }

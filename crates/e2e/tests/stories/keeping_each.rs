@@ -268,7 +268,7 @@ fn expect_played_lesson(page: &Page, tab: u32) -> Outcome {
 
 fn write_rule(page: &Page, tab: u32) -> Outcome {
     page.open("preset=three&seed=1")?;
-    page.find("#tab-rules")?.click()?;
+    page.show("rules")?;
     if tab == FIRST_TAB {
         page.find("#rule-change")?.click()?;
     }
@@ -276,7 +276,7 @@ fn write_rule(page: &Page, tab: u32) -> Outcome {
 }
 
 fn expect_rule(page: &Page, tab: u32) -> Outcome {
-    page.find("#tab-rules")?.click()?;
+    page.show("rules")?;
     wait_for_value(page, "#rule-code", &format!("Tab {tab}."))
 }
 

@@ -39,10 +39,10 @@ fn start_playing(page: &Page) -> Outcome {
 /// Runs a search, which needs a worker.
 pub(super) fn run_a_search(page: &Page) -> Outcome {
     page.press("v")?;
-    page.find("#mistakes")?.click()?;
+    page.show("mistakes")?;
     page.find("#mistake-forget-vote-at-restart")?.click()?;
     page.press(key::ESCAPE)?;
-    page.find("#tab-explore")?.click()?;
+    page.show("explore")?;
     page.find("#goal")?.choose("“No double vote” is violated")?;
     page.find("#search")?.click()?;
     page.find("#load-find").map(drop)

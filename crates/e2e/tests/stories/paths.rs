@@ -151,7 +151,7 @@ fn follow_name_links_in_all_views(page: &Page) -> Outcome {
 
 /// Steps through the events of a node, and follows the links to causes and effects.
 fn step_through_events(page: &Page) -> Outcome {
-    click(page, "#tab-space-time")?;
+    page.show("space-time")?;
     let event = || page.find(".card")?.text();
     let moves = |how: &dyn Fn() -> Outcome| {
         let before = event()?;

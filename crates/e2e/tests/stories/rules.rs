@@ -4,7 +4,7 @@ use recraft_e2e::{Outcome, Page, Size, in_each_browser};
 
 /// Opens the editor for this rule, and writes a text there.
 fn write(page: &Page, rule: &str, text: &str) -> Outcome {
-    page.find("#mistakes")?.click()?;
+    page.show("mistakes")?;
     page.find(&format!("#rule-{rule}"))?.click()?;
     page.find("#rule-change")?.click()?;
     page.find("#rule-code")?.fill(text)

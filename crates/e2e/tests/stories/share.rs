@@ -44,7 +44,7 @@ fn create_branch(page: &Page) -> Outcome {
     page.wait_until("the first event", || Ok(now_us(page)? > 0))?;
     page.press("2")?;
     page.press("c")?;
-    page.find("#tab-data")?.click()
+    page.show("data")
 }
 
 #[test]

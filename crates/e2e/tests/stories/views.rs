@@ -2,11 +2,6 @@
 
 use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
-fn show(page: &Page, view: &str) -> Outcome {
-    page.find(&format!("#tab-{view}"))?.click()?;
-    page.find(&format!("#tab-{view}[aria-selected=true]")).map(drop)
-}
-
 /// Plays until a leader has committed a write, and pauses. Returns the leader.
 fn open_with_committed_write(page: &Page, query: &str) -> Outcome<String> {
     page.open(query)?;
@@ -24,7 +19,7 @@ fn open_with_committed_write(page: &Page, query: &str) -> Outcome<String> {
 fn the_diagram_can_be_zoomed_and_panned_and_follows_again() {
     in_each_browser(|page| {
         open_with_committed_write(page, "preset=three&seed=5&speed=1")?;
-        show(page, "space-time")?;
+        page.show("space-time")?;
         let view = page.find(".spacetime")?;
         let follows = |expected: &str| {
             page.wait_until("the diagram to follow, or not", || {
@@ -54,7 +49,7 @@ fn the_diagram_can_be_zoomed_and_panned_and_follows_again() {
 fn the_quorum_view_calculates_quorums_and_membership_changes() {
     in_each_browser(|page| {
         open_with_committed_write(page, "preset=five&seed=5&speed=1")?;
-        show(page, "quorums")?;
+        page.show("quorums")?;
         page.wait_for_text("3 of 5")?;
         page.find(".figure-5 [data-to='2']")?.click()?;
         page.wait_for_text("remove fewer than 3 nodes at once")?;
@@ -64,7 +59,7 @@ fn the_quorum_view_calculates_quorums_and_membership_changes() {
         assert!(recraft.contains("7 of 9, then 5 of 9"), "{recraft}");
         let joint = page.find("[data-scheme=joint]")?.text()?;
         assert!(joint.contains("5 to 7 votes"), "{joint}");
-        show(page, "data")?;
+        page.show("data")?;
         page.wait_for_text("apple = red")
     });
 }
@@ -74,7 +69,7 @@ fn the_keyboard_can_choose_the_key_that_the_nodes_show() {
     in_each_browser(|page| {
         // The nodes do not show the keys of a load by themselves.
         page.open("preset=three&seed=7&speed=1&load=4&play=1")?;
-        show(page, "data")?;
+        page.show("data")?;
         page.find("button.kv:first-child")?;
         page.find("#play")?.click()?;
         let picture = || page.script::<String>("return document.querySelector('#stage canvas').toDataURL();");
@@ -91,7 +86,7 @@ fn the_time_axis_of_the_charts_is_in_sight_on_a_laptop() {
     in_each_browser(|page| {
         page.resize(Size { name: "laptop", width: 1280, height: 720 })?;
         page.open("preset=five&seed=3&play=1&speed=1&load=2")?;
-        show(page, "charts")?;
+        page.show("charts")?;
         let [_, top, _, height] = page.find("#charts")?.place()?;
         assert!(top + height <= 720.5, "the charts end at {}", top + height);
         Ok(())

@@ -3,11 +3,6 @@
 
 use recraft_e2e::{Look, Outcome, Page, in_each_browser, in_each_browser_as, key};
 
-fn show(page: &Page, view: &str) -> Outcome {
-    page.find(&format!("#tab-{view}"))?.click()?;
-    page.find(&format!("#tab-{view}[aria-selected=true]")).map(drop)
-}
-
 /// The simulated time on the clock, in milliseconds.
 fn clock(page: &Page) -> Outcome<f64> {
     let text: String = page.script("return document.querySelector('#clock .now-ms').textContent;")?;
@@ -60,7 +55,7 @@ fn check_long_logs(page: &Page) -> Outcome {
 
 /// All views show the same selection. The user can step to the previous and next events of the item.
 fn step_through_node_events(page: &Page) -> Outcome {
-    show(page, "space-time")?;
+    page.show("space-time")?;
     assert!(!page.find("#walk-back")?.is_enabled()? || !page.all("[data-entry-card]")?.is_empty());
     page.press("2")?;
     page.find("[data-inspecting=n2]")?;
@@ -117,7 +112,7 @@ fn save_the_diagram(page: &Page) -> Outcome {
 
 /// The charts over the time of the run. A click goes to that time.
 fn use_the_charts(page: &Page, head: f64) -> Outcome {
-    show(page, "charts")?;
+    page.show("charts")?;
     page.wait_until("all of the run to be measured", || {
         Ok(!page.all("#charts")?.is_empty() && page.all(".plots .reading")?.is_empty())
     })?;

@@ -239,10 +239,10 @@ fn all_errors_in_links_and_files_come_from_message_files() {
 fn all_texts_about_settings_and_searches_come_from_message_files() {
     in_test_languages(&Look::default(), |page| {
         page.open("lang=en-XA&preset=five&seed=3")?;
-        page.find("#protocol")?.click()?;
+        page.show("settings")?;
         expect_no_plain_word(page, "the protocol")?;
         page.press(key::ESCAPE)?;
-        page.find("#mistakes")?.click()?;
+        page.show("mistakes")?;
         page.find("#mistake-forget-vote-at-restart")?.click()?;
         page.find("#find-broken")?;
         expect_no_plain_word(page, "what can be wrong")?;
@@ -254,7 +254,7 @@ fn all_texts_about_settings_and_searches_come_from_message_files() {
         page.find("[role=dialog] #story-figure-8")?;
         expect_no_plain_word(page, "the stories")?;
         page.press(key::ESCAPE)?;
-        page.find("#tab-explore")?.click()?;
+        page.show("explore")?;
         page.find("#search")?.click()?;
         page.find("#load-find")?;
         expect_no_plain_word(page, "what a search has found")?;

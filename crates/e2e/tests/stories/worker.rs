@@ -5,7 +5,7 @@ use recraft_e2e::{Failure, Outcome, Page, in_each_browser};
 
 fn search(page: &Page) -> Outcome {
     page.open("preset=three&seed=3")?;
-    page.find("#tab-explore")?.click()?;
+    page.show("explore")?;
     page.find("#search")?.click()
 }
 
@@ -36,7 +36,7 @@ fn found_with(page: &Page, cores: u32) -> Result<(String, u32), Failure> {
     page.script::<()>(&format!(
         "Object.defineProperty(Navigator.prototype, 'hardwareConcurrency', {{ get: () => {cores} }});"
     ))?;
-    page.find("#mistakes")?.click()?;
+    page.show("mistakes")?;
     page.find("#mistake-vote-for-stale-log")?.click()?;
     page.find("#find-broken")?.click()?;
     let found = page.wait_for("the shortened run", || {
