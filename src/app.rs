@@ -6,6 +6,7 @@
 //! loop. It stops while time is paused and nothing on the stage moves.
 
 mod caption;
+mod column;
 mod dialogs;
 mod dock;
 mod doors;
@@ -26,7 +27,6 @@ mod lessons;
 mod log;
 mod panels;
 mod refresh;
-mod sandbox_menu;
 mod scrolling;
 mod search;
 mod start;
@@ -40,7 +40,6 @@ use std::cell::Cell;
 
 use recraft_history::lesson::Layout;
 use recraft_scene::hand::Phase;
-use recraft_sim::command::Command;
 use yew::prelude::*;
 
 use crate::browser::{self, FocusKeeper, Listener, SectionKeeper};
@@ -70,10 +69,9 @@ use crate::input::{Intent, Source};
 use crate::keep::Student;
 use crate::msg::{Dialog, LessonsMsg, Msg, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
-use crate::page::device::Width;
 use crate::page::opening::FORWARD;
 use crate::page::places::Rendering;
-use crate::session::{Action, LogSession, question_counts};
+use crate::session::{LogSession, question_counts};
 use crate::ui::element::fragment;
 use crate::ui::whole_lab;
 use embedding::Embedding;
@@ -204,7 +202,7 @@ impl App {
         self.lanes.connect(&self.page);
         // A run has its diagram in a view, and a log has it on its page.
         let has_diagram = if self.page.has_run() {
-            self.open_tab() == Tab::SpaceTime
+            self.shows_view(Tab::SpaceTime)
         } else {
             self.page.embedded.is_none() && self.page.log().is_some_and(LogSession::shows_events)
         };
@@ -255,7 +253,7 @@ impl App {
             }
             Msg::Point(phase, pointer) => match self.stage.point(phase, pointer, page) {
                 _ if phase == Phase::Gone && self.lanes.waits_to_open => {}
-                _ if self.is_inspecting() && !self.page.places.has_card => {}
+                _ if self.wants_column() && !self.page.places.has_column => {}
                 Change::Nothing => return false,
                 Change::View => return true,
                 Change::Run => {}
@@ -277,14 +275,17 @@ impl App {
             Msg::CloseWhy => page.session.inquire(None),
             Msg::SaveDiagram => self.diagram.save(page),
             Msg::PresenterPanel(view) => page.places.presenter_panel = view,
-            Msg::Show(tab) => page.places.show(tab),
-            Msg::Panels(panels) => page.places.show_panels(panels),
-            Msg::More(more) => self.show_more(more),
+            Msg::Show(tab) => page.show(tab),
+            Msg::ShowColumn(column) => page.places.show_column(column),
+            Msg::ShowAt(column, control) => self.show_at(column, control),
+            Msg::ToggleSection(section) => page.places.toggle_section(section),
+            Msg::Details(keeps_open) => self.show_details(keeps_open),
+            Msg::CloseColumn => self.close_column(),
             Msg::Choose(msg) => {
                 page.places.open(None);
                 return self.handle(*msg);
             }
-            Msg::Collapse(collapsed) => self.collapse(collapsed),
+            Msg::Collapse => page.places.level = None,
             Msg::ResizeDock(px) => page.places.resize_dock(px),
             Msg::Sharing(msg) => self.sharing.update(msg, page, &self.stage.view(page)),
             Msg::Explorer(msg) => self.explorer.update(msg, page),
@@ -307,12 +308,12 @@ impl App {
             Msg::OtherLayout => page.choose_layout(page.layout() == Layout::Ring),
             Msg::StartLogs(msg) => self.start_logs.update(msg, page),
             Msg::Hands(answer, hands) => self.hands.raise(page.session.lesson().as_ref(), answer, hands),
-            Msg::Legend => self.legend.toggle(page),
+            Msg::Legend => self.toggle_legend(),
             Msg::GoBack(number) => self.go_back(number),
             Msg::Entry(entry) => self.go_to_entry(&entry),
             Msg::OtherTab => self.take_stored_work(),
             Msg::Leave => _ = page.store(),
-            Msg::Open(dialog) => _ = self.open_dialog(dialog),
+            Msg::Open(dialog) => page.places.open(dialog),
             Msg::OpenAt(dialog, control) => self.open_dialog_at(dialog, control),
             Msg::Theme(theme) => page.device.choose_theme(theme),
             Msg::Language(name) => self.speak(&name),
@@ -375,25 +376,9 @@ impl App {
         self.page.stop_returning();
     }
 
-    /// Opens a dialog, or closes the open one. Returns whether the dialog has opened: a task may not allow its settings.
-    fn open_dialog(&mut self, dialog: Option<Dialog>) -> bool {
-        let page = &mut self.page;
-        if matches!(dialog, Some(Dialog::Protocol | Dialog::Mistakes | Dialog::Environment)) {
-            let settings = *page.session.world().settings();
-            if let Some(why) = page.session.refusal(&Action::Do(Command::SetSettings { settings })) {
-                page.places.open(None);
-                page.complain(why);
-                return false;
-            }
-        }
-        page.places.open(dialog);
-        true
-    }
-
     fn open_dialog_at(&mut self, dialog: Dialog, control: String) {
-        if self.open_dialog(Some(dialog)) {
-            self.page.places.focus(control);
-        }
+        self.page.places.open(Some(dialog));
+        self.page.places.focus(control);
     }
 
     fn present(&mut self, presenting: bool) {
@@ -406,24 +391,6 @@ impl App {
         } else {
             self.interrupt_lecture();
             self.page.places.focus(FORWARD);
-        }
-    }
-
-    fn show_more(&mut self, more: bool) {
-        if more {
-            self.page.session.act(Action::Select(None));
-            self.page.places.tab = Tab::Inspector;
-        }
-        self.page.places.more = more;
-    }
-
-    fn collapse(&mut self, collapsed: bool) {
-        let page = &mut self.page;
-        page.places.collapsed = collapsed;
-        if collapsed && !page.places.panels && page.device.width() == Width::Narrow {
-            // The selected item is in the same panel, so clear the selection.
-            page.places.more = false;
-            page.session.act(Action::Select(None));
         }
     }
 }

@@ -22,7 +22,7 @@ pub use features::{
     StartLogsMsg, TeachersMsg, TimelineMsg, UpdateMsg, Waits, WhatIfMsg,
 };
 pub use lanes::{LaneItem, LanesMsg};
-pub use places::{Chapter, Dialog, PresenterPanel, Tab};
+pub use places::{Chapter, Column, ColumnTab, Dialog, Level, Place, PresenterPanel, Section, Tab};
 
 #[derive(Clone, Debug)]
 pub enum Msg {
@@ -55,18 +55,24 @@ pub enum Msg {
     },
     Diagram(DiagramMsg),
     SaveDiagram,
-    /// Open another tab below the stage.
+    /// Open a view by its name in captions and links.
     Show(Tab),
-    /// Show all panels, or only the most important parts.
-    Panels(bool),
+    /// Open a part of the side column.
+    ShowColumn(Column),
+    /// Open a part of the side column, and move the keyboard focus to the control with this id.
+    ShowAt(Column, String),
+    /// Open or fold a section of the side column.
+    ToggleSection(Section),
+    /// Keep the side column open, or close it.
+    Details(bool),
+    /// Close the side column, and clear the selection whose card it shows.
+    CloseColumn,
     /// Open or close the presentation view.
     Present(bool),
-    /// Show or hide more things to try.
-    More(bool),
     /// Handle the message that was chosen in a dialog, and close the dialog.
     Choose(Box<Msg>),
-    /// Hide or show the content of the tabs.
-    Collapse(bool),
+    /// Close the diagram or the charts.
+    Collapse,
     /// Give the panel below the stage this height.
     ResizeDock(f64),
     Sharing(SharingMsg),

@@ -20,13 +20,13 @@ use yew::prelude::*;
 
 use crate::activity::{Activities, Activity, Setting};
 use crate::browser::{self, FrameLoop};
-use crate::msg::{Msg, Tab};
+use crate::msg::Msg;
 use crate::session::{Action, LessonStep, Session, Travel};
 use crate::ui::notice::UNDO_DELETION;
 use crate::work::{Job, Jobs, Sent};
 
 use browser_tab::BrowserTab;
-use device::{Device, Width};
+use device::Device;
 use embed::Embed;
 use library::Library;
 use narrator::Narrator;
@@ -106,12 +106,8 @@ impl Page {
         let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
         self.has_travelled |= is_run && matches!(action, Action::NextEvent | Action::Travel(_));
         if matches!(action, Action::Travel(Travel::Compare(Some(_)))) {
-            // The lanes of two runs need the room of the views.
-            self.places.collapsed = true;
-            self.places.more = false;
-            if self.device.width() == Width::Narrow {
-                self.session.act(Action::Select(None));
-            }
+            self.places.level = None;
+            self.make_room_for_timeline();
         }
         if matches!(action, Action::Travel(Travel::Remove(_))) {
             // The pressed button goes with its branch.
@@ -132,8 +128,8 @@ impl Page {
             self.rename_address();
             self.offer_own_run();
         }
-        if selects && self.device.width() == Width::Narrow {
-            self.places.tab = Tab::Inspector;
+        if selects {
+            self.show_selection();
         }
         self.frames.request();
     }

@@ -18,7 +18,7 @@ use super::App;
 impl App {
     /// The card, if there is one.
     pub fn caption(&self) -> Option<Element> {
-        let heading = if self.has_heading_in_header() { Html::default() } else { self.heading()? };
+        let heading = if self.page.has_caption_below() { Html::default() } else { self.heading()? };
         let context = self.input_context();
         let card = match (&self.panels.task, &self.panels.you, &self.panels.lesson) {
             (Some(card), ..) => self.task(card, heading, &context),
@@ -58,11 +58,6 @@ impl App {
             names: self.names(),
         };
         tasks::card::task(card, heading, &around)
-    }
-
-    /// With all panels, the header has no room for it.
-    pub fn has_heading_in_header(&self) -> bool {
-        self.page.has_caption_below() && !self.page.places.panels
     }
 
     pub fn heading(&self) -> Option<Html> {

@@ -10,11 +10,9 @@ use yew::prelude::*;
 use crate::activity::{Activity, Opening};
 use crate::keep;
 use crate::msg::{Dialog, LanesMsg, Msg, RulesMsg, StageMsg, StartLogsMsg};
-use crate::page::device::Width;
 use crate::session::branches::protocol_changes;
 use crate::session::{Action, Preset, Travel};
 use crate::ui::element::{Element, button, el, span};
-use crate::ui::icon::Icon;
 use crate::ui::press::press;
 
 use super::App;
@@ -28,7 +26,7 @@ pub fn return_to_sandbox(returns: bool) {
     keep::BEGINS_IN_SANDBOX.set(if returns { Some("on") } else { None });
 }
 
-/// It decides which door is marked, and whether Sandbox opens its menu.
+/// It decides which door is marked.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Room {
     Map,
@@ -50,19 +48,9 @@ pub fn doors(room: Room, on: &Callback<Msg>) -> Element {
         open(Dialog::Course),
     )
     .attr("aria-current", (room == Room::Map).then_some("page"));
-    let sandbox = if room == Room::Sandbox {
-        door(
-            "sandbox-button",
-            t!("Sandbox"),
-            t!("Scenarios, settings, undo and your earlier runs"),
-            open(Dialog::Sandbox),
-        )
-        .attr("aria-current", "page")
-        .attr("aria-haspopup", "dialog")
-        .child(Icon::ChevronDown.draw())
-    } else {
+    let sandbox =
         door("sandbox-button", t!("Sandbox"), t!("The simulator with all its controls"), Msg::Sandbox)
-    };
+            .attr("aria-current", (room == Room::Sandbox).then_some("page"));
     let tools = door(
         "menu-button",
         t!("Tools"),
@@ -79,7 +67,9 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
         Msg::Open(Some(dialog)) | Msg::OpenAt(dialog, _) => dialog.is_about_run(),
         Msg::Show(_)
         | Msg::Inspect(_)
-        | Msg::Panels(_)
+        | Msg::ShowColumn(_)
+        | Msg::ShowAt(..)
+        | Msg::Details(_)
         | Msg::Present(_)
         | Msg::AddToLecture
         | Msg::Presentation(_)
@@ -130,7 +120,7 @@ impl App {
             self.page.act(Action::Travel(Travel::To(fault_us)));
         }
         // On a phone, open lanes or the buttons of the board would leave little of the stage.
-        if self.page.device.width() == Width::Narrow {
+        if self.page.device.is_narrow() {
             self.page.choose_layout(false);
         } else {
             self.page.on.emit(Msg::Lanes(LanesMsg::Show(Detail::Nodes)));

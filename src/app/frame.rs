@@ -51,7 +51,7 @@ impl App {
         let recorded = recording && !self.sharing.is_busy();
         let moving = self.page.playback().is_moving();
         let unmeasured =
-            self.page.has_run() && self.open_tab() == Tab::Charts && !self.page.session.is_measured();
+            self.page.has_run() && self.shows_view(Tab::Charts) && !self.page.session.is_measured();
         let measuring = unmeasured && self.page.session.measure_on();
         if moving
             || self.page.session.starts_soon()

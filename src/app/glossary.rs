@@ -14,7 +14,7 @@ use crate::features::settings::model::extensions;
 use crate::features::settings::view::extension_id;
 use crate::features::stage::view::PICTURE;
 use crate::input::Source;
-use crate::msg::{Dialog, LessonsMsg, Msg, Tab};
+use crate::msg::{Column, LessonsMsg, Msg, Section, Tab};
 use crate::session::examples::{Examples, Wanted};
 use crate::session::preset::title;
 use crate::session::{Action, Preset, Selection};
@@ -121,7 +121,10 @@ impl App {
             Place::Setting(title) => {
                 let all = extensions(self.page.session.world().settings().extensions);
                 let nth = all.iter().position(|extension| extension.title == title).unwrap_or(0);
-                (t!("Opens the setting “{title}”.", title), Msg::OpenAt(Dialog::Protocol, extension_id(nth)))
+                (
+                    t!("Opens the setting “{title}”.", title),
+                    Msg::ShowAt(Column::Section(Section::Extensions), extension_id(nth)),
+                )
             }
             Place::NewRun(preset) => {
                 (t!("Starts the run “{title}”.", title = title(preset)), Msg::Start { preset, seed: None })

@@ -10,7 +10,7 @@ use crate::features::log_reader;
 use crate::features::outline::view::first_stop;
 use crate::features::presenter::bar::WRITE;
 use crate::input::{Cover, KeyMeaning, Source, meaning_of_key};
-use crate::msg::{Dialog, StageMsg, StartLogsMsg};
+use crate::msg::{Column, ColumnTab, Dialog, Section, StageMsg, StartLogsMsg};
 use crate::page::device::Device;
 use crate::session::{Action, Selection, acts};
 
@@ -100,7 +100,7 @@ impl App {
                 let closes = self.page.places.dialog == Some(Dialog::Search);
                 self.page.places.open((!closes).then_some(Dialog::Search));
             }
-            "v" if self.page.embedded.is_none() => self.page.places.show_panels(!self.page.places.panels),
+            "v" if self.page.embedded.is_none() => self.show_details(!self.page.places.is_kept_open),
             "?" => {
                 let closes = self.page.places.dialog.is_some();
                 self.page.places.open((!closes).then_some(Dialog::Help));
@@ -116,7 +116,7 @@ impl App {
             "q" if self.page.embedded.is_none() => self.page.places.open(Some(Dialog::Code)),
             "s" if self.page.embedded.is_none() => self.start_logs.update(StartLogsMsg::Open, &mut self.page),
             "w" => self.go_to_key_field(),
-            "k" if self.page.embedded.is_none() => self.legend.toggle(&mut self.page),
+            "k" if self.page.embedded.is_none() => self.toggle_legend(),
             "f" => {
                 self.stage.look_at(StageMsg::Fit, &self.page);
             }
@@ -150,13 +150,15 @@ impl App {
             self.present(false);
         } else if self.page.session.editor().is_some() {
             self.page.act(Action::Edit(None));
-        } else if self.legend.is_pane() {
-            self.legend.toggle(&mut self.page);
+        } else if self.page.shows_section(Section::Legend) && !self.page.column_has_tabs() {
+            self.toggle_legend();
         } else {
-            if self.legend.is_shown(&self.page) {
-                self.legend.toggle(&mut self.page);
+            if self.page.shows_section(Section::Legend) {
+                self.toggle_legend();
             }
-            self.page.places.more = false;
+            if !self.page.places.is_kept_open {
+                self.page.places.column = None;
+            }
             self.page.act(Action::Select(None));
         }
     }
@@ -176,10 +178,8 @@ impl App {
     }
 
     fn go_to_key_field(&mut self) {
-        if !focus(WRITE) && !focus("key") {
-            self.page.act(Action::Select(None));
-            self.page.places.more = true;
-            self.page.places.focus("key");
+        if !focus(WRITE) && !focus("key") && self.page.is_whole_page() {
+            self.show_at(Column::Tab(ColumnTab::State), "key".into());
         }
     }
 }

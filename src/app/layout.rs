@@ -11,41 +11,32 @@ use recraft_telling::outline::Outline;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::features::events::{self, Events};
-use crate::features::explorer::view as explorer;
 use crate::features::first_screen::view::first_screen;
-use crate::features::inspector::cards::Inspected;
-use crate::features::inspector::view as inspector;
-use crate::features::inspector::view::node::node_of_story;
-use crate::features::introductions;
 use crate::features::lanes;
 use crate::features::lecture::sheet::{banner as lecture_banner, bar as lecture_bar};
 use crate::features::lessons::ending::{self, Ending};
 use crate::features::moves::targets::targets;
 use crate::features::now::now;
-use crate::features::offers::view::offers;
+use crate::features::offers::view::{before_first_leader, offers};
 use crate::features::outline::view as outline;
 use crate::features::presenter::bar as presenter;
 use crate::features::presenter::terms::terms;
-use crate::features::rules::view as rules;
 use crate::features::settings::view as settings;
 use crate::features::stage::questions::{is_fresh_slide, questions};
 use crate::features::stage::view::{draws_from, plain_stage, stage};
 use crate::features::start_logs::model::Draft;
 use crate::features::start_logs::view as start_logs;
-use crate::features::tasks::tools::{all_tools, tools};
-use crate::features::timeline::transport;
+use crate::features::tasks::tools::all_tools;
+use crate::features::timeline::transport::{self, Controls};
 use crate::features::what_if::view::watched;
-use crate::features::why;
-use crate::msg::{Msg, PresenterPanel, Tab};
-use crate::page::device::Width;
+use crate::msg::{Column, Msg, Place, PresenterPanel, Section, Tab};
 use crate::session::{Action, Guide, MoveStep, ReaderState, Selection, TaskCard};
-use crate::ui::element::{Element, component, div, el, fragment, p};
+use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
 use crate::ui::press::leave_presenter_view;
 
-use super::dock::{self, tab_on};
+use super::dock::dock;
 use super::doors::Room;
 use super::{App, header};
 
@@ -72,34 +63,31 @@ impl App {
         if let Some(ending) = self.shown_ending() {
             return self.last_page(ending);
         }
-        let width = self.page.device.width();
         let presenting = self.page.places.presenting;
-        let floats = self.inspector_floats();
-        let side = self.side(width);
-        let has_tall_card = side.is_some() && self.page.has_tall_card();
-        let (floating, column) = if floats { (side, None) } else { (None, side) };
-        let heading = if self.has_heading_in_header() { self.heading() } else { None };
+        let column = self.column();
+        let heading = if self.page.has_caption_below() { self.heading() } else { None };
         // In a lecture, the question about a slide stands alone.
         let only_asks = self.is_lecturing() && self.stage.is_unanswered_slide(&self.page);
         let has_presenter_bar = presenting && self.panels.task.is_none() && !only_asks;
         let work = self
             .work("div")
-            .class_if("tall-card", has_tall_card)
+            .class_if("has-column", column.is_some())
             .child(self.question_of_item())
             .child((!self.guide().has_card()).then(|| self.now()))
-            .child(div("stage-area").child(self.stage()).child(floating))
+            .child(div("stage-area").child(self.stage()))
             .child(questions(&self.stage, &self.page))
             .child(self.presenter_panel())
-            .child((!self.page.has_task_beside()).then(|| self.card()))
+            .child((!presenting).then(|| self.timeline()))
+            .child(column)
+            .child(self.card())
             .child(has_presenter_bar.then(|| presenter::bar(&self.page)))
-            .child(self.transport())
-            .child((self.shows_views(width) && !presenting).then(|| self.dock(width)));
+            .child(self.transport());
         fragment()
             .child(
                 self.app()
-                    .class_if("calm", !self.page.places.panels)
+                    .class_if("detailed", self.page.places.is_kept_open)
                     .class_if("captioned", self.page.has_caption_below())
-                    .class_if("reading", self.hides_timeline())
+                    .class(if self.hides_timeline() { "reading" } else { "steering" })
                     .attr("inert", self.page.places.dialog.is_some())
                     .child(memo(header::header, header::Props { heading, ..self.header_props() }))
                     .child(self.notes())
@@ -112,8 +100,7 @@ impl App {
                                     .awaits_run
                                     .then(|| p("awaited").role("status").child(t!("Opening…"))),
                             )
-                            .child(work)
-                            .child(column),
+                            .child(work),
                     )
                     .child(lecture_bar(&self.lectures, &self.page))
                     .child(lecture_banner(&self.lectures, &self.page))
@@ -149,7 +136,9 @@ impl App {
             .child(outline)
             .child(self.page.notice.as_ref().map(|text| notice(text, None, on)));
         let stage = plain_stage(&self.stage, &self.page, above.into());
-        let page = div("app calm")
+        let page = self
+            .root()
+            .class("headlined")
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, self.header_props()))
             .child(first_screen(stage, self.course.progress.has_begun(), &self.page));
@@ -157,8 +146,15 @@ impl App {
     }
 
     fn last_page(&self, ending: &Ending) -> Html {
-        let header = header::Props { panels: false, is_harm_told: true, ..self.header_props() };
-        let page = div("app calm")
+        let header = header::Props {
+            has_run_buttons: false,
+            is_kept_open: None,
+            is_harm_told: true,
+            ..self.header_props()
+        };
+        let page = self
+            .root()
+            .class("headlined")
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, header))
             .child(ending::view::ending(ending, &self.course, &self.page));
@@ -171,7 +167,8 @@ impl App {
 
     /// The ending of a chapter, if it takes the place of the stage. The presenter view and the legend need the stage.
     pub fn shown_ending(&self) -> Option<&Ending> {
-        if self.page.places.presenting || self.legend.is_pane() { None } else { self.course.ending.as_ref() }
+        let has_legend = self.page.places.column == Some(Column::Section(Section::Legend));
+        if self.page.places.presenting || has_legend { None } else { self.course.ending.as_ref() }
     }
 
     /// Whether the buttons of the card are enough to control time.
@@ -181,7 +178,7 @@ impl App {
             Guide::TaskByHand => true,
             Guide::Headline | Guide::OpenLesson | Guide::TaskWithForms | Guide::Node => false,
         };
-        is_led_by_card && self.has_heading_in_header()
+        is_led_by_card && self.page.has_caption_below() && !self.page.places.is_kept_open
     }
 
     /// The task, if presses on the stage are not enough for it.
@@ -203,7 +200,6 @@ impl App {
 
     /// The row with things to try.
     fn offers(&self) -> Option<Html> {
-        let panels = self.page.places.panels;
         let has_offers = matches!(
             self.panels.state,
             ReaderState::Free
@@ -215,26 +211,15 @@ impl App {
         if !has_offers || self.page.embedded.is_some() || !self.page.has_run() {
             return None;
         }
-        let more = if panels { None } else { Some(self.page.places.more) };
-        Some(offers(self.panels.offers.as_ref(), more, &self.page.on))
-    }
-
-    /// Whether the inspector stands beside the stage only while it is needed, instead of having a column of the page.
-    fn inspector_floats(&self) -> bool {
-        let has_column = self.page.places.panels && !self.follows_lesson();
-        !has_column && !self.page.has_task_beside()
-    }
-
-    /// Whether the reader follows a lesson. Then a column for the inspector would be empty.
-    fn follows_lesson(&self) -> bool {
-        let Some(card) = &self.panels.lesson else { return false };
-        let activity = self.page.activity();
-        let is_lesson = card.asks() || !activity.is_scenario() || introductions::has(activity);
-        is_lesson && self.panels.state != ReaderState::OffScript
+        let on = &self.page.on;
+        Some(match &self.panels.offers {
+            Some(all) => offers(all, !self.page.device.is_narrow(), on),
+            None => before_first_leader(self.page.session.act_on(None, "heal"), on),
+        })
     }
 
     /// The note that replaces a panel while the user sees only what their node knows.
-    fn veiled(&self) -> Option<Html> {
+    pub(super) fn veiled(&self) -> Option<Html> {
         if !self.page.session.sees_only_own_node() {
             return None;
         }
@@ -256,7 +241,7 @@ impl App {
         }
         match self.page.places.presenter_panel? {
             _ if let Some(note) = self.veiled() => Some(note),
-            PresenterPanel::Diagram => Some(div("hall-diagram").child(self.open_view()).into()),
+            PresenterPanel::Diagram => Some(div("hall-diagram").child(self.view_of(Tab::SpaceTime)).into()),
             PresenterPanel::Terms => terms(&self.page).map(Into::into),
         }
     }
@@ -266,9 +251,9 @@ impl App {
         let work = div("work")
             .child(div("stage-area").child(stage(&self.stage, &self.page, Html::default())))
             .child(questions(&self.stage, &self.page));
-        let page = div("app calm")
-            .class_if("presenting", self.page.places.presenting)
-            .class_if("lecturing", self.is_lecturing())
+        let page = self
+            .root()
+            .class("headlined")
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, self.header_props()))
             .child(el("main").class("main").child(work).child(start_logs::panel(
@@ -279,41 +264,19 @@ impl App {
         fragment().child(page).child(self.dialog()).into()
     }
 
-    /// The column beside the stage: the legend and the inspector.
-    fn side(&self, width: Width) -> Option<Html> {
-        let floats = self.inspector_floats();
-        let lane_card = lanes::cards::card(&self.lanes, &self.page).map(Html::from);
-        let is_wanted = self.is_inspecting() || lane_card.is_some();
-        let is_shown = !floats || (is_wanted && self.page.places.has_card);
-        if width == Width::Narrow || !is_shown {
-            return None;
-        }
-        let has_card = lane_card.is_some() || self.page.session.selection().is_some();
-        let inspector = lane_card
-            .or_else(|| self.veiled())
-            .or_else(|| self.beside_lesson())
-            .unwrap_or_else(|| self.inspector());
-        Some(
-            div("side")
-                .id("side")
-                .child(self.page.has_task_beside().then(|| self.card()))
-                .child(
-                    self.with_legend(el("section").label(t!("Inspector")).child(inspector).into(), has_card),
-                )
-                .into(),
-        )
-    }
-
     pub fn header_props(&self) -> header::Props {
+        let page = &self.page;
+        // On a narrow page, these buttons are in the bar and in This run.
+        let has_room = !page.device.is_narrow()
+            && page.has_run()
+            && !page.is_first_screen()
+            && self.start_logs.draft().is_none();
         header::Props {
-            preset: self.page.session.preset(),
-            loaded: self.page.session.origin.title.clone().map(AttrValue::from),
-            seed: self.page.session.seed(),
+            preset: page.session.preset(),
             violations: self.panels.violations,
             has_lost: self.panels.has_lost,
-            theme: self.page.device.theme,
-            dark: self.page.device.is_dark(),
-            panels: self.page.places.panels && !self.page.is_first_screen(),
+            has_run_buttons: has_room && page.is_sandbox(),
+            is_kept_open: (has_room && !self.hides_timeline()).then_some(page.places.is_kept_open),
             room: if self.page.is_sandbox() { Room::Sandbox } else { Room::Other },
             log: !self.page.has_run(),
             story: self.guide().is_story(),
@@ -349,15 +312,25 @@ impl App {
             .into()
     }
 
-    /// The root element, with the classes that the style sheets need.
+    /// The root element. Its classes name the mode of the page, so that a style can say where it applies.
+    pub(super) fn root(&self) -> Element {
+        let is_embedded = self.page.embedded.is_some();
+        let presenting = self.page.places.presenting;
+        div("app")
+            .class(if is_embedded { "embedded" } else { "standalone" })
+            .class_if("presenting", presenting)
+            .class_if("whole-page", self.page.is_whole_page())
+            .class_if("in-frame", is_embedded && !presenting)
+            .class_if("lecturing", self.is_lecturing())
+    }
+
+    /// The root element of a page with a run or a log.
     pub fn app(&self) -> Element {
         let lesson = self.panels.lesson.as_ref();
         // The card of a lesson or task and the bar of a lecture have their own button for the presenter view.
         let has_way_out = (self.page.has_run() && self.guide().has_card()) || self.is_lecturing();
-        div("app")
-            .class_if("presenting", self.page.places.presenting)
-            .class_if("lecturing", self.is_lecturing())
-            .class_if("telling", self.guide().has_card())
+        self.root()
+            .class(if self.guide().has_card() { "telling" } else { "headlined" })
             .class_if("planning", self.page.session.editor().is_some() && self.page.session.draft().is_some())
             .class_if("on-script", lesson.is_some_and(|card| !card.left) || self.guide() == Guide::TaskByHand)
             .class_if("tasked", self.task_with_forms().is_some())
@@ -394,15 +367,20 @@ impl App {
         stage(&self.stage, &self.page, above.into())
     }
 
-    /// Replaces the inspector during a lesson while nothing is selected.
-    fn beside_lesson(&self) -> Option<Html> {
-        if !self.follows_lesson() || self.page.places.more || self.page.session.selection().is_some() {
-            return None;
-        }
-        let hint = t!(
-            "Select anything on the stage to inspect it or change it. If you change something, the lesson waits until you come back."
-        );
-        Some(p("empty small").child(hint).into())
+    fn timeline(&self) -> Element {
+        let view = |level| {
+            let content = self.veiled().or_else(|| Some(self.view_of(Tab::at(Place::Level(level))?)));
+            dock(level, content.unwrap_or_default(), &self.page)
+        };
+        div("timeline")
+            .id("run-timeline")
+            .class_if("moving", self.panels.playback.is_moving())
+            .child(self.lanes())
+            .child(self.page.level().map(view))
+    }
+
+    fn lanes(&self) -> Html {
+        lanes::view::lanes(&self.lanes, &self.panels.timeline, &self.page)
     }
 
     fn transport(&self) -> Html {
@@ -420,126 +398,29 @@ impl App {
 
     pub fn transport_props(&self) -> transport::Props {
         let is_bare = self.page.embedded.as_ref().is_some_and(|options| options.bare);
+        let controls = if is_bare {
+            Controls::Few
+        } else if self.page.embedded.is_some() || !self.page.has_run() {
+            Controls::All
+        } else {
+            Controls::Bar {
+                is_narrow: self.page.device.is_narrow(),
+                is_kept_open: self.page.places.is_kept_open,
+            }
+        };
         transport::Props {
             playback: self.panels.playback.clone(),
             waits_for_play: self.waits_for_play(),
-            full: self.page.places.panels || (self.page.embedded.is_some() && !is_bare),
+            controls,
             // A bare lab has no bar, so its link to the whole lab is in this row.
             lab: is_bare.then(|| self.embedding.whole.clone()),
             logs: self.page.layout() != Layout::Ring,
-            shows_views: self.shows_views(self.page.device.width()),
-            tab: self.page.places.tab,
             shows_before: self.lanes.picture.rows.iter().any(|(row, _)| row.is_before),
-            lanes: lanes::view::lanes(&self.lanes, &self.panels.timeline, &self.page),
+            lanes: (!matches!(controls, Controls::Bar { .. })).then(|| self.lanes()),
             offers: self.offers(),
             timeline: self.panels.timeline.clone(),
             on: self.page.on.clone(),
         }
-    }
-
-    fn inspector(&self) -> Html {
-        let panels = &self.panels;
-        if let (Some(task), Inspected::Nothing(card)) = (&panels.task, &panels.inspected) {
-            return tools(task, card, &self.page.on, self.page.session.names());
-        }
-        // The clock of a story stands still, so a form would seem to do nothing.
-        if let Inspected::Node(card) = &panels.inspected
-            && self.hides_timeline()
-        {
-            return node_of_story(card, self.page.device.palette(), &self.page.on, self.page.session.names());
-        }
-        let node = if let Inspected::Node(card) = &panels.inspected { Some(card.id) } else { None };
-        memo(
-            inspector::inspector,
-            inspector::Props {
-                inspected: panels.inspected.clone(),
-                why: if node.is_none() { why::why(&self.page).map(Html::from) } else { None },
-                map_offer: why::map_offer(&self.page).map(Html::from),
-                variants: if node.is_none() { why::variants(&self.page).map(Html::from) } else { None },
-                crown: node.and_then(|node| why::crown_section(node, &self.page)).map(Html::from),
-                legend: self.legend.section(&self.page),
-                has_pins: self.page.session.has_pins(),
-                closes: !self.page.places.panels
-                    || (self.inspector_floats() && self.page.device.width() != Width::Narrow),
-                has_own_run: self.page.activities.own_run().is_some(),
-                editor: self.page.session.editor(),
-                planned: panels.planned.clone(),
-                names: self.page.session.names().clone(),
-                theme: self.page.device.palette(),
-                on: self.page.on.clone(),
-            },
-        )
-    }
-
-    fn dock(&self, width: Width) -> Html {
-        let panels = &self.panels;
-        let tab = tab_on(self.page.places.tab, width);
-        let events = || {
-            component::<Events>(events::Props {
-                feed: panels.feed.clone(),
-                rushes: self.page.session.rushes(),
-                selection: self.page.session.selection(),
-                on: self.page.on.clone(),
-            })
-        };
-        let panel = match tab {
-            _ if let Some(note) = self.veiled() => note,
-            Tab::Inspector => self.with_legend(self.inspector(), self.page.session.selection().is_some()),
-            Tab::Events => events(),
-            Tab::Explore => memo(
-                explorer::explore,
-                explorer::Props {
-                    explorer: self.explorer.search.clone(),
-                    settings: *self.page.session.world().settings(),
-                    on: self.page.on.clone(),
-                },
-            ),
-            Tab::Rules => memo(
-                rules::rules,
-                rules::Props {
-                    rules: self.rules.rules.clone(),
-                    is_changed: self.page.session.world().changed_rules().is_some(),
-                    is_task: self.panels.task.as_ref().is_some_and(|task| task.rule.is_some()),
-                    has_own: self.page.activities.own_run().is_some(),
-                    on: self.page.on.clone(),
-                },
-            ),
-            _ => self.open_view(),
-        };
-        // A rule and the result of its check need the whole width.
-        let beside = (width == Width::Wide && tab != Tab::Rules && !self.page.session.sees_only_own_node())
-            .then(events);
-        memo(
-            dock::dock,
-            dock::Props {
-                width,
-                tab,
-                collapsed: self.page.places.collapsed && self.page.places.panels,
-                calm: !self.page.places.panels,
-                height_px: self.page.places.dock_px,
-                violations: panels.violations,
-                panel,
-                beside,
-                on: self.page.on.clone(),
-            },
-        )
-    }
-
-    /// Adds the pane of the legend to the inspector. It comes first, unless it would push the card of a selected item out of view.
-    fn with_legend(&self, inspector: Html, has_card: bool) -> Html {
-        let legend = self.legend.pane(&self.page);
-        let (above, below) = if has_card { (None, legend) } else { (legend, None) };
-        fragment().child(above).child(inspector).child(below).into()
-    }
-
-    pub fn shows_views(&self, width: Width) -> bool {
-        let places = &self.page.places;
-        places.panels || !places.collapsed || (width == Width::Narrow && self.is_inspecting())
-    }
-
-    /// Whether the user has asked for something that the inspector shows.
-    pub fn is_inspecting(&self) -> bool {
-        self.page.places.more || self.legend.is_pane() || self.page.session.selection().is_some()
     }
 
     /// What the reader must know about the run on the stage, above it.

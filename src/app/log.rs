@@ -44,11 +44,10 @@ impl App {
         let app = self.app().class("shows-log").attr("inert", self.page.places.dialog.is_some());
         let app = match &self.page.embedded {
             Some(options) => app
-                .class("embedded")
                 .classes(&options.without)
                 .class_if("bare", options.bare)
                 .child(self.log_bar(shown, options)),
-            None => app.class("calm").child(memo(header::header, self.header_props())),
+            None => app.child(memo(header::header, self.header_props())),
         };
         fragment()
             .child(app.child(self.log_content(shown)).child(self.narration()))
@@ -79,8 +78,6 @@ impl App {
 
     fn log_transport(&self) -> Html {
         let mut props = self.transport_props();
-        // The page of a log has no panels to open, so it always has all controls.
-        props.full |= self.page.embedded.is_none();
         if props.lab.is_some() {
             props.lab = self.whole_link_of_log();
         }

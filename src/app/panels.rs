@@ -24,7 +24,7 @@ pub struct Panels {
     pub now: Now,
     pub offers: Option<Offers>,
     pub feed: Feed,
-    pub view: View,
+    pub views: Vec<(Tab, View)>,
     pub violations: usize,
     /// Whether committed entries are on no disk any more.
     pub has_lost: bool,
@@ -39,8 +39,8 @@ pub struct Panels {
 }
 
 impl Panels {
-    /// The content of the panels. Of the views below the stage, only the open one is made.
-    pub fn of(session: &mut Session, tab: Tab) -> Self {
+    /// The content of the panels. Of the views, only the `open` ones are made.
+    pub fn of(session: &mut Session, open: &[Tab]) -> Self {
         session.refresh();
         let session = &*session;
         Self {
@@ -48,7 +48,7 @@ impl Panels {
             playback: session.playback().clone(),
             now: session.headline(),
             feed: session.feed().clone(),
-            view: View::of(tab, session),
+            views: open.iter().filter_map(|&tab| Some((tab, View::of(tab, session)?))).collect(),
             violations: session.world().checks().violations().count(),
             has_lost: Facts::of(session.world()).lost_entries().is_some(),
             outline: Rc::new(of_session(session)),

@@ -8,13 +8,11 @@ use std::rc::Rc;
 use crate::features::stage::Preview;
 use crate::features::stage::questions::is_fresh_slide;
 use crate::features::you;
-use crate::msg::{PresenterPanel, Tab};
-use crate::page::device::Width;
+use crate::msg::Tab;
 use crate::page::opening::FORWARD;
 use crate::session::Guide;
 
 use super::App;
-use super::dock::tab_on;
 use super::panels::Panels;
 
 fn is_target_focused() -> bool {
@@ -41,26 +39,27 @@ impl App {
         let allows_pins = self.page.embedded.is_none() && !is_fresh_slide(&self.page);
         self.page.session.allow_pins(allows_pins);
         let has_changed =
-            self.compute_panels() | self.make_room_for_card() | self.lanes.refresh(&mut self.page);
+            self.make_room_for_column() | self.compute_panels() | self.lanes.refresh(&mut self.page);
+        // The lanes close a card whose item is gone.
+        let has_changed = self.make_room_for_column() | has_changed;
         self.embedding.report(&mut self.page);
         self.narrate();
-        let has_new_symbol = self.legend.add_symbols_of(&self.stage.scene);
+        let has_new_symbol = self.legend.add_symbols_of(&self.stage.scene, &self.page);
         has_changed || has_new_symbol
     }
 
-    /// Returns whether a card has opened or closed.
-    fn make_room_for_card(&mut self) -> bool {
-        let had_card = self.page.places.has_card;
-        let is_wanted = self.is_inspecting() || self.lanes.selected.is_some();
+    /// Returns whether the column has opened or closed.
+    fn make_room_for_column(&mut self) -> bool {
+        let had_column = self.page.places.has_column;
         let is_pressed = self.lanes.is_pressed() || self.stage.hand.is_pressed();
-        self.page.places.has_card = is_wanted && (had_card || !is_pressed);
-        self.page.places.has_card != had_card
+        self.page.places.has_column = self.wants_column() && (had_column || !is_pressed);
+        self.page.places.has_column != had_column
     }
 
     /// Returns whether they have changed.
     fn compute_panels(&mut self) -> bool {
-        let tab = self.open_tab();
-        let mut next = Panels::of(&mut self.page.session, tab);
+        let open: Vec<Tab> = Tab::ALL.iter().copied().filter(|&tab| self.shows_view(tab)).collect();
+        let mut next = Panels::of(&mut self.page.session, &open);
         if self.page.shows_protocol() {
             Rc::make_mut(&mut next.outline).name_messages(self.page.session.world());
         }
@@ -90,18 +89,5 @@ impl App {
         } else {
             self.page.narrator.announce_soon(lines, &self.page.on);
         }
-    }
-
-    /// The visible tab. Only the content of this tab is created.
-    pub fn open_tab(&self) -> Tab {
-        let width = self.page.device.width();
-        let places = &self.page.places;
-        if places.presenting && places.presenter_panel == Some(PresenterPanel::Diagram) {
-            return Tab::SpaceTime;
-        }
-        if !self.shows_views(width) || (places.collapsed && width != Width::Narrow) {
-            return Tab::Inspector;
-        }
-        tab_on(places.tab, width)
     }
 }

@@ -1,18 +1,18 @@
 //! Scrolls to what a rendering has brought onto the page.
 
 use crate::browser;
-use crate::msg::Tab;
-use crate::page::device::Width;
+use crate::features::column::PANEL;
+use crate::msg::{Column, ColumnTab};
 use crate::session::{Editor, Selection};
 
 use super::App;
-use super::dock::tab_on;
 
 /// What the page showed after the last rendering.
 #[derive(Clone, Copy, Default)]
 pub struct Rendered {
     selection: Option<Selection>,
     editor: Option<Editor>,
+    column: Option<Column>,
     has_task_result: bool,
 }
 
@@ -23,6 +23,7 @@ impl App {
         let now = Rendered {
             selection: self.page.session.selection(),
             editor: self.page.session.editor(),
+            column: self.page.places.column,
             has_task_result: self
                 .panels
                 .task
@@ -30,22 +31,19 @@ impl App {
                 .is_some_and(|task| task.is_solved || task.has_failed()),
         };
         self.rendered = now;
-        if now.selection != before.selection || now.editor != before.editor {
-            self.scroll_to_selected();
+        if (now.selection != before.selection || now.editor != before.editor)
+            && self.page.places.column_tab() == ColumnTab::State
+        {
+            browser::scroll_to_start(PANEL);
+        }
+        if let Some(Column::Section(section)) = now.column
+            && now.column != before.column
+        {
+            browser::show_section(section.id());
         }
         // The keyboard focus may have moved the result out of view. But an embedded lab must not scroll the page around it.
         if now.has_task_result && !before.has_task_result && self.page.embedded.is_none() {
             browser::show("task-news");
-        }
-    }
-
-    /// The inspector scrolls back to its beginning.
-    fn scroll_to_selected(&self) {
-        let width = self.page.device.width();
-        if width != Width::Narrow {
-            browser::scroll_to_start("side");
-        } else if tab_on(self.page.places.tab, width) == Tab::Inspector {
-            browser::scroll_to_start("panel");
         }
     }
 }

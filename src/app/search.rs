@@ -15,25 +15,27 @@ use recraft_words::table::using;
 
 use crate::app::App;
 use crate::app::english::English;
-use crate::app::sandbox_menu::about;
 use crate::features::environment::controls;
 use crate::features::introductions::offered_scenarios;
 use crate::features::offers::model::running;
 use crate::features::search::{Entry, Index};
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::{extension_id, like_id, mistake_id};
-use crate::msg::{Dialog, LanesMsg, LessonsMsg, Msg, Pane, RulesMsg, StageMsg, StartLogsMsg, Tab, WhatIfMsg};
+use crate::features::this_run::earlier::about;
+use crate::msg::{
+    Column, ColumnTab, Dialog, LanesMsg, LessonsMsg, Msg, Pane, RulesMsg, Section, StageMsg, StartLogsMsg,
+    Tab, WhatIfMsg,
+};
 use crate::session::acts::{Act, client};
 use crate::session::preset::title;
 use crate::session::{Action, PinAction, Preset, Selection, Travel};
 
 /// The dialogs that the search offers, in this order.
-const DIALOGS: [Dialog; 10] = [
+const DIALOGS: [Dialog; 9] = [
     Dialog::Trace,
     Dialog::Writing,
-    Dialog::Protocol,
-    Dialog::Mistakes,
     Dialog::Library,
+    Dialog::Famous,
     Dialog::Share,
     Dialog::Code,
     Dialog::Worksheet,
@@ -190,17 +192,36 @@ impl App {
         if self.page.has_run() {
             entries.extend([
                 entry(
-                    t!("Panels"),
-                    t!("Show or hide all panels (V)"),
-                    Msg::Panels(!self.header_props().panels),
+                    t!("Details"),
+                    t!("The state of the run, its events, the rules and the settings"),
+                    Msg::Details(!self.page.places.is_kept_open),
+                ),
+                entry(t!("Speed"), "", Msg::ShowAt(Column::Tab(ColumnTab::State), "speed-menu".into())),
+                entry(
+                    t!("This run"),
+                    t!("Its nodes and its seed"),
+                    Msg::ShowAt(Column::Tab(ColumnTab::State), "preset".into()),
+                ),
+                entry(
+                    t!("Protocol settings"),
+                    t!("Timing and Raft extensions"),
+                    Msg::ShowAt(Column::Tab(ColumnTab::Settings), ColumnTab::Settings.id().into()),
                 ),
                 entry(t!("Present"), t!("A large picture for the projector"), Msg::Present(true)),
                 entry(t!("Legend"), t!("What am I looking at?"), Msg::Legend),
             ]);
         }
-        if self.page.has_run() && !self.page.places.panels {
-            entries.push(entry(t!("Speed and seed"), "", open(Dialog::Sandbox)));
-        }
+        let sections = [
+            Section::Flights,
+            Section::Mistakes,
+            Section::Code,
+            Section::Search,
+            Section::Extensions,
+            Section::Environment,
+        ];
+        entries.extend(sections.map(|section| {
+            entry(section.title(), "", Msg::ShowAt(Column::Section(section), section.id().into()))
+        }));
         entries
     }
 
@@ -291,28 +312,41 @@ fn experiments() -> [Entry; 2] {
 
 /// The settings of the protocol, and the rules that the user can break. Each one opens at its own control.
 fn settings(now: Extensions) -> Vec<Entry> {
-    let at = |dialog, control: String, title: &str, about: &str| Entry {
+    let at = |column, control: String, title: &str, about: &str| Entry {
         title: title.into(),
         about: about.into(),
         kind: t!("Setting"),
         leads_to: None,
-        does: Msg::OpenAt(dialog, control),
+        does: Msg::ShowAt(column, control),
     };
     let timing = [
+        ("latency", t!("Latency")),
+        ("loss", t!("Loss")),
         ("election", t!("Election timeout")),
         ("heartbeat", t!("Heartbeat every")),
         ("retry", t!("Retry after")),
     ]
-    .map(|(id, title)| at(Dialog::Protocol, id.into(), title, ""));
+    .map(|(id, title)| at(Column::Tab(ColumnTab::Settings), id.into(), title, ""));
     let extensions = extensions(now).into_iter().enumerate();
-    let extensions =
-        extensions.map(|(nth, it)| at(Dialog::Protocol, extension_id(nth), it.title, it.meaning));
+    let extensions = extensions
+        .map(|(nth, it)| at(Column::Section(Section::Extensions), extension_id(nth), it.title, it.meaning));
     let mistakes = Mistake::ALL.into_iter().map(|mistake| {
-        at(Dialog::Mistakes, mistake_id(mistake), mistake_title(mistake), mistake_meaning(mistake))
+        at(
+            Column::Section(Section::Mistakes),
+            mistake_id(mistake),
+            mistake_title(mistake),
+            mistake_meaning(mistake),
+        )
     });
-    let environment = controls().map(|(id, title, about)| at(Dialog::Environment, id.into(), title, about));
+    let environment = controls()
+        .map(|(id, title, about)| at(Column::Section(Section::Environment), id.into(), title, about));
     let programs = Like::ALL.map(|like| {
-        at(Dialog::Protocol, like_id(like), &t!("Settings like {program}", program = like.name()), "")
+        at(
+            Column::Section(Section::Extensions),
+            like_id(like),
+            &t!("Settings like {program}", program = like.name()),
+            "",
+        )
     });
     timing.into_iter().chain(environment).chain(programs).chain(extensions).chain(mistakes).collect()
 }

@@ -18,7 +18,7 @@ use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::you::You;
 use crate::keep;
-use crate::msg::{LessonsMsg, Msg, Tab, UpdateMsg};
+use crate::msg::{LessonsMsg, Msg, UpdateMsg};
 use crate::page::browser_tab::options;
 use crate::page::device::Device;
 use crate::page::places::Places;
@@ -54,7 +54,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     let mut page = Page::new(session, places, embedded, on.clone());
     page.places.logs = start.logs;
     page.activities.await_arrival(Arrival::of(&start));
-    let panels = Panels::of(&mut page.session, Tab::Inspector);
+    let panels = Panels::of(&mut page.session, &[]);
     let stored = if page.embedded.is_none() { page.join_tab() } else { None };
     page.awaits_run = stored.is_some()
         || sharing::is_expected()

@@ -40,5 +40,5 @@ use crate::msg::Tab;
 use crate::session::Session;
 
 fn panels_of(session: &mut Session, tab: Tab) -> Panels {
-    Panels::of(session, tab)
+    Panels::of(session, &[tab])
 }

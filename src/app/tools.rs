@@ -4,12 +4,13 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::help::language_menu;
-use crate::msg::{Dialog, Msg, StartLogsMsg, Tab, WhatIfMsg};
+use crate::features::this_run::earlier;
+use crate::msg::{Dialog, Msg, StartLogsMsg, WhatIfMsg};
+use crate::page::Page;
+use crate::session::link::Theme;
 use crate::ui::element::{Element, button, div, el, section, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::press;
-
-use super::header::{self, theme_button};
+use crate::ui::press::{icon_button, press};
 
 struct Tool {
     id: &'static str,
@@ -82,21 +83,19 @@ fn for_engineers() -> Vec<Tool> {
             Msg::WhatIf(WhatIfMsg::OfRun),
         ),
         Tool::new(
-            "menu-explore",
-            Icon::Alarm,
-            t!("Explore"),
-            t!("Let the lab search for a failure"),
-            Msg::Show(Tab::Explore),
-        )
-        .of_run(),
+            "menu-library",
+            Icon::Play,
+            t!("Scenarios…"),
+            t!("Elections, figures from the papers, splits, merges, deliberate mistakes"),
+            open(Dialog::Library),
+        ),
         Tool::new(
-            "menu-rules",
-            Icon::Compare,
-            t!("Rules"),
-            t!("Change the code of a rule, and see what breaks"),
-            Msg::Show(Tab::Rules),
-        )
-        .of_run(),
+            "menu-famous",
+            Icon::Zigzag,
+            t!("Famous failures…"),
+            t!("Bugs and outages of real systems"),
+            open(Dialog::Famous),
+        ),
     ]
 }
 
@@ -213,24 +212,59 @@ fn for_everyone() -> Vec<Tool> {
 }
 
 /// The tools that work now.
-fn groups(has_run: bool) -> [Group; 4] {
+fn groups(page: &Page) -> [Group; 4] {
     let group = |whom, mut tools: Vec<Tool>| {
-        tools.retain(|tool| has_run || !tool.needs_run);
+        tools.retain(|tool| page.has_run() || !tool.needs_run);
         Group { whom, tools }
     };
+    let mut common = for_everyone();
+    // Beside a caption, the header has no room for this button.
+    if !page.is_sandbox() {
+        let purpose = t!("The state of the run, its events, the rules and the settings");
+        let details = Tool::new(
+            "menu-details",
+            Icon::Column,
+            t!("Details"),
+            purpose,
+            Msg::Details(!page.places.is_kept_open),
+        );
+        common.push(details.keys("V").of_run());
+    }
     [
         group(t!("If you build or run a cluster"), for_engineers()),
         group(t!("If you teach"), for_teachers()),
         group(t!("If you write about Raft"), for_authors()),
-        group(t!("For everyone"), for_everyone()),
+        group(t!("For everyone"), common),
     ]
 }
 
-pub fn tools(header: &header::Props) -> Element {
-    let on = &header.on;
-    let groups = groups(!header.log).map(|Group { whom, tools }| {
-        section("part").child(el("h3").child(whom)).children(tools.into_iter().map(|tool| tool.draw(on)))
-    });
-    let page = div("row").child(theme_button("menu-theme", header)).child(language_menu(on));
-    div("menu tool-list").children(groups).child(page)
+pub fn tools(page: &Page) -> Element {
+    let on = &page.on;
+    let part = |title: &'static str| section("part").child(el("h3").child(title));
+    let groups = groups(page)
+        .map(|Group { whom, tools }| part(whom).children(tools.into_iter().map(|tool| tool.draw(on))));
+    // The Sandbox has them in This run.
+    let earlier_runs = if page.is_sandbox() { None } else { earlier::list(&page.activities, on) };
+    div("menu tool-list")
+        .children(groups)
+        .child(earlier_runs.map(|list| part(t!("Your earlier runs")).id("earlier-runs").child(list)))
+        .child(div("row").child(theme_button(page)).child(language_menu(on)))
+}
+
+fn theme_button(page: &Page) -> Html {
+    // The first press must visibly change the page. So it chooses the opposite of the system's theme.
+    let (icon, next, label) = match (page.device.theme, page.device.is_dark()) {
+        (None, true) => (Icon::System, Some(Theme::Light), t!("Theme: system. Switch to light")),
+        (None, false) => (Icon::System, Some(Theme::Dark), t!("Theme: system. Switch to dark")),
+        (Some(Theme::Light), true) => (Icon::Sun, Some(Theme::Dark), t!("Theme: light. Switch to dark")),
+        (Some(Theme::Light), false) => {
+            (Icon::Sun, Some(Theme::Contrast), t!("Theme: light. Switch to high contrast"))
+        }
+        (Some(Theme::Dark), true) => {
+            (Icon::Moon, Some(Theme::Contrast), t!("Theme: dark. Switch to high contrast"))
+        }
+        (Some(Theme::Dark), false) => (Icon::Moon, Some(Theme::Light), t!("Theme: dark. Switch to light")),
+        (Some(Theme::Contrast), _) => (Icon::Contrast, None, t!("Theme: high contrast. Switch to system")),
+    };
+    icon_button(icon, label, label).id("menu-theme").on_click(press(&page.on, Msg::Theme(next))).into()
 }

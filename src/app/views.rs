@@ -1,4 +1,4 @@
-//! The tabs below the stage: their content, and who draws it. Only the content of the open tab is created.
+//! The views that are computed from the run: their content, and who draws it. Only the content of the open ones is created.
 //!
 //! CONTRIBUTING.md says how to add a view.
 
@@ -13,18 +13,16 @@ use crate::features::data::model::Data;
 use crate::features::quorums::model::Quorums;
 use crate::features::space_time::model::SpaceTime;
 use crate::features::{ViewProps, charts, checks, data, quorums, space_time};
-use crate::msg::Tab;
+use crate::msg::{Column, Level, Place, PresenterPanel, Tab};
 use crate::session::Session;
 use crate::ui::element::div;
 use crate::ui::memo::memo;
 
 use super::App;
 
-/// The content of a tab.
+/// The content of a view.
 #[derive(Clone, Debug, PartialEq)]
 pub enum View {
-    /// The tab shows something that is always available, or nothing.
-    None,
     /// The text beside the space-time diagram.
     SpaceTime(Rc<SpaceTime>),
     Quorums(Rc<Quorums>),
@@ -34,23 +32,38 @@ pub enum View {
 }
 
 impl View {
-    pub fn of(tab: Tab, session: &Session) -> Self {
-        match tab {
-            Tab::Inspector | Tab::Events | Tab::Explore | Tab::Rules | Tab::Lineage => Self::None,
+    /// `None` for a view that needs no content of its own.
+    pub fn of(tab: Tab, session: &Session) -> Option<Self> {
+        Some(match tab {
+            Tab::Inspector | Tab::Events | Tab::Explore | Tab::Rules | Tab::Lineage => return None,
             Tab::SpaceTime => Self::SpaceTime(Rc::new(SpaceTime::of(session))),
             Tab::Quorums => Self::Quorums(Rc::new(Quorums::of(session))),
             Tab::Data => Self::Data(Rc::new(Data::of(session))),
             Tab::Charts => Self::Charts(Rc::new(Charts::of(session))),
             Tab::Checks => Self::Checks(Rc::new(checked_properties(session.world()))),
-        }
+        })
     }
 }
 
 impl App {
-    /// The open view.
-    pub fn open_view(&self) -> Html {
-        match self.panels.view.clone() {
-            View::None => Html::default(),
+    pub fn shows_view(&self, tab: Tab) -> bool {
+        let places = &self.page.places;
+        match tab.place() {
+            Place::Column(Column::Section(section)) => self.page.shows_section(section),
+            Place::Level(level) if places.presenting => {
+                level == Level::Messages && places.presenter_panel == Some(PresenterPanel::Diagram)
+            }
+            Place::Level(level) => self.page.level() == Some(level),
+            Place::Column(Column::Tab(_)) | Place::Lineage => false,
+        }
+    }
+
+    /// The content of an open view.
+    pub fn view_of(&self, tab: Tab) -> Html {
+        let Some((_, view)) = self.panels.views.iter().find(|(open, _)| *open == tab) else {
+            return Html::default();
+        };
+        match view.clone() {
             View::Charts(charts) => self.charts_pane(&charts),
             View::SpaceTime(told) => {
                 let canvas = self.diagram.canvas.clone();

@@ -16,8 +16,8 @@ const CONTROLS: &str =
 /// outline would cover the stage.
 const BUTTONS: &str = "button:not(:disabled, [tabindex='-1'], #lesson-back, .outline *)";
 const STAGE: &str = ".stage .view";
-/// On the title of a card, Space plays the run. It must not press some button once the card is closed.
-const CARD_TITLE: &str = "#card-title";
+/// When the column closes, Space must play the run, and not press some button that happens to be near.
+const COLUMN: &str = "#side";
 
 /// Where the focus was last.
 struct Place {
@@ -25,7 +25,6 @@ struct Place {
     path: Vec<(Element, u32)>,
     /// Which controls can follow it.
     heirs: &'static str,
-    is_card_title: bool,
 }
 
 pub struct FocusKeeper {
@@ -61,17 +60,12 @@ impl FocusKeeper {
 impl Place {
     fn of(control: Element) -> Self {
         let heirs = if control.matches(":focus-visible").unwrap_or(false) { CONTROLS } else { BUTTONS };
-        let is_card_title = control.matches(CARD_TITLE).unwrap_or(false);
         let position = |element: &Element| {
             std::iter::successors(element.previous_element_sibling(), Element::previous_element_sibling)
                 .count()
         };
         let path = std::iter::successors(Some(control), |element| element.parent_element());
-        Self {
-            path: path.map(|element| (element.clone(), position(&element) as u32)).collect(),
-            heirs,
-            is_card_title,
-        }
+        Self { path: path.map(|element| (element.clone(), position(&element) as u32)).collect(), heirs }
     }
 
     /// Gives the focus to the new element with the same id, if there is one. Else a control nearby gets it, or else the stage.
@@ -81,7 +75,9 @@ impl Place {
         if element::<HtmlElement>(&gone.id()).is_some_and(|same| takes_focus(&same)) {
             return;
         }
-        if !self.is_card_title && self.pass_to_control() {
+        let is_closed_column =
+            |element: &Element| !element.is_connected() && element.matches(COLUMN) == Ok(true);
+        if !self.path.iter().any(|(element, _)| is_closed_column(element)) && self.pass_to_control() {
             return;
         }
         all(page, STAGE).first().map(takes_focus);

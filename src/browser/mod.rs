@@ -69,7 +69,7 @@ pub use pointer::{pin, pressed, pressed_beside, wheel};
 pub use pointer_activity::watch_pointer_activity;
 pub use result::tell_result;
 pub use save::save;
-pub use sections::SectionKeeper;
+pub use sections::{SectionKeeper, show_section};
 pub use serve::serve_page;
 pub use stage::Stage;
 pub use stopwatch::{Stopwatch, timed};

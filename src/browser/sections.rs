@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use web_sys::{Element, Event};
 
-use super::dom::{document, show_element, target};
+use super::dom::{document, element, show_element, target};
 use super::focus::all;
 use super::listen::Listener;
 
@@ -42,6 +42,13 @@ impl SectionKeeper {
                 let _ = section.toggle_attribute_with_force("open", earlier.has_attribute("open"));
             }
         }
+    }
+}
+
+/// Scrolls to the section with this title.
+pub fn show_section(title_id: &str) {
+    if let Some(section) = element::<Element>(title_id).and_then(|title| title.parent_element()) {
+        show_element(&section);
     }
 }
 

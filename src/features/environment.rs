@@ -1,4 +1,4 @@
-//! The dialog for regions, single links, disks and clients. Each change is a command of the run.
+//! The settings for regions, single links, disks and clients. Each change is a command of the run.
 
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{NodeId, NodeSet};
@@ -14,7 +14,7 @@ use crate::browser::value_of;
 use crate::msg::Msg;
 use crate::session::acts::region;
 use crate::session::{Action, Session};
-use crate::ui::element::{Element, button, component, div, el, fragment, p};
+use crate::ui::element::{Element, button, component, div, el, fragment};
 use crate::ui::menu::{Choice, menu};
 use crate::ui::press::{act, acting};
 
@@ -121,15 +121,37 @@ pub fn environment(session: &Session, on: &Callback<Msg>) -> Html {
         .on_click(act(on, command(Change::Usual)))
         .child(t!("Reset all of this"));
     div("switches environment")
-        .child(p("lead").child(t!("These settings apply from this moment of the run on. “What if?” compares them in hundreds of runs.")))
         .child(setting(0, region_counts(around, &nodes), on))
-        .child(el("ul").class("regions").children(around.regions.iter().map(|region| one_region(region, session, on))))
-        .child(setting(1, choices(&LATENCIES, around.between_regions.latency, t!("like the others"), span, &between), on))
-        .child(component::<OneLink>(LinkProps { around: around.clone(), nodes, names: session.names().clone(), on: on.clone() }))
-        .child(setting(3, choices(&WRITES, around.disk, t!("no time"), span, &|write| set(Change::Disk { node: None, write })), on))
+        .child(
+            el("ul")
+                .class("regions")
+                .children(around.regions.iter().map(|region| one_region(region, session, on))),
+        )
+        .child(setting(
+            1,
+            choices(&LATENCIES, around.between_regions.latency, t!("like the others"), span, &between),
+            on,
+        ))
+        .child(component::<OneLink>(LinkProps {
+            around: around.clone(),
+            nodes,
+            names: session.names().clone(),
+            on: on.clone(),
+        }))
+        .child(setting(
+            3,
+            choices(&WRITES, around.disk, t!("no time"), span, &|write| {
+                set(Change::Disk { node: None, write })
+            }),
+            on,
+        ))
         .child(setting(4, switch(around.heartbeats_skip_disk, |on| Change::HeartbeatsSkipDisk { on }), on))
         .child(setting(5, places.map(place).collect(), on))
-        .child(setting(6, choices(&patiences, Some(Delay::exactly(around.patience_us)), "", span, &patience), on))
+        .child(setting(
+            6,
+            choices(&patiences, Some(Delay::exactly(around.patience_us)), "", span, &patience),
+            on,
+        ))
         .child(setting(7, switch(around.first_election_at_once, |on| Change::FirstElectionAtOnce { on }), on))
         .child((*around != Environment::default()).then(|| el("p").child(reset)))
         .into()

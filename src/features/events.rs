@@ -7,13 +7,13 @@ use recraft_telling::words::{Importance, Kind};
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::msg::Msg;
+use crate::msg::{Column, ColumnTab, Msg};
 use crate::session::feed::{Feed, Line};
 use crate::session::{Action, Selection};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::memo::memo_of;
-use crate::ui::press::act;
+use crate::ui::press::{act, press};
 use crate::ui::words::milliseconds;
 
 /// How many lines the list shows at most.
@@ -125,7 +125,9 @@ fn filters(filter: &UseStateHandle<Filter>, present: &SmallSet<Kind>) -> Html {
                 .label(t!("Show only"))
                 .children(Kind::ALL.into_iter().filter(|kind| present.contains(kind)).map(chip)),
         )
-        .child(checkbox(None::<&str>, filter.details, details).class("small details").child(t!("Details")))
+        .child(
+            checkbox(None::<&str>, filter.details, details).class("small details").child(t!("Every event")),
+        )
         .into()
 }
 
@@ -169,6 +171,13 @@ fn event_line(props: &LineProps) -> Html {
                 .child(span("kind").class(kind).attr("aria-hidden", "true"))
                 .child(span("text").child(&sentence.text)),
         )
+        .child(props.selected.then(|| {
+            let show_card = Msg::ShowColumn(Column::Tab(ColumnTab::State));
+            button("link")
+                .id("event-card")
+                .on_click(press(&props.on, show_card))
+                .child(t!("Causes and effects"))
+        }))
         .into()
 }
 

@@ -73,7 +73,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 34] {
         ),
         (&["B", "."], t!("In a lecture: make the screen black, or show it again")),
         (&["K"], t!("Open the legend: what the symbols on the stage mean")),
-        (&["V"], t!("Show or hide all panels")),
+        (&["V"], t!("Show or hide the details")),
         (&["Ctrl K"], t!("Search for any action, view, scenario or lesson")),
         (&["Esc"], t!("Close, or clear the selection")),
         (&["?"], t!("Open this help")),

@@ -3,6 +3,7 @@
 
 pub mod charts;
 pub mod checks;
+pub mod column;
 pub mod data;
 pub mod editor;
 pub mod environment;
@@ -36,6 +37,7 @@ pub mod stage;
 pub mod start_logs;
 pub mod tasks;
 pub mod teachers;
+pub mod this_run;
 pub mod timeline;
 pub mod update;
 pub mod what_if;
@@ -51,7 +53,7 @@ use yew::Callback;
 use crate::msg::Msg;
 use crate::session::Selection;
 
-/// What a view below the stage needs to draw itself.
+/// What a view of the run needs to draw itself.
 #[derive(PartialEq)]
 pub struct ViewProps<M> {
     /// The values from the view's `model`.

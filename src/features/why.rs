@@ -149,14 +149,14 @@ pub fn crown_section(node: NodeId, page: &Page) -> Option<Element> {
     let session = &page.session;
     let question = crown_question(node, session);
     let Some(answer) = why(page) else {
-        return Some(folded_by("why-crown", question?, None, Msg::ExplainCrown(node), &page.on));
+        return Some(folded_by("why-crown", question?, None, None, Msg::ExplainCrown(node), &page.on));
     };
     let title = question.unwrap_or_else(|| t!("Why?").into());
     let content = div("").child(answer).child(
         variant_list(page)
             .map(|list| section("why-part").child(el("h3").child(t!("The same run without …"))).child(list)),
     );
-    Some(folded_by("why-crown", title, Some(content.into()), Msg::CloseWhy, &page.on))
+    Some(folded_by("why-crown", title, None, Some(content.into()), Msg::CloseWhy, &page.on))
 }
 
 pub fn explain_crown(node: NodeId, page: &mut Page) {

@@ -1,23 +1,22 @@
-//! The places that a user can open: the tabs below the stage, the chapters of the map, and the dialogs.
+//! The places that a user can open: the parts of the side column, the levels of the timeline, the chapters of the map, and the dialogs.
 
 use recraft_words::t;
 
-/// Defines the tabs. Each one has its name in captions and in the HTML page, and its number in links. The
-/// number of a tab never changes, and is never used for another one.
+/// Defines the views that captions and links can open. Each one has its name in captions, and its number in links. The
+/// number never changes, and is never used for another view.
 macro_rules! tabs {
     ($($(#[$doc:meta])* $tab:ident $name:literal $number:literal,)*) => {
-        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Tab {
             $($(#[$doc])* $tab,)*
         }
 
         impl Tab {
-            /// All tabs, in the order of the page.
             pub const ALL: &'static [Self] = &[$(Self::$tab),*];
 
-            pub const fn id(self) -> &'static str {
+            pub const fn keyword(self) -> &'static str {
                 match self {
-                    $(Self::$tab => concat!("tab-", $name),)*
+                    $(Self::$tab => $name,)*
                 }
             }
 
@@ -31,34 +30,46 @@ macro_rules! tabs {
 }
 
 tabs! {
-    /// The selected item, or what to try next. On wider pages, the inspector is beside the stage.
-    #[default]
     Inspector "inspector" 1,
-    /// The event list. On the widest pages, it is beside the other tabs.
     Events "events" 2,
-    /// The space-time diagram: which node sent which message, and when.
     SpaceTime "space-time" 3,
     Quorums "quorums" 6,
     Data "data" 7,
     Charts "charts" 10,
     Checks "checks" 8,
     Explore "explore" 9,
-    /// The rules of Raft as code, which users can change.
     Rules "rules" 11,
-    /// Which cluster came from which. It is not in the dock: it opens the lanes, folded into clusters.
     Lineage "lineage" 5,
 }
 
 impl Tab {
-    /// All but the lineage, which must stay the last one.
-    pub const IN_DOCK: &'static [Self] = Self::ALL.split_at(Self::ALL.len() - 1).0;
-
-    /// In old links, this number is a tab with the logs. It opens the board.
+    /// In old links, this number is a view with the logs. It opens the board.
     pub const LOGS: u32 = 4;
 
+    pub const fn place(self) -> Place {
+        match self {
+            Self::Inspector => Place::Column(Column::Tab(ColumnTab::State)),
+            Self::Events => Place::Column(Column::Tab(ColumnTab::Events)),
+            Self::Quorums => Place::Column(Column::Section(Section::Quorums)),
+            Self::Data => Place::Column(Column::Section(Section::Data)),
+            Self::Checks => Place::Column(Column::Section(Section::Checks)),
+            Self::Explore => Place::Column(Column::Section(Section::Search)),
+            Self::Rules => Place::Column(Column::Section(Section::Code)),
+            Self::SpaceTime => Place::Level(Level::Messages),
+            Self::Charts => Place::Level(Level::Charts),
+            Self::Lineage => Place::Lineage,
+        }
+    }
+
+    /// The view in a place. `None` if captions and links have no name for that place.
+    pub fn at(place: Place) -> Option<Self> {
+        Self::ALL.iter().copied().find(|tab| tab.place() == place)
+    }
+
+    /// The name under which Search and captions offer the view.
     pub fn name(self) -> &'static str {
         match self {
-            Self::Inspector => t!("Inspector"),
+            Self::Inspector => t!("State"),
             Self::Events => t!("Events"),
             Self::SpaceTime => t!("Diagram"),
             Self::Lineage => t!("Lineage"),
@@ -71,9 +82,152 @@ impl Tab {
         }
     }
 
-    /// The tab with this name in a caption.
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|tab| tab.id().strip_prefix("tab-") == Some(name))
+    /// The view with this keyword in a caption.
+    pub fn named(keyword: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|tab| tab.keyword() == keyword)
+    }
+}
+
+/// Where the page shows a view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    Column(Column),
+    Level(Level),
+    /// The lanes, folded into clusters.
+    Lineage,
+}
+
+/// What the timeline can show instead of the lanes of the nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Level {
+    /// The space-time diagram.
+    Messages,
+    Charts,
+}
+
+/// What the side column is asked to show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Column {
+    Tab(ColumnTab),
+    Section(Section),
+}
+
+impl Column {
+    pub const fn tab(self) -> ColumnTab {
+        match self {
+            Self::Tab(tab) => tab,
+            Self::Section(section) => section.tab(),
+        }
+    }
+
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Tab(tab) => tab.title(),
+            Self::Section(section) => section.title(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ColumnTab {
+    /// The card of the selected item, or else of the whole run.
+    State,
+    Events,
+    Rules,
+    Settings,
+}
+
+impl ColumnTab {
+    pub const ALL: [Self; 4] = [Self::State, Self::Events, Self::Rules, Self::Settings];
+
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::State => "tab-state",
+            Self::Events => "tab-events",
+            Self::Rules => "tab-rules",
+            Self::Settings => "tab-settings",
+        }
+    }
+
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::State => t!("State"),
+            Self::Events => t!("Events"),
+            Self::Rules => t!("Rules"),
+            Self::Settings => t!(in "tab": "Settings"),
+        }
+    }
+}
+
+/// A part of a tab whose content is made only while it is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Section {
+    Flights,
+    Quorums,
+    Data,
+    Legend,
+    Checks,
+    Mistakes,
+    /// The rules as code, which users can change.
+    Code,
+    /// The search for a run that goes wrong.
+    Search,
+    Extensions,
+    /// Regions, single links, disks and clients.
+    Environment,
+}
+
+impl Section {
+    pub const ALL: [Self; 10] = [
+        Self::Flights,
+        Self::Quorums,
+        Self::Data,
+        Self::Legend,
+        Self::Checks,
+        Self::Mistakes,
+        Self::Code,
+        Self::Search,
+        Self::Extensions,
+        Self::Environment,
+    ];
+
+    pub const fn tab(self) -> ColumnTab {
+        match self {
+            Self::Flights | Self::Quorums | Self::Data | Self::Legend => ColumnTab::State,
+            Self::Checks | Self::Mistakes | Self::Code | Self::Search => ColumnTab::Rules,
+            Self::Extensions | Self::Environment => ColumnTab::Settings,
+        }
+    }
+
+    /// The id of its title.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Flights => "section-flights",
+            Self::Quorums => "section-quorums",
+            Self::Data => "section-data",
+            Self::Legend => "section-legend",
+            Self::Checks => "section-checks",
+            Self::Mistakes => "section-mistakes",
+            Self::Code => "section-code",
+            Self::Search => "section-search",
+            Self::Extensions => "section-extensions",
+            Self::Environment => "section-environment",
+        }
+    }
+
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Flights => t!("Messages in flight"),
+            Self::Quorums => t!("Quorums"),
+            Self::Data => t!("Data"),
+            Self::Legend => t!("Legend"),
+            Self::Checks => t!(in "tab": "Checks"),
+            Self::Mistakes => t!("Break a rule"),
+            Self::Code => t!("Change the code of a rule"),
+            Self::Search => t!("Find a run that goes wrong"),
+            Self::Extensions => t!("Raft extensions"),
+            Self::Environment => t!("Regions, links and disks"),
+        }
     }
 }
 
@@ -106,17 +260,13 @@ pub enum PresenterPanel {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
     Tools,
-    /// Commands for the whole run.
-    Sandbox,
     /// The search for everything that the page can do.
     Search,
     /// The log of another cluster.
     Trace,
     Help,
-    Protocol,
+    /// The deliberate mistakes in an embedded lab, which has no side column.
     Mistakes,
-    /// Regions, single links, disks and clients.
-    Environment,
     /// An experiment. It covers the whole page.
     WhatIf,
     /// The scenarios with which a run can start.
@@ -143,28 +293,16 @@ pub enum Dialog {
 impl Dialog {
     /// Whether it changes or shares the run on the stage.
     pub const fn is_about_run(self) -> bool {
-        matches!(
-            self,
-            Self::Sandbox
-                | Self::Protocol
-                | Self::Mistakes
-                | Self::Environment
-                | Self::Share
-                | Self::Code
-                | Self::Worksheet
-        )
+        matches!(self, Self::Mistakes | Self::Share | Self::Code | Self::Worksheet)
     }
 
     pub fn title(self) -> &'static str {
         match self {
             Self::Tools => t!("Tools"),
-            Self::Sandbox => t!("Sandbox"),
             Self::Search => t!("Search"),
             Self::Trace => t!("Open a Raft log"),
             Self::Help => t!("Symbols, terms and shortcuts"),
-            Self::Protocol => t!("Protocol settings"),
             Self::Mistakes => t!("Break a rule"),
-            Self::Environment => t!("Regions, links and disks"),
             Self::WhatIf => t!("What if?"),
             Self::Library => t!("Example scenarios"),
             Self::Famous => t!("Famous failures"),
@@ -189,7 +327,7 @@ mod tests {
 
     #[test]
     fn captions_can_open_every_tab_except_the_inspector() {
-        let names: Vec<&str> = Tab::ALL[1..].iter().filter_map(|tab| tab.id().strip_prefix("tab-")).collect();
+        let names: Vec<&str> = Tab::ALL[1..].iter().map(|tab| tab.keyword()).collect();
         assert_eq!(names, VIEWS);
     }
 

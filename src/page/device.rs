@@ -8,16 +8,6 @@ use crate::keep;
 use crate::msg::Msg;
 use crate::session::link::Theme;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Width {
-    /// One column. The other parts of the page are in a dialog.
-    Narrow,
-    /// The stage and the inspector are side by side.
-    Medium,
-    /// There is also room for the events beside the logs.
-    Wide,
-}
-
 pub struct Device {
     /// The chosen theme. `None` follows the system.
     pub theme: Option<Theme>,
@@ -27,7 +17,6 @@ pub struct Device {
     contrast: Media,
     still: Media,
     narrow: Media,
-    wide: Media,
     touch: Media,
     _printing: Option<[Listener; 2]>,
 }
@@ -46,7 +35,6 @@ impl Device {
             contrast: listen("(prefers-contrast: more), (forced-colors: active)"),
             still: listen("(prefers-reduced-motion: reduce)"),
             narrow: listen("(max-width: 899px)"),
-            wide: listen("(min-width: 1280px)"),
             touch: listen("(pointer: coarse)"),
             _printing: on_print(move |prints| print.emit(Msg::Print(prints))),
         }
@@ -91,14 +79,9 @@ impl Device {
         self.touch.matches()
     }
 
-    pub fn width(&self) -> Width {
-        if self.narrow.matches() {
-            Width::Narrow
-        } else if self.wide.matches() {
-            Width::Wide
-        } else {
-            Width::Medium
-        }
+    /// Whether the window has no room for a column beside the stage.
+    pub fn is_narrow(&self) -> bool {
+        self.narrow.matches()
     }
 
     pub fn palette(&self) -> palette::Theme {

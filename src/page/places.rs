@@ -1,11 +1,13 @@
 //! Which parts of the page are open, and where the keyboard focus goes.
 
+use std::collections::BTreeSet;
+
 use recraft_scene::lanes::Detail;
 use yew::AttrValue;
 
 use crate::browser;
 use crate::keep;
-use crate::msg::{Dialog, PresenterPanel, Tab};
+use crate::msg::{Column, ColumnTab, Dialog, Level, Place, PresenterPanel, Section, Tab};
 use crate::ui::dialog::CLOSE;
 
 /// The height of the panel below the stage, before the user changes it.
@@ -16,19 +18,19 @@ const LANES: [(Detail, &str); 3] =
 
 #[derive(Default)]
 pub struct Places {
-    pub tab: Tab,
-    /// Whether the tabs are hidden.
-    pub collapsed: bool,
-    /// Whether all panels are shown, or only the most important parts of the page.
-    pub panels: bool,
-    /// Whether a story is on the stage. The reader chooses the panels for stories separately, so a story begins without them.
+    /// What the side column was last asked to show. With `None`, it shows State, and only for a selection or while it is kept open.
+    pub column: Option<Column>,
+    /// Whether the side column stays open until the user closes it.
+    pub is_kept_open: bool,
+    /// Whether a story is on the stage. The reader keeps the column open for stories separately, so a story begins without it.
     is_in_story: bool,
-    /// What `panels` will be when a story begins, or when it ends.
-    other_panels: bool,
-    /// Whether the panel with more things to try is open.
-    pub more: bool,
-    /// Whether a card is open. It takes room from the stage and the lanes, so it does not open while a pointer is down.
-    pub has_card: bool,
+    /// What `is_kept_open` will be when a story begins, or when it ends.
+    other_is_kept_open: bool,
+    /// Whether the column is open. It takes room from the stage and the lanes, so it does not open while a pointer is down.
+    pub has_column: bool,
+    open_sections: BTreeSet<Section>,
+    /// What is open instead of the lanes of the nodes.
+    pub level: Option<Level>,
     /// How far the lanes are unfolded. With `None`, they open at the first fault.
     pub lanes: Option<Detail>,
     /// The height of the panel below the stage, in CSS pixels, if the user has changed it.
@@ -56,27 +58,65 @@ pub enum DialogEvent {
 
 impl Places {
     /// What a link asks for, or else the stored choice.
-    pub fn new(panels: Option<bool>, presenting: bool) -> Self {
-        let is_asked_for = panels == Some(true) && !browser::is_embedded();
-        let panels = if browser::is_embedded() {
-            // An embedded lab has no panels, and must not change the reader's choice for the whole page.
-            false
-        } else {
-            panels.unwrap_or_else(|| keep::PANELS.get().is_some_and(|kept| kept == "on"))
-        };
-        Self { collapsed: !panels, panels, other_panels: is_asked_for, presenting, ..Self::default() }
+    pub fn new(keeps_open: Option<bool>, presenting: bool) -> Self {
+        let mut places = Self { open_sections: [Section::Mistakes].into(), presenting, ..Self::default() };
+        // An embedded lab has no column, and must not change the reader's choice for the whole page.
+        if !browser::is_embedded() {
+            places.is_kept_open =
+                keeps_open.unwrap_or_else(|| keep::PANELS.get().is_some_and(|kept| kept == "on"));
+            places.other_is_kept_open = keeps_open == Some(true);
+        }
+        places
     }
 
-    /// Shows all panels, or only the most important parts of the page.
-    pub fn show_panels(&mut self, panels: bool) {
-        (self.panels, self.collapsed) = (panels, !panels);
-        self.more = false;
-        if !self.is_in_story {
-            keep::PANELS.set(Some(if panels { "on" } else { "off" }));
+    /// Keeps the column open, or closes it.
+    pub fn keep_open(&mut self, keeps: bool) {
+        if !keeps {
+            self.column = None;
+        }
+        if self.is_kept_open != keeps && !self.is_in_story {
+            keep::PANELS.set(Some(if keeps { "on" } else { "off" }));
+        }
+        self.is_kept_open = keeps;
+    }
+
+    /// Whether the column is wanted even without a selection.
+    pub const fn is_column_requested(&self) -> bool {
+        self.is_kept_open || self.column.is_some()
+    }
+
+    pub fn column_tab(&self) -> ColumnTab {
+        self.column.map_or(ColumnTab::State, Column::tab)
+    }
+
+    pub fn show_column(&mut self, column: Column) {
+        self.column = Some(column);
+        let Column::Section(section) = column else { return };
+        // Each section of Rules is long enough to push the others out of view.
+        if section.tab() == ColumnTab::Rules {
+            self.open_sections.retain(|open| open.tab() != ColumnTab::Rules);
+        }
+        self.open_sections.insert(section);
+    }
+
+    /// Turns the column to State, where the card of a new selection is.
+    pub fn show_selection(&mut self) {
+        self.column.take_if(|column| column.tab() != ColumnTab::State);
+    }
+
+    pub fn is_unfolded(&self, section: Section) -> bool {
+        self.open_sections.contains(&section)
+    }
+
+    pub fn toggle_section(&mut self, section: Section) {
+        if !self.open_sections.remove(&section) {
+            self.show_column(Column::Section(section));
+        } else if self.column == Some(Column::Section(section)) {
+            self.column = Some(Column::Tab(section.tab()));
         }
     }
 
-    /// Puts the panels away when a story begins, and brings them back when it ends.
+    /// Puts the column away when a story begins, and brings it back when the story ends.
     pub fn follow_story(&mut self, is_in_story: bool) {
         if self.is_in_story == is_in_story {
             return;
@@ -85,38 +125,51 @@ impl Places {
         if is_in_story {
             self.close_lineage();
         }
-        std::mem::swap(&mut self.panels, &mut self.other_panels);
-        if self.panels != self.other_panels || !self.panels {
-            self.collapsed = !self.panels;
+        std::mem::swap(&mut self.is_kept_open, &mut self.other_is_kept_open);
+        self.close_views();
+    }
+
+    /// Closes what a caption or a link has opened, unless the column is kept open.
+    pub const fn close_views(&mut self) {
+        if !self.is_kept_open {
+            self.column = None;
+            self.level = None;
         }
-        self.more = false;
     }
 
     /// The words that say what is open. [`Self::open_as_stored`] reads them after a reload.
     pub fn stored(&self) -> String {
         let flags = [
-            (self.panels, "panels"),
-            (self.collapsed, "collapsed"),
+            (self.is_kept_open, "panels"),
             (self.presenting, "presenting"),
             (self.is_in_story, "story"),
-            (self.other_panels, "other-panels"),
+            (self.other_is_kept_open, "other-panels"),
         ];
         let lanes = LANES.map(|(detail, word)| (self.lanes == Some(detail), word));
-        let words = flags.into_iter().chain(lanes).filter(|(is_so, _)| *is_so).map(|(_, word)| word);
-        std::iter::once(self.tab.id()).chain(words).collect::<Vec<_>>().join(" ")
+        let words =
+            flags.into_iter().chain(lanes).filter(|(is_so, _)| *is_so).map(|(_, word)| word.to_owned());
+        let places = self.column.map(Place::Column).into_iter().chain(self.level.map(Place::Level));
+        words.chain(places.filter_map(stored_word)).collect::<Vec<_>>().join(" ")
     }
 
     pub fn open_as_stored(&mut self, words: &str) {
-        let has = |word| words.split(' ').any(|own| own == word);
-        self.tab = Tab::IN_DOCK.iter().copied().find(|tab| has(tab.id())).unwrap_or_default();
-        self.panels = has("panels");
-        self.collapsed = has("collapsed");
+        let has = |word: &str| words.split(' ').any(|own| own == word);
+        self.is_kept_open = has("panels");
         self.presenting = has("presenting");
         self.is_in_story = has("story");
-        self.other_panels = has("other-panels");
+        self.other_is_kept_open = has("other-panels");
         self.lanes = LANES.into_iter().find(|(_, word)| has(word)).map(|(detail, _)| detail);
-        if has(Tab::Lineage.id()) && !self.collapsed {
-            self.show(Tab::Lineage);
+        self.column = None;
+        self.level = None;
+        // Earlier versions also stored a view that was closed.
+        if has("collapsed") {
+            return;
+        }
+        let columns = ColumnTab::ALL.map(Column::Tab).into_iter().chain(Section::ALL.map(Column::Section));
+        for place in columns.map(Place::Column).chain(Tab::ALL.iter().map(|tab| tab.place())) {
+            if stored_word(place).is_some_and(|word| has(&word)) {
+                self.show_place(place);
+            }
         }
     }
 
@@ -126,27 +179,38 @@ impl Places {
     }
 
     pub fn show(&mut self, tab: Tab) {
-        if tab == Tab::Lineage {
-            self.show_lanes(Detail::Clusters);
-        } else {
-            (self.tab, self.collapsed) = (tab, false);
+        self.show_place(tab.place());
+    }
+
+    fn show_place(&mut self, place: Place) {
+        match place {
+            Place::Column(column) => self.show_column(column),
+            Place::Level(level) => self.level = Some(level),
+            Place::Lineage => self.show_lanes(Detail::Clusters),
         }
     }
 
-    /// Open lanes take the room of the views.
+    /// Open lanes take the room of the diagram and the charts.
     pub fn show_lanes(&mut self, detail: Detail) {
         self.lanes = Some(detail);
         if detail != Detail::Steps {
-            self.collapsed = true;
+            self.level = None;
         }
     }
 
-    /// The view that is open, as a link has it.
+    /// The view that a link opens. A link has room for only one, and the timeline comes first.
     pub fn open_view(&self) -> Option<Tab> {
-        if !self.collapsed {
-            return Some(self.tab);
+        if let Some(level) = self.level {
+            return Tab::at(Place::Level(level));
         }
-        if self.lanes == Some(Detail::Clusters) { Some(Tab::Lineage) } else { None }
+        if self.lanes == Some(Detail::Clusters) {
+            return Some(Tab::Lineage);
+        }
+        let mut column = self.column?;
+        if column == Column::Tab(ColumnTab::Rules) {
+            column = Column::Section(*self.open_sections.iter().find(|open| open.tab() == ColumnTab::Rules)?);
+        }
+        Tab::at(Place::Column(column))
     }
 
     /// Closes the lineage, which belongs to one caption or one run.
@@ -188,6 +252,16 @@ impl Places {
     /// Call this after a rendering. An element that is still missing can come with the rest of it.
     pub fn move_focus(&mut self, rendering: Rendering) {
         self.focus_next.take_if(|id| browser::focus(id) || rendering == Rendering::Complete);
+    }
+}
+
+/// The word for an open place in the storage. Where a view has a name in captions, earlier versions have stored that name, too.
+fn stored_word(place: Place) -> Option<String> {
+    match (Tab::at(place), place) {
+        (Some(tab), _) => Some(format!("tab-{}", tab.keyword())),
+        (None, Place::Column(Column::Tab(tab))) => Some(format!("column-{}", tab.id())),
+        (None, Place::Column(Column::Section(section))) => Some(section.id().to_owned()),
+        (None, Place::Level(_) | Place::Lineage) => None,
     }
 }
 

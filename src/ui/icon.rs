@@ -51,6 +51,8 @@ pub enum Icon {
     Print,
     Shrink,
     Legend,
+    /// A page with a side column.
+    Column,
     Contrast,
     Search,
 }
@@ -114,6 +116,7 @@ impl Icon {
             }
             Self::Link => icons::LINK,
             Self::Search => "M7 2.6a4.4 4.4 0 1 0 0 8.8 4.4 4.4 0 0 0 0-8.8zM10.2 10.2l3.4 3.4",
+            Self::Column => "M2.2 3h11.6v10H2.2zM9.8 3v10",
             Self::Legend => "M3.4 4.2v.01M6.4 4.2h6.4M3.4 8v.01M6.4 8h6.4M3.4 11.8v.01M6.4 11.8h6.4",
             Self::Scissors => icons::SCISSORS,
         }

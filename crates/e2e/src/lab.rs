@@ -13,18 +13,79 @@ impl Page {
         self.find(entry)?.click()
     }
 
-    /// Opens a view of the run by its name in captions, `state`, `mistakes` or `settings`. It clicks as a user does, and is the
-    /// only step that knows the way.
+    /// Opens a view of the run by its name in captions, or `state`, `settings`, or a section of the side column, such as
+    /// `mistakes`. It clicks as a user does, and is the only step that knows the way.
     pub fn show(&self, name: &str) -> Outcome {
-        match name {
-            "state" => self.find("#tab-inspector")?.click(),
-            "mistakes" => self.find("#mistakes")?.click(),
-            "settings" => self.find("#protocol")?.click(),
-            view => {
-                self.find(&format!("#tab-{view}"))?.click()?;
-                self.find(&format!("#tab-{view}[aria-selected=true]")).map(drop)
-            }
+        let (tab, section) = match name {
+            "space-time" | "charts" => return self.show_in_timeline(name),
+            "lineage" => return self.show_lineage(),
+            "state" | "events" | "settings" => (name, None),
+            "flights" | "quorums" | "data" | "legend" => ("state", Some(name)),
+            "checks" | "mistakes" => ("rules", Some(name)),
+            "rules" => ("rules", Some("code")),
+            "explore" => ("rules", Some("search")),
+            _ => ("settings", Some(name)),
+        };
+        self.show_tabs()?;
+        self.find(&format!("#tab-{tab}"))?.click()?;
+        self.find(&format!("#panel[aria-labelledby='tab-{tab}'], #panel[role=group]"))?;
+        let Some(section) = section else { return Ok(()) };
+        if tab == "state" && self.all(&format!("#section-{section}"))?.is_empty() {
+            // The card of a selected item is in the place of This run.
+            self.press(key::ESCAPE)?;
         }
+        self.unfold(&format!("section-{section}"))
+    }
+
+    fn show_tabs(&self) -> Outcome {
+        if !self.all("#tab-state")?.is_empty() {
+            return Ok(());
+        }
+        if self.all("#details[aria-pressed=true]")?.is_empty() {
+            self.find("#details")?.click()?;
+        }
+        self.find("#side")?;
+        if self.script("return innerWidth < 900 && !document.querySelector('#tab-state');")? {
+            // On a phone, the card of a selected item has no tabs.
+            self.find("#side :is(.heading, header) > .button")?.click()?;
+        }
+        Ok(())
+    }
+
+    fn show_in_timeline(&self, name: &str) -> Outcome {
+        if self.script("return innerWidth < 900 && !!document.querySelector('#side');")? {
+            self.find("#details")?.click()?;
+        }
+        if !self.all(".run-lanes.open")?.is_empty() {
+            self.find("#lanes-toggle")?.click()?;
+        }
+        if self.all(".dock")?.is_empty() {
+            self.find("#views")?.click()?;
+        }
+        self.find(&format!("#tab-{name}"))?.click()?;
+        self.find(&format!("#tab-{name}[aria-pressed=true]")).map(drop)
+    }
+
+    /// Only Search, captions and links lead to it.
+    fn show_lineage(&self) -> Outcome {
+        self.open_tool("#menu-search")?;
+        self.find(".search input")?.type_text("Lineage")?;
+        self.press(key::ENTER)?;
+        self.find(".run-lanes.open").map(drop)
+    }
+
+    /// Waits until the list of events has this text, and then returns to the tab that was open.
+    pub fn wait_for_event(&self, text: &str) -> Outcome {
+        let before = self
+            .all("#side [role=tab][aria-selected=true]")?
+            .first()
+            .map(|tab| tab.attribute("id"))
+            .transpose()?;
+        self.show("events")?;
+        self.wait_until(&format!("the event “{text}”"), || {
+            Ok(self.find(".events")?.text()?.contains(text))
+        })?;
+        self.find(&format!("#{}", before.flatten().as_deref().unwrap_or("tab-state")))?.click()
     }
 
     /// Opens the map at the chapter of a stop or a task, and returns its button.

@@ -15,7 +15,6 @@ impl App {
         fragment()
             .child(
                 self.app()
-                    .class("embedded")
                     .classes(&options.without)
                     .class_if("bare", options.bare)
                     .class_if("few-controls", self.page.has_few_controls())

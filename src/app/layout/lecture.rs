@@ -54,9 +54,9 @@ impl App {
 
     fn page_of(&self, work: Element) -> Html {
         let presenting = self.page.places.presenting;
-        let mut page = div("app calm")
-            .class_if("presenting", presenting)
-            .class_if("lecturing", self.is_lecturing())
+        let mut page = self
+            .root()
+            .class("headlined")
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, self.header_props()))
             .child(el("main").class("main").child(work))

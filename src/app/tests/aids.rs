@@ -221,7 +221,7 @@ fn notes_outlast_a_reload_and_become_the_captions_of_a_figure() {
 #[test]
 fn random_faults_are_one_edit_and_shorten_keeps_the_failure() {
     let mut lab = Lab::led("five");
-    lab.run("#more #more-random");
+    lab.run("#lanes-toggle #random-faults");
     let first = lab.session().run();
     assert!(first.commands.len() > 5 && lab.text("shorten").is_empty());
     lab.run("Undo #random-faults");
@@ -265,8 +265,8 @@ fn lessons_tasks_and_figures_have_no_aids() {
         }
         lab.send(Msg::Act(Action::Pin(PinAction::RandomFaults)));
         assert_eq!(lab.session().run(), run);
-        lab.send(Msg::More(true));
-        assert!(["more-random", "more-note", "add-note"].iter().all(|id| lab.text(id).is_empty()));
+        lab.send(Msg::Details(true));
+        assert!(["random-faults", "add-note"].iter().all(|id| lab.text(id).is_empty()));
     }
 }
 

@@ -112,22 +112,24 @@ fn the_section_about_a_crown_opens_and_folds() {
 }
 
 #[test]
-fn the_legend_is_a_section_of_more_only_in_the_sandbox() {
+fn the_legend_is_a_section_of_this_run_and_stands_alone_beside_a_caption() {
     let has = |lab: &Lab, id| lab.controls().contains_key(id);
     let mut lab = after_a_write();
     assert!(!has(&lab, "legend-button"));
     lab.run("1 k");
-    assert!(has(&lab, "legend") && has(&lab, "more-close") && !has(&lab, "legend-close"));
-    lab.run("1 Escape");
+    assert!(has(&lab, "legend") && has(&lab, "tab-state") && has(&lab, "seed"));
+    lab.run("#column-close");
     assert!(!has(&lab, "side"));
-    lab.run("#more");
+    lab.run("#details");
     assert!(has(&lab, "legend"), "the section has stayed open");
-    lab.run("#legend-button");
-    assert!(!has(&lab, "legend") && has(&lab, "more-close"));
+    lab.run("#section-legend");
+    assert!(!has(&lab, "legend") && has(&lab, "seed"));
 
     let mut lab = Lab::open("?story=figure-8");
     lab.run("#legend-button");
-    assert!(has(&lab, "legend") && has(&lab, "legend-close"));
+    assert!(has(&lab, "legend") && !has(&lab, "tab-state") && !has(&lab, "seed"));
+    lab.run("k");
+    assert!(!has(&lab, "side"));
 }
 
 #[test]

@@ -263,7 +263,7 @@ fn a_link_names_only_a_view_that_is_open() {
     let mut lab = Lab::led("five");
     lab.send(Msg::Show(Tab::Rules));
     assert_eq!(lab.app.page.places.open_view(), Some(Tab::Rules));
-    lab.run("#views");
+    lab.run("#column-close");
     assert_eq!(lab.app.page.places.open_view(), None);
 }
 

@@ -35,7 +35,7 @@ fn panels_and_pictures_of_the_library_have_only_names() {
         session.act(Action::Select(Some(Selection::Node(NodeId(1)))));
         let mut text = String::new();
         for tab in [Tab::SpaceTime, Tab::Charts, Tab::Quorums, Tab::Data, Tab::Checks] {
-            text += &format!("{:?}", Panels::of(&mut session, tab));
+            text += &format!("{:?}", Panels::of(&mut session, &[tab]));
         }
         for board in [None, Some(BoardView::default())] {
             text += &svg(&still(session.world(), &View { board, ..View::sized(1200.0, 600.0) }));

@@ -21,7 +21,6 @@ pub fn data(props: &ViewProps<Data>) -> Html {
     div("data-view")
         .role("region")
         .label(t!("Key ranges and data"))
-        .attr("tabindex", "0")
         .child(
             div("keyline")
                 .attr("aria-hidden", "true")

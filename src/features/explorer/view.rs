@@ -13,7 +13,7 @@ use recraft_words::punctuation::{signs, with_full_stop};
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::msg::{Dialog, ExplorerMsg, Msg};
+use crate::msg::{Column, ExplorerMsg, Msg, Section};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::menu::menu;
@@ -145,7 +145,10 @@ fn with(form: Form, props: &Props) -> Html {
             p("dim").id("variant").child(protocol).child(" ").child(
                 button("link")
                     .attr("type", "button")
-                    .on_click(press(on, Msg::Open(Some(Dialog::Mistakes))))
+                    .on_click(press(
+                        on,
+                        Msg::ShowAt(Column::Section(Section::Mistakes), Section::Mistakes.id().into()),
+                    ))
                     .child(t!("Break a rule…")),
             ),
         )

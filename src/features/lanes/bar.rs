@@ -9,16 +9,15 @@ use recraft_words::t;
 use super::Lanes;
 use super::map::outcome_at;
 use super::pointer::toggle_before;
-use crate::features::timeline::branches::{self, Branches};
+use crate::features::timeline::branches::branches_menu;
 use crate::features::timeline::model::Timeline;
 use crate::features::timeline::travel::undoing;
-use crate::msg::{Dialog, LanesMsg, Msg, WhatIfMsg};
+use crate::msg::{LanesMsg, Msg, WhatIfMsg};
 use crate::page::Page;
-use crate::page::device::Width;
 use crate::session::aids::MapChoice;
 use crate::session::pins::words::why_idle;
 use crate::session::{Action, PinAction};
-use crate::ui::element::{Element, button, component, div, fragment, p, span};
+use crate::ui::element::{Element, button, div, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, press, word_button};
 use crate::ui::words::milliseconds;
@@ -63,19 +62,13 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
     };
     let others = session.differences().iter().take(DIFFERENCES_MAX).skip(1).cloned().collect::<Vec<_>>();
     let others = is_unfolded.then(|| span("hint").child(" ").child(paragraph(&others)));
-    let branches = || {
-        component::<Branches>(branches::Props {
-            timeline: timeline.clone(),
-            // The name of a branch is about an older edit. Beside the sentence about the latest one, it would mislead.
-            before: session.compared_branch(),
-            on: on.clone(),
-        })
-    };
+    // The name of a branch is about an older edit. Beside the sentence about the latest one, it would mislead.
+    let branches = branches_menu(timeline, session.compared_branch(), on);
     let mut bar = div("lanes-bar")
         .class_if("unfolded", is_unfolded)
-        .child(has_before.then(branches))
+        .child((has_before || page.is_whole_page()).then_some(branches))
         .child(sentence.child(text).child(others));
-    if has_before && session.has_pins() {
+    if session.has_pins() {
         bar = bar.child(undoing(button("button quiet").id("lanes-undo").child(t!("Undo")), timeline, on));
         if is_unfolded {
             let many = button("button quiet").id("many-seeds").child(t!("Try with 200 seeds"));
@@ -117,10 +110,7 @@ fn aids(page: &Page) -> Element {
             Msg::Lanes(LanesMsg::RandomFaults),
         )
     };
-    let share = || {
-        aid("share-notes", Icon::Share, t!("Share"), t!("Share with notes…"), Msg::Open(Some(Dialog::Share)))
-    };
-    fragment().child((!session.notes().is_empty()).then(share)).child(note).child(faults.once())
+    fragment().child(note).child(faults.once())
 }
 
 fn landing(lanes: &Lanes, page: &Page) -> Option<String> {
@@ -129,7 +119,7 @@ fn landing(lanes: &Lanes, page: &Page) -> Option<String> {
     let (PinKey::Command(id), _) = lanes.dragged_pin()? else { return None };
     let named = session.pin(id)?;
     let outcome = outcome_at(&named.pin, session);
-    if outcome.is_some() && page.device.width() == Width::Narrow {
+    if outcome.is_some() && page.device.is_narrow() {
         return outcome;
     }
     let at = milliseconds(named.pin.at_us);

@@ -15,7 +15,7 @@ use crate::browser::value_of;
 use crate::features::inspector::view::parts::action_row;
 use crate::features::other_settings::{Alternative, other_settings};
 use crate::features::why::{crown_section, map_offer, variants, why};
-use crate::msg::{Dialog, LaneItem, LanesMsg, Msg, Tab};
+use crate::msg::{Column, ColumnTab, LaneItem, LanesMsg, Msg, Section, Tab};
 use crate::page::Page;
 use crate::session::acts::{Act, client};
 use crate::session::aids::{Subject, has_map};
@@ -176,22 +176,30 @@ fn additions(lane: Lane, page: &Page) -> Element {
         Lane::Client(_) => {
             let writes = client::writes(session);
             let buttons = writes.iter().map(|write| acting(button("button").child(&write.title), write, on));
-            action_row().children(buttons).child(more(Msg::More(true)))
+            action_row()
+                .children(buttons)
+                .child(more(Msg::ShowAt(Column::Tab(ColumnTab::State), "key".into())))
         }
         Lane::Network | Lane::Settings | Lane::Steps | Lane::Notes => action_row()
             .child(session.act_on(None, "heal").map(|heal| act_button(&heal, on)))
-            .child(more(Msg::More(true))),
+            .child(more(Msg::ShowAt(Column::Tab(ColumnTab::Settings), "latency".into()))),
     }
 }
 
 fn of_settings(page: &Page) -> Element {
     let others = button("button")
         .id("lane-more")
-        .on_click(press(&page.on, Msg::Open(Some(Dialog::Protocol))))
+        .on_click(press(
+            &page.on,
+            Msg::ShowAt(Column::Tab(ColumnTab::Settings), ColumnTab::Settings.id().into()),
+        ))
         .child(t!("Change any setting from the cursor on…"));
     let mistakes = button("button")
         .id("lane-mistakes")
-        .on_click(press(&page.on, Msg::Open(Some(Dialog::Mistakes))))
+        .on_click(press(
+            &page.on,
+            Msg::ShowAt(Column::Section(Section::Mistakes), Section::Mistakes.id().into()),
+        ))
         .child(t!("Break a rule…"));
     frame(t!(in "lane": "Settings"), String::new(), page)
         .child(other_settings(&Alternative::ALL, page))

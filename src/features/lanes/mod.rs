@@ -34,9 +34,9 @@ use recraft_scene::palette::Theme;
 use yew::NodeRef;
 
 use crate::browser;
-use crate::msg::{LaneItem, LanesMsg, Msg};
+use crate::features::column;
+use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
-use crate::page::device::Width;
 use crate::session::aids::{FaultKind, Subject};
 use crate::session::{Action, PinAction, Travel};
 use pointer::Press;
@@ -135,7 +135,6 @@ impl Lanes {
             LanesMsg::Map(request, kind) => self.show_map(request, kind, page),
             LanesMsg::RandomFaults => {
                 page.act(Action::Pin(PinAction::RandomFaults));
-                page.places.more = false;
                 self.unfold(page);
                 page.let_time_run();
                 page.places.focus(view::SLIDER);
@@ -159,7 +158,7 @@ impl Lanes {
             LanesMsg::View(tab, at_us) => {
                 go_to(at_us, page);
                 page.places.show(tab);
-                page.places.focus("panel");
+                page.places.focus(if tab == Tab::Events { column::PANEL } else { "level" });
             }
         }
         true
@@ -180,9 +179,8 @@ impl Lanes {
         }
         if detail == Detail::Steps {
             page.session.act(Action::Travel(Travel::Compare(None)));
-        } else if page.device.width() == Width::Narrow {
-            page.places.more = false;
-            page.session.act(Action::Select(None));
+        } else {
+            page.make_room_for_timeline();
         }
     }
 
@@ -223,12 +221,12 @@ impl Lanes {
         if let Some(item) = &item {
             page.session.pause();
             page.session.act(Action::Select(None));
-            page.places.more = false;
+            page.places.show_selection();
             let subject = subject_of(item, page.session.world().now_us());
             page.session.inquire(subject);
             self.keep_in_view(item, page);
             // The question is at the top of the card.
-            browser::scroll_to_start("side");
+            browser::scroll_to_start(column::PANEL);
             browser::scroll_to_start(cards::CARD);
         } else if let Some(closed) = &self.selected {
             page.places.focus(view::id_of(closed));
@@ -238,7 +236,7 @@ impl Lanes {
 
     /// Ties the window to a pin whose card is about to make the lanes narrower.
     fn keep_in_view(&mut self, item: &LaneItem, page: &Page) {
-        if page.places.has_card || !page.has_tall_card() {
+        if page.shows_column() || page.device.is_narrow() {
             return;
         }
         let at_us = match *item {
@@ -308,7 +306,7 @@ impl Lanes {
             Some(LaneItem::Note(id)) => session.note(id).is_none(),
             Some(LaneItem::Lane(_) | LaneItem::Step(_)) | None => false,
         };
-        if is_gone || !is_editable(page) || session.selection().is_some() || page.places.more {
+        if is_gone || !is_editable(page) || session.selection().is_some() {
             self.selected = None;
             self.map_kind = None;
         }
@@ -354,7 +352,7 @@ impl Lanes {
     fn open_at_first_fault(&mut self, page: &mut Page) {
         self.waits_to_open = false;
         let is_undecided =
-            page.places.lanes.is_none() && page.places.collapsed && page.device.width() != Width::Narrow;
+            page.places.lanes.is_none() && page.places.level.is_none() && !page.device.is_narrow();
         if !is_undecided
             || !page.has_run()
             || !page.session.lanes_now().pins.iter().any(|named| named.pin.command.disturbs())

@@ -10,7 +10,6 @@ use recraft_words::t;
 use super::map;
 use crate::browser;
 use crate::page::Page;
-use crate::page::device::Width;
 use crate::session::aids::MapChoice;
 use crate::session::log::EVENT_US;
 use crate::session::{LogSession, Session};
@@ -30,9 +29,8 @@ const HEIGHT_PX_MAX: f32 = 420.0;
 /// How far the lanes are unfolded. They share their room with the views, so only one of the two is open.
 pub fn detail(page: &Page) -> Detail {
     let places = &page.places;
-    let has_sheet =
-        page.device.width() == Width::Narrow && (places.more || page.session.selection().is_some());
-    if !page.has_run() || has_sheet || !places.collapsed || page.session.sees_only_own_node() {
+    let has_sheet = page.device.is_narrow() && page.shows_column();
+    if !page.has_run() || has_sheet || places.level.is_some() || page.session.sees_only_own_node() {
         return Detail::Steps;
     }
     match places.lanes {
@@ -46,7 +44,7 @@ pub fn detail(page: &Page) -> Detail {
 /// The height does not depend on the run, so that a new lane does not move the stage.
 pub fn space(page: &Page, width: f32) -> Space {
     let has_touch = page.device.has_touch();
-    let is_beside_card = page.places.has_card && page.has_tall_card();
+    let is_beside_card = page.shows_column() && !page.device.is_narrow();
     if detail(page) == Detail::Steps {
         let height = if page.embedded.is_some() && !has_touch { 38.0 } else { 44.0 };
         return Space { width, height, lane_px: None, is_beside_card };

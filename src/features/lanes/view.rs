@@ -18,10 +18,10 @@ use super::pointer::toggle_before;
 use super::words::pin_words;
 use super::{Lanes, cards, is_editable, model, notes};
 use crate::browser::{capture, pressed};
+use crate::features::timeline::branches::branches_menu;
 use crate::features::timeline::model::Timeline;
-use crate::msg::{LaneItem, LanesMsg, Msg};
+use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
-use crate::page::device::Width;
 use crate::session::log::EVENT_US;
 use crate::session::{Action, PinAction, Travel};
 use crate::ui::element::{Element, button, div, el, fragment, span};
@@ -59,10 +59,10 @@ pub fn lanes(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Html {
                         .style(format!("height:{height:.0}px"))
                         .child(sheet),
                 )
-                .child(side_buttons(picture, page))
+                .child(side_buttons(picture, timeline, page))
                 .child(lanes.hover.and_then(|at| tip(lanes, at, page))),
         )
-        .child(if page.device.width() == Width::Narrow { cards::card(lanes, page) } else { None })
+        .child(if page.device.is_narrow() { cards::card(lanes, page) } else { None })
         .into()
 }
 
@@ -254,20 +254,29 @@ fn pin_keys(pin: &Pin, page: &Page) -> Callback<KeyboardEvent> {
 }
 
 /// The buttons that open and fold the lanes, and that scroll a long run.
-fn side_buttons(picture: &Picture, page: &Page) -> Option<Element> {
+fn side_buttons(picture: &Picture, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
     let sends = |made: Element, msg| made.on_click(press(&page.on, Msg::Lanes(msg)));
     let toggle = |made, detail| {
         sends(made, LanesMsg::Show(detail)).id("lanes-toggle").truth("aria-expanded", !picture.is_slim)
     };
     if picture.is_slim {
-        if !page.has_run() || !page.session.has_pins() {
+        if !page.has_run() || !page.is_whole_page() {
             return None;
         }
         let open =
             button("button quiet").title(t!("Show a lane for each node, where you can move your faults"));
+        let open = toggle(open.child(Icon::ChevronUp.draw()).child(t!("Lanes")), Detail::Nodes);
+        let has_view = page.places.level.is_some();
+        let views = button("button quiet")
+            .id("views")
+            .truth("aria-expanded", has_view)
+            .on_click(press(&page.on, if has_view { Msg::Collapse } else { Msg::Show(Tab::SpaceTime) }))
+            .child(t!("Views"));
         return Some(
             div("lanes-side")
-                .child(toggle(open.child(Icon::ChevronUp.draw()).child(t!("Lanes")), Detail::Nodes)),
+                .child((!page.device.is_narrow()).then(|| branches_menu(timeline, None, &page.on)))
+                .child(page.session.has_pins().then_some(open))
+                .child(views),
         );
     }
     let mut side = div("lanes-side")

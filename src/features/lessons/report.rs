@@ -165,10 +165,10 @@ impl Course {
             self.view = view;
             page.places.close_lineage();
             if let Some(tab) = view {
-                page.places.show(tab);
+                page.show(tab);
                 page.frames.request();
-            } else if !page.places.panels {
-                page.places.collapsed = true;
+            } else {
+                page.places.close_views();
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Three things to try, in a row under the stage: a write, a fault and a cut. Each button keeps its place,
 //! and is grey while it cannot work. A write is always possible: without a majority, you can see it wait.
-//! After them is a split, or a merge if there are several clusters.
+//! After them is a split, or a merge if there are several clusters, and the editor of members.
 
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::keys::KeyRanges;
@@ -16,7 +16,7 @@ use recraft_telling::facts::{ClusterFacts, Facts};
 use recraft_words::t;
 
 use crate::session::acts::{Act, client, cluster, node};
-use crate::session::{Action, Session};
+use crate::session::{Action, Selection, Session};
 
 /// The smallest cluster for which a split is offered.
 const SPLIT_MIN: usize = 4;
@@ -27,6 +27,8 @@ pub struct Offers {
     pub split: Option<Act>,
     /// Merge two clusters. `None` while there is only one.
     pub merge: Option<Act>,
+    /// Open the editor for the members of the cluster that `write` addresses.
+    pub members: Act,
     /// Crash the leader, or restart a node that is down.
     pub fault: Act,
     pub write: Act,
@@ -93,6 +95,7 @@ impl Offers {
         Some(Self {
             split: split(session, &facts).map(|act| session.checked(act)),
             merge: merge(&facts).map(|act| session.checked(act)),
+            members: members(session, &latest, &keys),
             fault: session.checked(fault),
             write: session.checked(client::write_among(session, &keys)),
             cut: session.checked(heal.unwrap_or_else(|| fault_of(node::cut_off, t!("Cut the leader off")))),
@@ -130,6 +133,16 @@ fn keys_to_write(latest: &[&ClusterRecord], working: Option<&ClusterView>, world
         Some(view) if is_stuck || world.checks().violations().next().is_some() => view.ranges().clone(),
         _ => first.ranges.clone(),
     }
+}
+
+fn members(session: &Session, latest: &[&ClusterRecord], keys: &KeyRanges) -> Act {
+    let addressed = latest.iter().find(|record| record.ranges == *keys).or(latest.first());
+    let act =
+        addressed.and_then(|record| session.act_on(Some(Selection::Cluster(record.cluster)), "open-members"));
+    act.unwrap_or_else(|| {
+        Act::new(t!("Members…"), "", Action::TogglePlay)
+            .unless(Some(t!("This works again when there is a leader.")))
+    })
 }
 
 /// An even split of the only cluster. It may get stuck: that is a part of the experiment.

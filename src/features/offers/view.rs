@@ -1,4 +1,4 @@
-//! The row below the stage. After the first election, it has things to try.
+//! The things to try, in the bar below the stage.
 
 use recraft_words::t;
 use yew::prelude::*;
@@ -8,38 +8,41 @@ use crate::msg::Msg;
 use crate::session::acts::Act;
 use crate::ui::element::{Element, button, div, el, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{acting, press};
+use crate::ui::press::acting;
 
 use super::model::{Offers, Words};
 
-/// `more` says whether the panel with more things to try is open. It is `None` if this panel is always open.
-pub fn offers(offers: Option<&Offers>, more: Option<bool>, on: &Callback<Msg>) -> Html {
-    let row = div("tries").id("offers").role("group").label(t!("Things to try"));
-    let more = more.map(|more| {
-        button("button quiet")
-            .id("more")
-            .truth("aria-expanded", more)
-            .title(t!("Write any key, change the network or the protocol, open a scenario, break a rule"))
-            .on_click(press(on, Msg::More(!more)))
-            .child(t!("More"))
-    });
-    let Some(offers) = offers else {
-        // More has the legend, which is needed most while the symbols are new.
-        return row.child(more).into();
-    };
+/// `has_members` says whether there is room for Members….
+pub fn offers(offers: &Offers, has_members: bool, on: &Callback<Msg>) -> Html {
     let one = |id: &'static str, act: &Act, words: &Words| {
         let (long, short) = (span("long").child(&words.long), span("short").child(&words.short));
         acting(button("button offer").id(id).child(long).child(short), act, on).once()
     };
     let split = |act: &Act| one("offer-split", act, &Words::of(act)).class_if("adventure", offers.has_data);
     let write = one("offer-write", &offers.write, &Words::of(&offers.write));
-    row.child(div("offer writes").child(write).child(other_writes(&offers.writes, on)))
+    row()
+        .child(div("offer writes").child(write).child(other_writes(&offers.writes, on)))
         .child(one("offer-fault", &offers.fault, &offers.fault_words))
         .child(one("offer-cut", &offers.cut, &offers.cut_words))
         .child(offers.split.as_ref().map(split))
         .child(offers.merge.as_ref().map(|merge| one("offer-merge", merge, &Words::of(merge))))
-        .child(more)
+        .child(has_members.then(|| members_button(offers, on).class("offer")))
         .into()
+}
+
+/// The row before the first leader. A cut can prevent every election, so it offers to heal the network.
+pub fn before_first_leader(heal: Option<Act>, on: &Callback<Msg>) -> Html {
+    row()
+        .child(heal.map(|heal| acting(button("button offer").id("offer-cut").child(&heal.name), &heal, on)))
+        .into()
+}
+
+fn row() -> Element {
+    div("tries").id("offers").role("group").label(t!("Things to try"))
+}
+
+pub fn members_button(offers: &Offers, on: &Callback<Msg>) -> Element {
+    acting(button("button").id("offer-members").child(t!("Members…")), &offers.members, on)
 }
 
 /// The menu at the end of Write, with a key of each cluster.

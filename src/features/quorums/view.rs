@@ -31,7 +31,7 @@ pub fn quorums(props: &ViewProps<Quorums>) -> Html {
                         fragment().child(span("swatch")).child(cluster_link(&props.on, cluster))
                     }),
                 ))
-                .child(p("says").role("status").child(with_full_stop(&quorums.says)))
+                .child(p("standing").role("status").child(with_full_stop(&quorums.says)))
                 .child(counts(props)),
         )
         .child(component::<Calculator>(figure_5::Props { members: quorums.members }))

@@ -25,9 +25,6 @@ use crate::work::{Job, News};
 use model::{Broken, Checked, Decided, Rules};
 use view::{CHANGE, CODE};
 
-/// The least height of the panel in which a rule can be read, in CSS pixels.
-const HEIGHT_PX: f64 = 380.0;
-
 pub struct RuleBook {
     pub rules: Rc<Rules>,
     job: Option<Job>,
@@ -137,9 +134,6 @@ impl RuleBook {
         }
         page.places.show(Tab::Rules);
         page.places.open(None);
-        if page.places.dock_px.is_none_or(|px| px < HEIGHT_PX) {
-            page.places.resize_dock(HEIGHT_PX);
-        }
         page.places.focus(if self.rules.edits { CODE } else { CHANGE });
     }
 

@@ -1,4 +1,4 @@
-//! The settings of the protocol: timing, Raft extensions, and deliberate mistakes. Each change is a command
+//! The settings of a run: its network and clients, timing, Raft extensions, and deliberate mistakes. Each change is a command
 //! of the run, and applies from that moment on.
 
 use recraft_protocol::mistakes::{Mistake, Mistakes};
@@ -14,9 +14,15 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;
-use crate::msg::{Dialog, ExplorerMsg, Msg, RulesMsg};
+use crate::features::inspector::cards::StartCard;
+use crate::features::inspector::view::network::network;
+use crate::features::inspector::view::parts::titled;
+use crate::msg::{Column, ExplorerMsg, Msg, RulesMsg, Section};
 use crate::session::Action;
+use crate::session::acts::LOAD_CLIENTS;
+use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p};
+use crate::ui::memo::memo;
 use crate::ui::press::{act, press, send};
 use crate::ui::slider::slider;
 
@@ -28,24 +34,47 @@ pub struct Props {
     pub on: Callback<Msg>,
 }
 
-pub fn protocol(props: &Props) -> Html {
+/// The tab Settings. It ends with the `sections` that are folded at first.
+pub fn settings(card: &StartCard, now: Settings, sections: [Element; 2], on: &Callback<Msg>) -> Html {
+    div("card settings")
+        .child(titled(t!("Network")).child(network(card.network, on)).child(load(card, on)))
+        .child(titled(t!("Timing")).child(memo(timing, Props { settings: now, on: on.clone() })))
+        .children(sections)
+        .child(p("dim small").child(t!("Changes apply from this moment of the run on.")))
+        .child((now != Settings::default()).then(|| back_to_plain(on)))
+        .into()
+}
+
+fn load(card: &StartCard, on: &Callback<Msg>) -> Html {
+    let running = card.load > 0;
+    let toggle = card.acts.iter().find(|act| act.id == "load").and_then(|act| act.does.clone().ok());
+    let toggled = send(on, move |_: Event| toggle.clone().map(Msg::Act));
+    let count = if running { card.load } else { LOAD_CLIENTS };
+    checkbox("load", running, toggled).child(t!("{count} clients read and write all the time", count)).into()
+}
+
+/// How many extensions differ from the plain protocol, for the title of their section.
+pub fn extensions_hint(now: Settings) -> String {
+    let plain = Settings::default().extensions;
+    let all = extensions(now.extensions);
+    match all.iter().filter(|extension| extension.chosen(now.extensions) != extension.chosen(plain)).count() {
+        0 => t!("none").into(),
+        count => count.to_string(),
+    }
+}
+
+pub fn raft_extensions(props: &Props) -> Html {
     let now = props.settings;
     let on = &props.on;
-    let plain = Settings::default();
     let extensions = extensions(now.extensions);
     let switches = |subject| {
         let all = extensions.iter().enumerate().filter(|(_, extension)| extension.subject == subject);
         all.map(|(nth, extension)| one(nth, extension, now, on)).collect()
     };
     div("switches")
-    .child(p("lead")
-        .child(t!("These settings apply to all nodes from this moment of the run on. The default is the plain protocol: basic Raft and ReCraft.")))
-    .child((now != plain).then(|| el("p").child(back_to_plain(on))))
-    .child(el("h3").child(t!("Timing")))
-    .child(timing(now, on))
+        .children(Kind::ALL.map(|subject| group(subject, switches(subject))))
         .child(programs(now, on))
-    .child(el("h3").child(t!("Raft extensions")))
-    .children(Kind::ALL.map(|subject| group(subject, switches(subject)))).into()
+        .into()
 }
 
 /// The id of the button for the settings of a program.
@@ -205,7 +234,9 @@ fn wrong(mistake: Mistake, now: Settings, on: &Callback<Msg>) -> Html {
     switch(&id, mistake_title(mistake), mistake_meaning(mistake), is_on, Settings { mistakes, ..now }, on)
 }
 
-fn timing(now: Settings, on: &Callback<Msg>) -> Html {
+fn timing(props: &Props) -> Html {
+    let now = props.settings;
+    let on = &props.on;
     let timing = now.timing;
     let change = |change: fn(Timing, u64) -> Timing| {
         let changed = move |event: Event| {
@@ -268,13 +299,14 @@ pub fn mistaken(props: &Broken) -> Html {
         if mistakes.is_empty() {
             return Html::default();
         }
-        // The dialog shows which mistake is switched on.
-        let to_dialog = if *is_puzzle {
+        // The list shows which mistake is switched on.
+        let to_list = if *is_puzzle {
             None
         } else {
-            Some(way(t!("Break a rule…"), Msg::Open(Some(Dialog::Mistakes))))
+            let first = mistakes.iter().next().map(mistake_id).unwrap_or_default();
+            Some(way(t!("Break a rule…"), Msg::ShowAt(Column::Section(Section::Mistakes), first)))
         };
-        return broken(t!("Deliberate mistakes: "), &of_mistakes, to_dialog);
+        return broken(t!("Deliberate mistakes: "), &of_mistakes, to_list);
     };
     let names: Vec<&str> = rules.iter().copied().map(Rule::name).collect();
     let mut words = names.join(signs().list);

@@ -23,8 +23,8 @@ struct Sizes {
     all_buttons: f32,
     /// What **Heal** adds to its long side. This room is always kept, so that a cut moves no node.
     heal_button: f32,
-    /// The width and height of the toolbar without the panels, where its buttons have words. They include **Heal**, so that
-    /// the stage does not move when the user cuts the network.
+    /// The width and height of the toolbar where its buttons have words. They include a button that comes and goes, so that
+    /// the stage does not move.
     column_with_words: (f32, f32),
     row_with_words: (f32, f32),
     /// The height of the note about held messages, and of the buttons for a planned change.
@@ -72,7 +72,7 @@ fn toolbar(width: f32, height: f32, sizes: &Sizes, page: &Page) -> (f32, f32) {
         return if page.embedded.is_some() { HIDDEN } else { (sizes.toolbar_across, sizes.few_buttons) };
     }
     let is_column = is_wide((width, height));
-    if !page.places.panels && !page.session.has_lesson() {
+    if !page.places.is_kept_open && !page.session.has_lesson() {
         if is_column && width < WORDLESS_PX {
             return (sizes.toolbar_across, sizes.column_with_words.1);
         }

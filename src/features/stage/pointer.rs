@@ -228,6 +228,7 @@ impl Stage {
             }
         }
         page.session.act(Action::Select(Some(Target::Flight(flight))));
+        page.show_selection();
     }
 
     /// `by` is the whole way since the drag began, so it counts from the key that the border had then.

@@ -1,5 +1,6 @@
 //! The stage: a canvas that is hidden from screen readers, and the controls on top of it.
 
+use recraft_history::lesson::Layout;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::ClusterId;
 use recraft_scene::board::in_words;
@@ -24,7 +25,9 @@ use crate::session::draft::Draft;
 use crate::session::{Action, Guide, Hold, Selection, Session};
 use crate::ui::element::{Element, button, div, el, fragment, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, acting, carry_out, icon_button, press, send, unless, word_button};
+use crate::ui::press::{
+    act, acting, carry_out, icon_button, layout_button, press, send, unless, word_button,
+};
 
 use super::Stage;
 use super::message_tools::{message_tools, message_with_tools};
@@ -264,9 +267,13 @@ pub fn tools(stage: &Stage, page: &Page) -> Html {
     let hand = &stage.hand;
     let on = &page.on;
     // The key X picks up the scissors anywhere, and then their button shows it.
-    let has_network_tools = hand.cutting || page.places.panels || page.session.guide() != Guide::Script;
+    let has_network_tools = hand.cutting || page.places.is_kept_open || page.session.guide() != Guide::Script;
     toolbar(t!("Zoom and network tools"), hand, on)
         .child(if has_network_tools { Some(network_tools(hand, page)) } else { None })
+        .child(
+            (has_network_tools && page.embedded.is_none())
+                .then(|| layout_button("layout", page.layout() != Layout::Ring, on).class("icon")),
+        )
         .child((page.embedded.is_none() && !page.is_sandbox()).then(|| {
             word_button("button quiet icon", Icon::Legend, t!("Legend"), t!("What am I looking at? (K)"))
                 .id("legend-button")
@@ -278,8 +285,9 @@ pub fn tools(stage: &Stage, page: &Page) -> Html {
 
 fn network_tools(hand: &Hand, page: &Page) -> Element {
     let on = &page.on;
-    // A node does not know whether the network is cut.
-    let shows_cut = page.session.is_cut() && !page.session.sees_only_own_node();
+    // A node does not know whether the network is cut. In the Sandbox, the bar has this button.
+    let has_heal = page.embedded.is_some() || !page.is_sandbox();
+    let shows_cut = has_heal && page.session.is_cut() && !page.session.sees_only_own_node();
     let heal = if shows_cut { page.session.act_on(None, "heal") } else { None };
     fragment()
         .child(heal.map(|heal| acting(button("button quiet").id("stage-heal").child(&heal.name), &heal, on)))

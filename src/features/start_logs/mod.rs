@@ -158,7 +158,7 @@ impl StartLogs {
             (StartLogsMsg::Open, _) => self.open(page),
             (StartLogsMsg::Close, _) => {
                 self.mode = Mode::Closed;
-                page.places.focus(if page.places.presenting { "hall-start" } else { "layout" });
+                page.places.focus(if page.places.presenting { "hall-start" } else { "play" });
             }
             (StartLogsMsg::Type(text), Some(draft)) => {
                 draft.set_text(text);

@@ -12,10 +12,10 @@ use crate::features::inspector::view::network::{Partition, PartitionProps};
 use crate::features::inspector::view::parts::{action_grid, folded, rare_actions, titled};
 use crate::msg::Msg;
 use crate::session::TaskCard;
-use crate::ui::element::{component, div, p};
+use crate::ui::element::{Element, component, div, p};
 
 /// The controls while nothing is selected.
-pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
+pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>, names: &NodeNames) -> Element {
     let asks = task.allows(ActionKind::Write) || task.allows(ActionKind::Read);
     div("card task-tools")
         .child(p("dim small").child(t!("Select a node or a message on the stage to act on it.")))
@@ -28,13 +28,12 @@ pub fn tools(task: &TaskCard, card: &StartCard, on: &Callback<Msg>, names: &Node
                 on: on.clone(),
             })
         }))
-        .into()
 }
 
 /// The controls where there is no inspector.
 pub fn all_tools(task: &TaskCard, inspected: &Inspected, on: &Callback<Msg>, names: &NodeNames) -> Html {
     match inspected {
-        Inspected::Nothing(card) => tools(task, card, on, names),
+        Inspected::Nothing(card) => tools(task, card, on, names).into(),
         Inspected::Node(card) => div("card task-tools")
             .child(p("dim small").child(names.of(card.id)))
             .child(action_grid(card.acts.iter().filter(|act| !act.is_rare), on))

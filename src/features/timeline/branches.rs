@@ -10,23 +10,32 @@ use crate::browser::{focus, value_of};
 use crate::msg::Msg;
 use crate::session::branches::BranchItem;
 use crate::session::{Action, Travel};
-use crate::ui::element::{button, el, fragment, span};
+use crate::ui::element::{button, component, el, fragment, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button};
 use crate::ui::words::milliseconds;
 
 use super::model::Timeline;
 
+/// The menu. It is empty while the run has only one branch.
+pub fn branches_menu(
+    timeline: &Rc<Timeline>,
+    before: Option<recraft_history::BranchId>,
+    on: &Callback<Msg>,
+) -> Html {
+    component::<Branches>(Props { timeline: timeline.clone(), before, on: on.clone() })
+}
+
 #[derive(Properties, PartialEq)]
-pub struct Props {
-    pub timeline: Rc<Timeline>,
+struct Props {
+    timeline: Rc<Timeline>,
     /// The branch that the lanes call Before, if the menu stands there.
-    pub before: Option<recraft_history::BranchId>,
-    pub on: Callback<Msg>,
+    before: Option<recraft_history::BranchId>,
+    on: Callback<Msg>,
 }
 
 #[component]
-pub fn Branches(props: &Props) -> Html {
+fn Branches(props: &Props) -> Html {
     let line = &props.timeline;
     // The branch that the user is renaming.
     let writing = use_state_eq(|| None);

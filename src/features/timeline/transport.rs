@@ -1,4 +1,4 @@
-//! The controls of time: the lanes, and the row of buttons below it.
+//! The controls of time: the bar of the whole page, and the rows of buttons in embedded labs and below logs.
 
 use std::rc::Rc;
 
@@ -7,37 +7,49 @@ use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::value_of;
-use crate::msg::{Msg, Tab};
+use crate::features::column::details_button;
+use crate::msg::Msg;
 use crate::session::log::{EVENT_US, Log};
 use crate::session::{Action, Playback, Speed, Travel};
-use crate::ui::element::{Element, button, component, div, el, fragment, section, span};
+use crate::ui::element::{Element, div, el, fragment, section, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, icon_button, layout_button, press, send, unless, word_button};
+use crate::ui::press::{act, icon_button, layout_button, send, unless, word_button};
 use crate::ui::whole_lab::open_in_lab;
 use crate::ui::words::milliseconds;
 
-use super::branches::{self, Branches};
+use super::branches::branches_menu;
 use super::model::Timeline;
 use super::travel::{menu, past, undo_and_redo};
+
+/// Which buttons the row has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Controls {
+    /// The bar of the whole page. It moves by named steps.
+    Bar {
+        /// On a narrow page, Details takes the place of the speed.
+        is_narrow: bool,
+        is_kept_open: bool,
+    },
+    /// The few buttons of a figure. They move by single events.
+    Few,
+    All,
+}
 
 #[derive(PartialEq)]
 pub struct Props {
     pub playback: Playback,
     /// Whether the user has given a command in this pause.
     pub waits_for_play: bool,
-    /// Whether all controls are shown, or only the most important ones.
-    pub full: bool,
+    pub controls: Controls,
     /// The address of the whole lab, if this lab is embedded.
     pub lab: Option<AttrValue>,
     /// Whether the stage shows the board.
     pub logs: bool,
-    pub shows_views: bool,
-    /// The view that is open, or was open last.
-    pub tab: Tab,
     /// Whether the lanes show Before, which has the list of branches.
     pub shows_before: bool,
-    pub lanes: Html,
-    /// The things to try. They are below the lanes, so that they stay in place when the lanes open.
+    /// The lanes, unless the page has a timeline of its own.
+    pub lanes: Option<Html>,
+    /// The things to try.
     pub offers: Option<Html>,
     pub timeline: Rc<Timeline>,
     pub on: Callback<Msg>,
@@ -46,17 +58,19 @@ pub struct Props {
 pub fn transport(props: &Props) -> Html {
     let line = &props.timeline;
     section("transport")
+        .class_if("main-bar", matches!(props.controls, Controls::Bar { .. }))
         .class_if("moving", props.playback.is_moving())
         .id("transport")
         .label(t!("Playback controls"))
         .child(props.lanes.clone())
         .child(pause_note(props))
-        .child(props.offers.clone())
-        .child(match (&line.log, props.full) {
-            (Some(log), true) => log_controls(log, props),
-            (None, true) => all_controls(props),
-            (_, false) => few_controls(props),
+        .child(match (props.controls, &line.log) {
+            (Controls::Bar { is_narrow, is_kept_open }, _) => bar_controls(props, is_narrow, is_kept_open),
+            (Controls::Few, _) => few_controls(props),
+            (Controls::All, Some(log)) => log_controls(log, props),
+            (Controls::All, None) => all_controls(props),
         })
+        .child(props.offers.clone())
         .into()
 }
 
@@ -66,55 +80,54 @@ fn pause_note(props: &Props) -> Element {
     div("waits-for-play").id("waits-for-play").role("status").child(text)
 }
 
-/// The buttons that play and step, the clock, and the buttons that open views. The Sandbox moves by named steps, and figures
-/// and logs by single events.
-fn few_controls(props: &Props) -> Html {
+fn bar_controls(props: &Props, is_narrow: bool, is_kept_open: bool) -> Html {
     let on = &props.on;
-    let line = &props.timeline;
-    let has_views = props.lab.is_none() && line.log.is_none();
-    let ends = if has_views { div("ends") } else { fragment() }
-        .child(branches_menu(props))
-        .child(layout_button("layout", props.logs, on))
-        .child(props.lab.as_ref().map(|address| open_in_lab(address, on)))
-        .child(has_views.then(|| views(props)));
     div("controls few")
-        .child(has_views.then(|| previous_step(props)))
+        .child(previous_step(props))
         .child(play(props))
-        .child(if has_views { next_step(props) } else { next_event(props) })
+        .child(next_step(props))
         .child(clock(props))
-        .child(past(line, on))
+        .child(past(&props.timeline, on))
         .child(span("gap"))
-        .child(ends)
+        .child(if is_narrow { details_button(is_kept_open, on) } else { speed_field(&props.playback, on) })
         .into()
 }
 
-/// The button that opens the views, or closes them again.
-fn views(props: &Props) -> Element {
-    let tab = if props.tab == Tab::Inspector { Tab::Events } else { props.tab };
-    button("button quiet")
-        .id("views")
-        .title(t!("Events, diagram, charts and more"))
-        .truth("aria-expanded", props.shows_views)
-        .on_click(press(&props.on, if props.shows_views { Msg::Collapse(true) } else { Msg::Show(tab) }))
-        .child(t!("Views"))
+fn few_controls(props: &Props) -> Html {
+    let on = &props.on;
+    div("controls few")
+        .child(play(props))
+        .child(next_event(props))
+        .child(clock(props))
+        .child(past(&props.timeline, on))
+        .child(span("gap"))
+        .child(branches(props))
+        .child(layout_button("layout", props.logs, on))
+        .child(props.lab.as_ref().map(|address| open_in_lab(address, on)))
+        .into()
 }
 
-fn branches_menu(props: &Props) -> Option<Html> {
-    if props.shows_before {
-        return None;
-    }
-    Some(component::<Branches>(branches::Props {
-        timeline: props.timeline.clone(),
-        before: None,
-        on: props.on.clone(),
-    }))
+/// The row above the list of events. It moves by single events.
+pub fn event_controls(line: &Timeline, on: &Callback<Msg>) -> Element {
+    let next = icon_button(Icon::Next, t!("Next event"), t!("Step to the next event (→)"));
+    div("event-controls")
+        .role("group")
+        .label(t!("Move through the events"))
+        .child(back(line, on))
+        .child(next.id("next").on_click(act(on, Action::NextEvent)))
+        .child(undo_and_redo(line, on))
+        .child(menu(line, on))
+}
+
+fn branches(props: &Props) -> Option<Html> {
+    (!props.shows_before).then(|| branches_menu(&props.timeline, None, &props.on))
 }
 
 fn all_controls(props: &Props) -> Html {
     let on = &props.on;
     let line = &props.timeline;
-    div("controls")
-        .child(back(props))
+    div("controls all")
+        .child(back(&props.timeline, &props.on))
         .child(play(props))
         .child(next_event(props))
         .child(next_step(props))
@@ -122,7 +135,7 @@ fn all_controls(props: &Props) -> Html {
         .child(undo_and_redo(line, on))
         .child(speed(props))
         .child(past(line, on))
-        .child(branches_menu(props))
+        .child(branches(props))
         .child(layout_button("layout", props.logs, on))
         .child(clock(props))
         .into()
@@ -130,8 +143,8 @@ fn all_controls(props: &Props) -> Html {
 
 /// The controls of a log, which has no commands and branches.
 fn log_controls(log: &Log, props: &Props) -> Html {
-    div("controls of-log")
-        .child(back(props))
+    div("controls all of-log")
+        .child(back(&props.timeline, &props.on))
         .child(play(props))
         .child(next_event(props))
         .child(skip(props))
@@ -141,9 +154,9 @@ fn log_controls(log: &Log, props: &Props) -> Html {
         .into()
 }
 
-fn back(props: &Props) -> Element {
-    let why_not = (props.timeline.now_us == 0).then(|| t!("This is the beginning of the run."));
-    let to = |made, travel| unless(made, why_not, Action::Travel(travel), &props.on);
+fn back(line: &Timeline, on: &Callback<Msg>) -> Element {
+    let why_not = (line.now_us == 0).then(|| t!("This is the beginning of the run."));
+    let to = |made, travel| unless(made, why_not, Action::Travel(travel), on);
     let start = icon_button(Icon::ToStart, t!("Go to the beginning"), t!("Go to the beginning (Home)"));
     let back = icon_button(Icon::Back, t!("Step back"), t!("Step back to the previous event (←)"));
     fragment()
@@ -249,23 +262,40 @@ fn speed(props: &Props) -> Html {
         .into()
 }
 
+/// A menu whose entries say what it is for, so that it needs no label beside it.
+pub fn speed_field(playback: &Playback, on: &Callback<Msg>) -> Element {
+    let name = |speed: Speed| t!("Speed: {speed}", speed = speed.signs());
+    speeds(playback, Some(t!("Speed: auto")), name, on).class("speed-field")
+}
+
 /// A log has no automatic speed.
-pub fn speed_menu(playback: &Playback, log: Option<&Log>, on: &Callback<Msg>) -> Html {
-    let auto = playback.auto.is_some();
-    let onchange = send(on, |event: Event| chosen_speed(&event));
+fn speed_menu(playback: &Playback, log: Option<&Log>, on: &Callback<Msg>) -> Element {
+    let menu = match log {
+        Some(_) => speeds(playback, None, events_per_second, on),
+        None => speeds(playback, Some(t!("Automatic")), Speed::signs, on),
+    };
+    menu.class("speed-menu")
+}
+
+fn speeds(
+    playback: &Playback,
+    automatic: Option<&'static str>,
+    name: fn(Speed) -> String,
+    on: &Callback<Msg>,
+) -> Element {
+    let is_automatic = playback.auto.is_some();
     el("select")
-        .class("select speed-menu")
+        .class("select")
         .id("speed-menu")
         .label(t!("Speed"))
-        .on_change(onchange)
-        .child(log.is_none().then(|| el("option").value("0").attr("selected", auto).child(t!("Automatic"))))
+        .on_change(send(on, |event: Event| chosen_speed(&event)))
+        .child(automatic.map(|name| el("option").value("0").attr("selected", is_automatic).child(name)))
         .children(Speed::all().map(|other| {
             el("option")
                 .value((other.place() + 1).to_string())
-                .attr("selected", !auto && other == playback.speed)
-                .child(if log.is_some() { events_per_second(other) } else { other.signs() })
+                .attr("selected", !is_automatic && other == playback.speed)
+                .child(name(other))
         }))
-        .into()
 }
 
 /// The speed of a log in words.

@@ -28,7 +28,7 @@ pub fn undoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
     unless(made, why_not, Action::Travel(Travel::Undo), on)
 }
 
-pub fn redoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
+fn redoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
     let why_not = line.redo.is_none().then(|| t!("There is nothing to redo."));
     unless(made, why_not, Action::Travel(Travel::Redo), on)
 }

@@ -34,9 +34,8 @@ fn the_focus_moves_on_when_its_button_disappears() {
         heir_of(page, "open-split")?;
         assert!(page.script::<bool>("return !!document.activeElement.closest('.editor');")?);
         page.press(key::ESCAPE)?;
-        // The cut comes last. An election can follow it at any moment, and then a split is refused or lost.
-        page.find("#offer-cut:not([aria-disabled])")?.click()?;
-        assert_eq!(heir_of(page, "stage-heal")?, "scissors");
+        page.select("n1")?;
+        assert_eq!(heir_of(page, "column-close")?, "stage-picture");
         page.find("#menu-button")?.click()?;
         heir_of(page, "menu-present").map(drop)
     });
@@ -46,6 +45,7 @@ fn the_focus_moves_on_when_its_button_disappears() {
 fn each_act_is_answered_aloud_and_a_grey_button_says_why() {
     in_each_browser(|page| {
         page.open("preset=three&seed=7")?;
+        page.show("events")?;
         // The driver, like a mouse, can press a grey button.
         page.find("#undo[aria-disabled]")?.click()?;
         page.wait_for_text("There is nothing to undo.")?;
@@ -55,10 +55,12 @@ fn each_act_is_answered_aloud_and_a_grey_button_says_why() {
         wait_for_speech(page, "starts an election")?;
         page.press(key::LEFT)?;
         page.wait_for_text("There is no earlier event in this run.")?;
+        page.show("state")?;
+        page.unfold("key-section")?;
         page.find("#write")?.click()?;
         wait_for_speech(page, "apple")?;
         page.press("k")?;
-        page.wait_until("the focus in the legend", || Ok(focused_id(page)? == "legend-button"))
+        page.wait_until("the focus in the legend", || Ok(focused_id(page)? == "section-legend"))
     });
 }
 
@@ -78,7 +80,7 @@ fn the_focus_reaches_its_place_on_a_busy_machine() {
         page.script::<()>(BUSY_MACHINE)?;
         // A part of the page makes the element that gets the focus, after a pause.
         page.press("k")?;
-        page.find("[open] > #legend-button:focus")?;
+        page.find("[open] > #section-legend:focus")?;
         page.press("w")?;
         page.find("#key:focus").map(drop)
     });

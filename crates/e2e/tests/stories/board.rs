@@ -51,7 +51,7 @@ fn the_keyboard_is_enough_to_start_from_logs_and_nothing_typed_is_lost() {
         page.press("1 2 x")?;
         page.wait_for_text("Line 1: “x” is not a term.")?;
         page.press(key::ESCAPE)?;
-        page.find("#layout:focus")?;
+        page.find("#play:focus")?;
         page.press("s")?;
         assert_eq!(page.find("#logs-text:focus")?.value()?, "1 2 x");
         page.press(&format!("1 2 leader{0}1 2 2{0}1", key::ENTER))?;

@@ -61,7 +61,9 @@ fn a_line_cuts_the_network_at_once_and_can_begin_in_the_text_above_the_stage() {
             let [left, top, width, height] = page.find("#now-what")?.place()?;
             page.find("#scissors")?.click()?;
             drag(page, (left + width / 2.0, top + height / 2.0), at(place, 0.52, 0.9))?;
-            page.find("#stage-heal")?;
+            page.wait_until("the offer to heal", || {
+                Ok(page.find("#offer-cut")?.text()?.starts_with("Heal"))
+            })?;
             assert!(page.all("#planned")?.is_empty());
             assert_eq!(stage(page)?, place);
         }
@@ -118,14 +120,14 @@ fn overlap(page: &Page, one: &str, other: &str) -> Outcome<bool> {
 #[ignore = "soak"]
 fn with_the_keyboard_the_editor_shows_its_plan_beside_the_stage() {
     in_each_browser(|page| {
-        for (size, panel) in [(Size::DESKTOP, "#side"), (Size::PHONE, ".dock")] {
+        for size in [Size::DESKTOP, Size::PHONE] {
             open(page, size)?;
             page.select("c1")?;
             page.find("#open-split")?.focus()?;
             page.press(key::ENTER)?;
             page.find("#split-editor")?;
             assert!(
-                !overlap(page, panel, "#stage canvas")?,
+                !overlap(page, "#side", "#stage canvas")?,
                 "the editor covers the stage on a {}",
                 size.name
             );

@@ -143,23 +143,23 @@ fn a_name_points_at_its_thing_with_the_mouse_and_the_keyboard() {
 }
 
 #[test]
-fn the_panels_wait_during_a_lesson_and_come_back() {
+fn the_column_waits_during_a_lesson_and_comes_back() {
     in_each_browser(|page| {
         page.open_as_is("preset=three&seed=1&panels=0")?;
         page.press("v")?;
-        page.find(".dock")?;
+        page.find("#side")?;
         page.find_on_map("02-leader-election")?.click()?;
         page.find("#lesson")?;
-        assert!(page.all(".dock, #side, #offers")?.is_empty() && !page.find("#transport")?.is_shown()?);
-        page.open_tool("#menu-panels")?;
-        page.find(".dock")?;
+        assert!(page.all("#side, #offers")?.is_empty() && !page.find("#transport")?.is_shown()?);
+        page.open_tool("#menu-details")?;
+        page.find("#side")?;
         assert!(page.find("#transport")?.is_shown()?);
-        page.find("#panels")?.click()?;
-        page.wait_until("no panels", || Ok(page.all(".dock")?.is_empty()))?;
+        page.find("#details")?.click()?;
+        page.wait_until("no column", || Ok(page.all("#side")?.is_empty()))?;
         page.script::<()>("location.reload();")?;
         page.find("#lesson")?;
         page.find(".header #lesson-close")?.click()?;
-        page.find(".dock").map(drop)
+        page.find("#side").map(drop)
     });
 }
 
@@ -169,7 +169,7 @@ fn the_card_of_a_node_in_a_lesson_leads_to_the_sandbox_where_time_runs() {
         open_at(page, MERGE, 4)?;
         page.find("#menu-button")?.click()?;
         page.find("#menu-legend")?.click()?;
-        page.find("#legend-close")?.click()?;
+        page.find("#column-close")?.click()?;
         page.select("n1")?;
         page.find("#to-sandbox")?;
         assert!(page.all("#crash, .inspector input")?.is_empty());

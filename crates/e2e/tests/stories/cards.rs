@@ -107,7 +107,7 @@ fn the_card_of_a_node_shows_all_of_figure_2_without_scrolling() {
         page.expect_accessible("the card of a leader")?;
 
         page.resize(SMALL_PHONE)?;
-        page.find(".dock .variables")?;
+        page.find("#side .variables")?;
         expect_in_sight(page, "#actions .button")?;
         page.expect_no_trouble()
     });

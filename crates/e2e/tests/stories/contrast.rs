@@ -47,19 +47,19 @@ fn high_contrast_can_be_chosen_and_is_remembered() {
         page.open("preset=five&seed=7")?;
         let theme =
             || page.script::<Option<String>>("return document.documentElement.dataset.theme ?? null;");
-        page.find("#theme")?.click()?;
+        page.open_tool("#menu-theme")?;
         assert_eq!(
             theme()?.as_deref(),
             Some("dark"),
             "the first press changes what one sees: the system is light"
         );
         for _ in 0..2 {
-            page.find("#theme")?.click()?;
+            page.find("#menu-theme")?.click()?;
         }
         assert_eq!(theme()?.as_deref(), Some("contrast"));
         page.open("preset=five&seed=7")?;
         assert_eq!(theme()?.as_deref(), Some("contrast"));
-        page.find("#theme")?.click()?;
+        page.open_tool("#menu-theme")?;
         assert_eq!(theme()?, None);
         Ok(())
     });

@@ -31,19 +31,21 @@ fn toggle(page: &Page, id: &str) -> Outcome {
 fn network_and_timing_settings_and_a_partition_can_be_set() {
     in_each_browser(|page| {
         open_with_leader(page, "preset=five&seed=3&speed=1")?;
+        page.show("settings")?;
         slide(page, "latency")?;
-        page.wait_for_text("Command: set the latency to")?;
+        page.wait_for_event("Command: set the latency to")?;
         slide(page, "loss")?;
         toggle(page, "load")?;
-        page.find(".partition summary")?.click()?;
+        page.show("state")?;
+        page.unfold("partition-section")?;
         assert!(!page.find("#partition")?.is_enabled()?, "nobody is on one side yet");
         toggle(page, "side-n1")?;
         toggle(page, "side-n2")?;
         page.find("#partition")?.click()?;
-        page.wait_for_text("Command: cut n1 and n2 off from the other nodes")?;
+        page.wait_for_event("Command: cut n1 and n2 off from the other nodes")?;
         page.find("#heal")?.click()?;
-        page.wait_for_text("Command: heal the network")?;
-        page.find("#library")?.click()?;
+        page.wait_for_event("Command: heal the network")?;
+        page.open_tool("#menu-library")?;
         page.find("[role=dialog] #story-figure-8")?;
         page.press(key::ESCAPE)?;
         page.show("settings")?;
@@ -71,14 +73,14 @@ fn the_message_panel_offers_every_message_action() {
         page.find("#hold.primary")?.click()?;
         page.find("#hold:not(.primary)")?;
         page.find("#delay")?.click()?;
-        page.wait_for_text(&format!("Command: delay message {name} by 50 ms"))?;
+        page.wait_for_event(&format!("Command: delay message {name} by 50 ms"))?;
         page.find("#duplicate")?.click()?;
-        page.wait_for_text(&format!("Command: duplicate message {name}"))?;
+        page.wait_for_event(&format!("Command: duplicate message {name}"))?;
         page.find("#arrive")?.click()?;
         page.find(".card.message[data-arrival=arrived]")?;
         let other = select_a_message(page, &[&name])?;
         page.find("#drop")?.click()?;
-        page.wait_for_text(&format!("Command: drop message {other}"))
+        page.wait_for_event(&format!("Command: drop message {other}"))
     });
 }
 
@@ -114,7 +116,7 @@ fn the_node_panel_lets_a_node_lose_its_last_entry() {
         page.select(&leader)?;
         page.find("#more-acts")?.click()?;
         page.find("#lose-entry")?.click()?;
-        page.wait_for_text(&format!("The disk of {leader} loses entry"))
+        page.wait_for_event(&format!("The disk of {leader} loses entry"))
     });
 }
 
@@ -132,8 +134,10 @@ fn the_node_panel_can_isolate_nodes_and_start_elections() {
         page.by_role("button", &format!("Cut n5 → {other}"))?.click()?;
         page.by_role("button", &format!("Restore n5 → {other}"))?.click()?;
         page.find("#timeout")?.click()?;
-        page.wait_for_text(&format!("{other} starts an election for term 2"))?;
-        page.all(".line button")?[0].click()?;
+        page.wait_for_event(&format!("{other} starts an election for term 2"))?;
+        page.show("events")?;
+        page.find(".line:first-child button")?.click()?;
+        page.find("#event-card")?.click()?;
         let event = || page.find(".card.event")?.attribute("data-event");
         let latest = event()?;
         page.find("#event-before")?.click()?;
@@ -141,9 +145,11 @@ fn the_node_panel_can_isolate_nodes_and_start_elections() {
         page.find("#event-after")?.click()?;
         page.wait_until("the event again", || Ok(event()? == latest))?;
         // The inspector links to the message that caused the vote.
+        page.show("events")?;
         page.script::<()>(
             "[...document.querySelectorAll('.line button')].find((line) => line.textContent.includes(' votes for ')).click();",
         )?;
+        page.find("#event-card")?.click()?;
         page.wait_until("a vote", || Ok(event()? != latest))?;
         let facts = page.all(".card.event .facts .link")?;
         facts.last().ok_or_else(|| Failure::new("a vote comes of something"))?.click()?;
@@ -175,7 +181,7 @@ fn a_merge_can_leave_out_one_node() {
         page.find("#nodes-to-keep > summary")?.click()?;
         toggle(page, "along-n5")?;
         page.find("#merge")?.click()?;
-        page.wait_for_text("Command: merge c1 with c2, keeping")?;
+        page.wait_for_event("Command: merge c1 with c2, keeping")?;
         page.find("#play")?.click()?;
         let members = page.wait_for("the merged cluster", || {
             let section = page.all("#outline section[data-epoch='1']")?;
@@ -191,7 +197,7 @@ fn a_merge_can_leave_out_one_node() {
 fn learners_and_leadership_transfer_work_after_they_are_enabled() {
     in_each_browser(|page| {
         page.open("preset=three&seed=5&speed=1")?;
-        page.show("settings")?;
+        page.show("extensions")?;
         page.by_role("checkbox", "Learners")?.click()?;
         page.by_role("checkbox", "Leadership transfer")?.click()?;
         page.press(key::ESCAPE)?;
@@ -202,7 +208,7 @@ fn learners_and_leadership_transfer_work_after_they_are_enabled() {
         page.expect_accessible("a cluster that takes learners")?;
         page.find("#new-learner")?.click()?;
         page.find("#learn-n4")?.click()?;
-        page.wait_for_text("learners n4 is committed on")?;
+        page.wait_for_event("learners n4 is committed on")?;
         page.expect_accessible("a cluster with a learner")?;
         page.find("#unlearn-n4")?.click()?;
         page.find("#learn-n4")?;
@@ -222,8 +228,8 @@ fn all_settings_of_searches_and_comparisons_can_be_changed() {
             toggle(page, id)?;
         }
         page.find("#variant button")?.click()?;
-        page.find("[role=dialog] #mistake-vote-for-stale-log")?;
-        page.press(key::ESCAPE)?;
+        page.find("#side #mistake-vote-for-stale-log")?;
+        page.show("explore")?;
         page.find("#method")?.choose("three nodes")?;
         page.wait_until("no faults to choose", || Ok(page.all("#with-crashes")?.is_empty()))?;
 
@@ -233,7 +239,7 @@ fn all_settings_of_searches_and_comparisons_can_be_changed() {
 
         page.show("charts")?;
         page.find("#chart-load")?.click()?;
-        page.wait_for_text("Command: let 8 clients")?;
+        page.wait_for_event("Command: let 8 clients")?;
         page.find("#charts-shelf")?.click()?;
         page.find("#experiment-2-split-or-manager").map(drop)
     });
@@ -258,7 +264,7 @@ fn a_phone_shows_views_as_tabs_and_speeds_as_menu() {
     in_each_browser(|page| {
         page.resize(Size::PHONE)?;
         open_with_leader(page, "preset=three&seed=5&speed=1")?;
-        page.find("#speed-menu")?.choose("10×")?;
+        page.find("#speed-menu")?.choose("Speed: 10×")?;
         page.show("events")?;
         page.wait_until("the events", || Ok(!page.all("#panel .events .line")?.is_empty()))?;
         page.show("state")?;
@@ -270,7 +276,7 @@ fn a_phone_shows_views_as_tabs_and_speeds_as_menu() {
 fn typed_text_stays_while_the_run_plays() {
     in_each_browser(|page| {
         page.open_as_is("preset=five&seed=5&play=1&panels=0")?;
-        page.by_role("button", "Sandbox")?.click()?;
+        page.show("state")?;
         let seed = page.find("#seed")?;
         seed.type_text("4")?;
         let before = page.find("#now-what")?.text()?;

@@ -16,11 +16,6 @@ fn select(page: &Page, name: &str) -> Outcome {
     page.find("#stage .view")?.focus()
 }
 
-/// Opens the inspector, if it is a tab on this page.
-fn show_inspector(page: &Page) -> Outcome {
-    page.all("#tab-inspector")?.first().map_or(Ok(()), recraft_e2e::Element::click)
-}
-
 /// Checks everything in light colours, and in dark colours only what depends on them.
 fn audit(page: &Page, what: &str) -> Outcome {
     let is_dark = page.script("return matchMedia('(prefers-color-scheme: dark)').matches;")?;
@@ -38,28 +33,23 @@ fn audit_while_open(page: &Page, opens: &str, there: &str, closes: &str, what: &
 fn check_sheets(page: &Page) -> Outcome {
     for (opens, there, what) in [
         ("#menu-button", "#menu-search", "the tools"),
-        ("#sandbox-button", "#menu-library", "the menu of the Sandbox"),
-        ("#help-button", "#language", "help"),
         ("#share-button", "#run-link", "sharing"),
         ("#lessons-button", "#continue", "the map"),
     ] {
         audit_while_open(page, opens, there, "#sheet-close", what)?;
     }
-    click(page, "#menu-button")?;
-    audit_while_open(page, "#write-lesson", "#writing", "#sheet-close", "the desk")?;
-    show_inspector(page)?;
-    page.press(key::ESCAPE)?;
     for (opens, there, what) in [
-        ("#library", "#story-merge", "the stories"),
-        ("#protocol", ".switches", "the switches of the protocol"),
-        ("#mistakes", ".switches", "mistakes"),
+        ("#write-lesson", "#writing", "the desk"),
+        ("#menu-help", "#language", "help"),
+        ("#menu-library", "#story-merge", "the stories"),
     ] {
+        click(page, "#menu-button")?;
         audit_while_open(page, opens, there, "#sheet-close", what)?;
     }
     page.press("k")?;
     page.find("#legend")?;
     audit(page, "the legend")?;
-    click(page, "#legend-button")
+    click(page, "#section-legend")
 }
 
 /// Elects a leader, writes a key, and crashes a node. Then undoes the crash, crashes another node instead,
@@ -67,7 +57,8 @@ fn check_sheets(page: &Page) -> Outcome {
 fn prepare_two_branches(page: &Page) -> Outcome {
     click(page, "#play")?;
     page.find("#outline section[data-cluster='c1']:not([data-leader=''])")?;
-    show_inspector(page)?;
+    page.show("state")?;
+    page.unfold("key-section")?;
     page.find("#value")?.fill("red")?;
     click(page, "#write")?;
     page.find("#answer")?;
@@ -78,13 +69,13 @@ fn prepare_two_branches(page: &Page) -> Outcome {
     page.find("#outline-n1:not([data-role=down])")?;
     page.press("2")?;
     page.press("c")?;
-    page.find("#branch-2").map(drop)
+    page.find("#outline-n2[data-role=down]").map(drop)
 }
 
 fn check_cards(page: &Page) -> Outcome {
-    show_inspector(page)?;
+    page.show("state")?;
     page.press(key::ESCAPE)?;
-    click(page, ".partition summary")?;
+    page.unfold("partition-section")?;
     audit(page, "nothing selected")?;
     select(page, "n1")?;
     // This element is at the bottom. A user who moves on with Tab must still see the focus.
@@ -115,7 +106,6 @@ fn check_cards(page: &Page) -> Outcome {
     page.wait_for_rest()?;
     page.find("#stage .view")?.focus()?;
     page.press_holding(key::SHIFT, key::LEFT)?;
-    show_inspector(page)?;
     page.find("[data-entry-card]")?;
     audit(page, "an entry")?;
     for (key, control) in [("s", "#logs-text"), ("q", "#moment-code")] {
@@ -152,14 +142,9 @@ fn check_message_card(page: &Page) -> Outcome {
 }
 
 fn check_tabs(page: &Page) -> Outcome {
-    for tab in ["inspector"].into_iter().chain(VIEWS) {
-        let id = format!("#tab-{tab}");
-        if page.all(&id)?.is_empty() {
-            continue;
-        }
-        click(page, &id)?;
-        page.find(&format!("{id}[aria-selected=true]"))?;
-        if let Some(words) = page.all("#panel .in-words summary")?.first() {
+    for tab in ["flights", "mistakes", "extensions", "environment"].into_iter().chain(VIEWS) {
+        page.show(tab)?;
+        if let Some(words) = page.all(".in-words:not([open]) summary")?.first() {
             words.focus()?;
             page.press(key::ENTER)?;
         }
@@ -173,7 +158,7 @@ fn check_tabs(page: &Page) -> Outcome {
 fn check_merge_form(page: &Page) -> Outcome {
     page.open("preset=five-by-five&seed=2")?;
     page.find("#outline-c2")?;
-    show_inspector(page)?;
+    page.show("state")?;
     select(page, "c1")?;
     click(page, "#open-merge")?;
     page.find("#merge-editor")?;
@@ -232,6 +217,7 @@ fn check_every_view(scheme: Scheme, sizes: &[Size]) {
             prepare_two_branches(page)?;
             check_cards(page)?;
             check_tabs(page)?;
+            click(page, "#lanes-toggle")?;
             click(page, "#branches summary")?;
             click(page, ".branches button[aria-label^='Compare']")?;
             page.find(".lanes-bar.unfolded")?;

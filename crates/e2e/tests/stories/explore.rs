@@ -11,15 +11,12 @@ fn wait_for_the_end(page: &Page) -> Outcome {
 fn a_search_finds_the_violation_of_a_deliberate_mistake() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        page.show("settings")?;
+        page.show("extensions")?;
         page.by_role("checkbox", "Pre-Vote")?.click()?;
         page.find("#plain")?;
-        page.press(key::ESCAPE)?;
-        assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("protocol"), "the keyboard comes back");
         page.show("mistakes")?;
         page.find("#mistake-forget-vote-at-restart")?.click()?;
         page.find("#find-broken")?;
-        page.press(key::ESCAPE)?;
         let wrong = page.find("#mistaken")?.text()?;
         assert!(wrong.contains("Deliberate mistakes: forgetting the vote after a restart."), "{wrong}");
 
@@ -34,23 +31,20 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
         page.find("#load-find")?.click()?;
         page.find(".run-lanes.open .pins button:first-child")?;
         page.find("#shorten")?;
-        page.wait_until("nothing wrong yet", || {
-            let verdict = page.find("#verdict")?.text()?;
-            Ok(verdict == "Safe")
-        })?;
+        assert!(page.all("#verdict")?.is_empty(), "nothing is wrong yet");
         page.wait_until("the violation, after the next step", || {
             page.find("#next-step")?.click()?;
             page.wait_for_rest()?;
-            let verdict = page.find("#verdict")?.text()?;
-            Ok(verdict.contains("Violations"))
+            Ok(!page.all("#verdict")?.is_empty())
         })?;
+        assert!(page.find("#verdict")?.text()?.contains("Violations"));
         page.find("#verdict")?.click()?;
         page.find("[data-property='NoDoubleVote'][data-state='violated']")?;
         page.expect_accessible("a property that is violated")?;
         page.all(".evidence .told")?[0].click()?;
         page.find(".card.event")?;
         page.find("#mistaken .link")?.click()?;
-        page.find("[role=dialog] .switches").map(drop)
+        page.find("#mistake-forget-vote-at-restart:focus").map(drop)
     });
 }
 
@@ -62,7 +56,6 @@ fn one_button_finds_a_run_for_a_deliberate_mistake() {
         page.find("#mistake-vote-for-stale-log")?.click()?;
         page.find("#find-broken")?.click()?;
         page.find("#load-find")?;
-        assert!(page.all("[role=dialog]")?.is_empty(), "the sheet is closed");
         wait_for_the_end(page)
     });
 }
@@ -81,6 +74,7 @@ fn a_search_can_be_stopped_and_a_scenario_opened_instead() {
         page.find("#stop-search")?.click()?;
         page.wait_until("the search to stop", || Ok(page.find("#search-state")?.text()? == "Stopped."))?;
 
+        page.show("state")?;
         page.find("#preset")?.choose("More scenarios…")?;
         page.find("#story-figure-8")?.click()?;
         page.wait_until("its title as what the run is", || {

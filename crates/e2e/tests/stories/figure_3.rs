@@ -124,7 +124,7 @@ fn write(page: &Page, cluster: &str, name: &str, value: &str) -> Outcome {
     page.find("#key")?.fill(name)?;
     page.find("#value")?.fill(value)?;
     page.find("#write")?.click()?;
-    page.wait_for_text(&format!("gets a response to “put {name} = {value}”"))
+    page.wait_for_event(&format!("gets a response to “put {name} = {value}”"))
 }
 
 fn split_in_three(page: &Page) -> Outcome {
@@ -147,7 +147,7 @@ fn merge_the_first_two(page: &Page) -> Outcome {
 fn a_user_can_split_and_merge_as_in_figure_3() {
     in_each_browser(|page| {
         page.open("preset=figure-3&seed=3&speed=1&play=1")?;
-        page.wait_for_text("gets a response to “put plum = blue”")?;
+        page.wait_for_event("gets a response to “put plum = blue”")?;
         wait_for_clusters(page, &[("c1", 0, ALL)])?;
 
         split_in_three(page)?;
@@ -166,6 +166,8 @@ fn a_user_can_split_and_merge_as_in_figure_3() {
         write(page, "c4", "raspberry", "red")?;
         wait_for_clusters(page, &merged)?;
 
-        page.by_role("button", "Safe: show the safety checks").map(drop)
+        page.show("checks")?;
+        assert!(page.find("#section-checks")?.text()?.ends_with("Safe"));
+        Ok(())
     });
 }

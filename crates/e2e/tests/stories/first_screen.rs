@@ -28,11 +28,11 @@ fn first_visit(page: &Page) -> Outcome {
 
 #[test]
 #[ignore = "soak"]
-fn the_first_screen_has_six_controls_also_after_the_panels() {
+fn the_first_screen_has_six_controls_also_after_the_column() {
     in_each_browser(|page| {
         first_visit(page)?;
         page.press("v")?;
-        page.find(".dock")?;
+        page.find("#side")?;
         for size in Size::ALL {
             page.resize(size)?;
             page.open("")?;
@@ -123,14 +123,14 @@ fn nothing_is_wider_than_a_window_of_320_pixels() {
             ("#menu-button", "#menu-help"),
             ("#sheet-close", ".app:not([inert])"),
             ("#lesson-close", "#sandbox-button[aria-current]"),
-            ("#sandbox-button", "#menu-undo"),
-            ("#menu-panels", ".dock"),
+            ("#details", "#new-run"),
+            ("#tab-settings", "#latency"),
         ] {
             expect_room(&format!("before {press}"))?;
             page.find(press)?.click()?;
             page.find(appears)?;
         }
-        expect_room("all panels")?;
+        expect_room("the settings")?;
         page.open_as_is("lang=es&preset=five&seed=7&play=1&speed=1&panels=0")?;
         page.find("#offer-split")?;
         expect_room("the offers")?;

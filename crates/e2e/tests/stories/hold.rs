@@ -10,6 +10,7 @@ fn write(page: &Page) -> Outcome {
     page.find("#key")?.fill("k")?;
     page.find("#value")?.fill("1")?;
     page.find("#write")?.click()?;
+    page.show("events")?;
     page.find(".line[data-name='client-answered']").map(drop)
 }
 
@@ -40,7 +41,7 @@ fn writes_get_a_response_after_a_scenario_that_holds_everything() {
 fn everything_on_hold_can_be_released_with_the_keyboard() {
     in_each_browser(|page| {
         page.open("story=split-vote&speed=5")?;
-        page.find("#lesson .close")?.click()?;
+        page.find("#lesson-close")?.click()?;
         page.find("#release-all")?;
         page.find("#menu-button")?.focus()?;
         page.wait_until("the way to the button by Tab", || {

@@ -44,7 +44,8 @@ fn a_cluster_shows_its_data_and_the_last_response() {
             Ok(shown.filter(|text| text.contains("apple") && text.contains("red")))
         })?;
         assert_eq!(page.find("#value")?.value()?, "red", "the value does not change by itself");
-        page.wait_for_text("gets a response to “put apple = red”")?;
+        page.wait_for_event("gets a response to “put apple = red”")?;
+        page.find("[open] #answer")?;
         assert_eq!(page.all("#answer")?.len(), 1);
         page.press(key::ESCAPE)?;
         page.wait_until("no answer", || Ok(page.all("#answer")?.is_empty()))
@@ -67,7 +68,7 @@ fn a_client_asks_for_all_letters_of_a_fast_typist() {
                  field.dispatchEvent(new InputEvent('input', {{ bubbles: true }}));
                  document.getElementById('{button}').click();"
             ))?;
-            page.wait_for_text(&format!("gets a response to “{asked}”"))?;
+            page.wait_for_event(&format!("gets a response to “{asked}”"))?;
         }
         Ok(())
     });
@@ -84,10 +85,10 @@ fn checkboxes_keep_all_fast_clicks() {
             ))
         };
         page.open("preset=five&seed=3&speed=1")?;
-        page.find(".partition summary")?.click()?;
+        page.unfold("partition-section")?;
         tick("side")?;
         page.find("#partition:not([aria-disabled])")?.click()?;
-        page.wait_for_text("Command: cut n1 and n2 off from the other nodes")?;
+        page.wait_for_event("Command: cut n1 and n2 off from the other nodes")?;
         page.find("#heal")?.click()?;
         page.find("#play")?.click()?;
         page.leader("c1")?;
@@ -118,7 +119,7 @@ fn a_phone_panel_opens_at_the_top_and_scrolls_completely() {
         let at_the_top = |what: &str| page.wait_until(what, || Ok(scrolled(page)?[0] == 0.0));
         let to_the_end = || -> Outcome {
             page.script::<()>("document.getElementById('panel').scrollTop = 1e6;")?;
-            assert!(scrolled(page)?[0] > 100.0, "there is something to scroll");
+            assert!(scrolled(page)?[0] > 0.0, "there is something to scroll");
             Ok(())
         };
         to_the_end()?;

@@ -45,7 +45,8 @@ fn work(page: &Page) -> Outcome<String> {
     page.press_holding(key::CONTROL, "z")?;
     crash(page, 3)?;
     page.show("data")?;
-    page.find("#tab-data[aria-selected=true]")?;
+    page.press("3")?;
+    page.find(".card[data-inspecting=n3]")?;
     page.find("#clock")?.text()
 }
 
@@ -53,7 +54,7 @@ fn expect_work(page: &Page, time: &str) -> Outcome {
     page.find("#outline-n3[data-role=down]")?;
     page.find("#outline-n2:not([data-role=down])")?;
     page.find(".card[data-inspecting=n3]")?;
-    page.find("#tab-data[aria-selected=true]")?;
+    page.find("[open] > #section-data")?;
     assert!(page.find("#branches")?.text()?.contains('2'), "it has both branches");
     assert_eq!(page.find("#clock")?.text()?, time);
     Ok(())
@@ -74,16 +75,15 @@ fn a_run_outlasts_a_reload_another_page_and_another_language() {
         page.open("preset=three&seed=1&load=2")?;
         assert!(page.all("#outline-n5, [data-role=down]")?.is_empty());
         reload(page)?;
-        page.find("#sandbox-button")?.click()?;
-        page.find("#menu-library")?;
-        assert!(page.all("#earlier-runs")?.is_empty(), "a reload makes no second run");
+        page.find("#seed")?;
+        assert!(page.all("#earlier-section")?.is_empty(), "a reload makes no second run");
         go(page, -1)?;
         page.find("#outline-n5")?;
         expect_work(page, &time)?;
         for language in ["Español", "English"] {
-            page.find("#help-button")?.click()?;
+            page.open_tool("#menu-help")?;
             load_again(page, || page.find("#language")?.choose(language))?;
-            page.wait_for_text(if language == "English" { "Seed" } else { "Semilla" })?;
+            page.wait_for_text(if language == "English" { "Details" } else { "Detalles" })?;
         }
         expect_work(page, &time)
     });
@@ -116,6 +116,7 @@ fn back_leaves_a_lesson_and_forward_returns_to_it() {
 fn the_menu_lists_all_earlier_runs() {
     in_each_browser(|page| {
         let time = work(page)?;
+        page.press(key::ESCAPE)?;
         page.find("#preset")?.choose("Three nodes")?;
         wait_until(page, "!document.querySelector('#outline-n5')")?;
         crash(page, 1)?;
@@ -128,6 +129,8 @@ fn the_menu_lists_all_earlier_runs() {
         let runs = page.all("#earlier-runs button")?;
         assert!(runs.len() == 2 && runs[1].text()?.contains("Five nodes Seed 7, 1 command"));
         runs[1].click()?;
+        page.show("data")?;
+        page.press("3")?;
         expect_work(page, &time)
     });
 }
@@ -222,7 +225,7 @@ fn the_language_changes_and_the_run_stays_if_the_storage_is_full() {
             page.open("preset=three&seed=1")?;
             crash(page, 1)?;
             for (language, down) in [("Español", "caído"), ("English", "down")] {
-                page.find("#help-button")?.click()?;
+                page.open_tool("#menu-help")?;
                 load_again(page, || page.find("#language")?.choose(language))?;
                 let crashed = format!("#outline-n1[data-role={down}]");
                 page.find(&crashed)?;
@@ -259,7 +262,7 @@ fn students_get_the_link_to_what_is_on_the_stage() {
         page.wait_for_text("No errors")?;
         page.find("#writing-play")?.click()?;
         page.find("#lesson-edit")?;
-        page.find("#share-button")?.click()?;
+        page.open_tool("#menu-share")?;
         let link = page.find("#students-link")?.value()?;
         assert!(link.starts_with(&format!("{}?ask=number#scenario=", page.url())), "{link}");
         Ok(())

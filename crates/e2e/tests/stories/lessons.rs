@@ -237,7 +237,7 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         let said = page.find("#narration")?.text()?;
         assert!(said.contains("Your own run is back"), "{said}");
         // After a scenario, the inspector has the way back.
-        page.find("#preset")?.choose("More scenarios…")?;
+        page.open_tool("#menu-library")?;
         page.find("#story-figure-8")?.click()?;
         page.find("#outline-n5")?;
         let first = page.find("#own-run")?;
@@ -295,8 +295,8 @@ fn the_presenter_view_shows_only_the_stage_and_large_texts() {
     in_each_browser(|page| {
         page.open(&format!("lesson={LESSON}&present=1"))?;
         wait_for_beat(page, 0)?;
-        assert!(page.all(".dock")?.is_empty());
-        for hidden in ["#preset", "#lessons-button", ".controls"] {
+        assert!(page.all("#side, #run-timeline")?.is_empty());
+        for hidden in ["#details", "#lessons-button", ".controls"] {
             assert!(!page.find(hidden)?.is_shown()?, "{hidden} is shown");
         }
         let size: f64 = page.script(
@@ -309,11 +309,11 @@ fn the_presenter_view_shows_only_the_stage_and_large_texts() {
         wait_for_beat(page, 0)?;
         page.expect_accessible("the presenter view")?;
         page.press(key::ESCAPE)?;
-        page.wait_until("the whole page", || page.find("#preset")?.is_shown())?;
+        page.wait_until("the whole page", || page.find("#details")?.is_shown())?;
         page.press("p")?;
-        page.wait_until("the presenter view", || Ok(!page.find("#preset")?.is_shown()?))?;
+        page.wait_until("the presenter view", || Ok(!page.find("#details")?.is_shown()?))?;
         page.find("#present")?.click()?;
-        page.wait_until("the whole page again", || page.find("#preset")?.is_shown())
+        page.wait_until("the whole page again", || page.find("#details")?.is_shown())
     });
 }
 

@@ -99,7 +99,7 @@ fn the_page_gives_the_same_marks_as_the_command_line() {
             .and_then(|()| fs::write(&class, CLASS))
             .or_fail("a file cannot be written")?;
         page.find("#task")?;
-        page.find("#share-button")?.click()?;
+        page.open_tool("#menu-share")?;
         page.find("#share-marks")?.click()?;
         page.find("#marks-files")?.choose_file(&work)?;
         page.wait_for_text("6 students: “Stop a cluster” solved by 3")?;

@@ -71,7 +71,7 @@ fn cancel_a_merge(page: &Page) -> Outcome {
     step_until_found(page, "#cancel-merge")?;
     page.expect_accessible("a cluster in the middle of a merge")?;
     click(page, "#cancel-merge")?;
-    page.wait_for_text("Command: cancel")?;
+    page.wait_for_event("Command: cancel")?;
     click(page, "#play")?;
     page.wait_until("the merge to be over", || {
         Ok(page.all("#cancel-merge")?.is_empty() && page.all(".card .waiting")?.is_empty())
@@ -104,7 +104,7 @@ fn running_splits_can_be_inspected_and_running_merges_cancelled() {
         page.unfold("data-section")?;
         page.find("#key")?.fill("apple")?;
         click(page, "#read")?;
-        page.wait_for_text("gets a response to “get apple”")?;
+        page.wait_for_event("gets a response to “get apple”")?;
         click(page, "#open-members")?;
         let leaves = if cluster(page, "c1", "data-leader")? == "n5" { "n4" } else { "n5" };
         click(page, &format!("#leave-{leaves}"))?;
@@ -138,7 +138,8 @@ fn follow_name_links(page: &Page, view: &str) -> Outcome {
 
 fn follow_name_links_in_all_views(page: &Page) -> Outcome {
     for view in VIEWS.into_iter().filter(|view| *view != "explore") {
-        page.all(&format!("#tab-{view}"))?.first().map_or(Ok(()), recraft_e2e::Element::click)?;
+        page.show(view)?;
+        follow_name_links(page, view)?;
         // One of these nodes is the leader.
         let all = if view == "events" { &["n1", "n2", "n3", "c1"][..] } else { &["c1"] };
         for selected in all {
@@ -184,8 +185,9 @@ fn links_open_the_node_cluster_or_event_that_they_name() {
         page.open("preset=three&seed=5&speed=1")?;
         click(page, "#play")?;
         wait_for_leaders(page, &["c1"])?;
+        page.unfold("key-section")?;
         page.find("#write")?.click()?;
-        page.wait_for_text("gets a response to “put")?;
+        page.wait_for_event("gets a response to “put")?;
         click(page, "#play")?;
         page.find("#outline[data-playing=false]")?;
         follow_name_links_in_all_views(page)?;
@@ -215,6 +217,7 @@ fn the_user_can_switch_between_two_runs() {
         page.press("3c")?;
         page.find("#outline-n3[data-role=down]")?;
         let first = clock(page)?;
+        page.press(key::ESCAPE)?;
         page.find("#preset")?.choose("Three nodes")?;
         page.wait_until("three nodes", || Ok(page.all("#outline-n5")?.is_empty()))?;
         play_and_pause(page)?;

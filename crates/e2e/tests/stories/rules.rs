@@ -48,8 +48,10 @@ fn a_rule_of_plain_raft_is_refuted_on_the_board() {
 fn an_event_shows_the_rule_that_decided_it() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3&speed=1&play=1")?;
+        page.show("events")?;
         let votes = page.wait_for("votes", || Ok(page.all("[data-name=vote-granted] button")?.pop()))?;
         votes.click()?;
+        page.find("#event-card")?.click()?;
         page.find("#see-rule")?.click()?;
         let decided = page.find(".code-line.decides")?.text()?;
         assert!(decided.contains("candidate.last.index = 0"), "{decided}");

@@ -80,16 +80,16 @@ fn a_link_opens_its_run_without_the_first_screen() {
 }
 
 #[test]
-fn one_key_shows_all_panels_and_the_page_remembers_them() {
+fn one_key_keeps_the_column_open_and_the_page_remembers_it() {
     in_each_browser(|page| {
         first_visit(page)?;
-        assert!(page.all("#speed")?.is_empty());
+        assert!(page.all("#side")?.is_empty());
         page.press("v")?;
-        page.find("#speed")?;
+        page.find("#side")?;
         page.open_as_is("seed=1")?;
-        page.find("#tab-explore")?;
-        page.find("#panels")?.click()?;
-        page.wait_until("the panels to go", || Ok(page.all("#tab-explore")?.is_empty()))
+        page.find("#side")?;
+        page.find("#details")?.click()?;
+        page.wait_until("the column to close", || Ok(page.all("#side")?.is_empty()))
     });
 }
 
@@ -155,7 +155,7 @@ fn the_legend_explains_only_symbols_on_the_stage() {
     in_each_browser(|page| {
         page.open("preset=five&seed=7&speed=1")?;
         assert!(page.all(".stage #legend-button")?.is_empty());
-        page.find(".card.start #legend-button")?.click()?;
+        page.find(".card.start #section-legend")?.click()?;
         let shown = || page.find("#legend")?.text();
         let first = shown()?;
         assert!(first.contains("Follower") && first.contains("Election timer"), "{first}");
@@ -165,9 +165,9 @@ fn the_legend_explains_only_symbols_on_the_stage() {
         page.wait_until("a message in the legend", || Ok(shown()?.contains("Heartbeat")))?;
         page.find("#play")?.click()?;
         page.expect_accessible("the legend")?;
-        page.find("#legend-button")?.click()?;
+        page.find("#section-legend")?.click()?;
         assert_eq!(page.all("#legend")?.len(), 0);
-        assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("legend-button"));
+        assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("section-legend"));
         page.press("k")?;
         page.find("#legend")?;
         page.resize(Size::PHONE)?;

@@ -40,11 +40,19 @@ fn create_branch(page: &Page) -> Outcome {
     page.wait_until("more time to pass", || Ok(now_us(page)? > 1_000_000))?;
     page.press(" ")?;
     page.press(key::HOME)?;
-    page.find("#next")?.click()?;
+    page.press(".")?;
     page.wait_until("the first event", || Ok(now_us(page)? > 0))?;
     page.press("2")?;
     page.press("c")?;
-    page.show("data")
+    page.show("data")?;
+    fold_the_lanes(page)?;
+    page.press("2")
+}
+
+/// The first fault opens them, and then the outline also lists the run before the latest edit, which a link does not have.
+fn fold_the_lanes(page: &Page) -> Outcome {
+    page.find(".run-lanes.open #lanes-toggle")?.click()?;
+    page.wait_for_rest()
 }
 
 #[test]
@@ -61,8 +69,9 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
         page.go_to("about:blank")?;
         go_and_wait(page, &first_link)?;
         page.wait_until("the moment of the link", || Ok(now_us(page)? == now))?;
+        fold_the_lanes(page)?;
         assert_eq!(outline(page)?, words);
-        assert_eq!(page.find("#tab-data")?.attribute("aria-selected")?.as_deref(), Some("true"));
+        page.find("[open] > #section-data")?;
         assert!(page.all("#notice")?.is_empty(), "nothing has to be said");
         // The same moment gives the same link. The link contains the moment, the branch, the view, and the
         // hash of the state.

@@ -67,17 +67,17 @@ fn cut_the_network(page: &Page) -> Outcome {
     page.find("#scissors[aria-pressed='true']")?;
     let x = left + width * 0.42;
     page.drag((x, top + height - 12.0), (x, top + height - 70.0))?;
-    page.wait_for_text("Command: partition the network into")?;
+    page.wait_for_event("Command: partition the network into")?;
     // The scissors cut only once.
     page.find("#scissors[aria-pressed='false']")?;
-    page.find("#stage-heal")?.click()?;
-    page.wait_for_text("Command: heal the network")?;
+    page.find("#offer-cut")?.click()?;
+    page.wait_for_event("Command: heal the network")?;
 
     let n3 = find_n3(page)?;
     // A point beside the cluster, away from all other nodes.
     page.drag(n3, (left + width * 0.08, top + height * 0.2))?;
     page.by_role("button", "Reconnect")?;
-    page.find("#stage-heal")?.click()?;
+    page.find("#offer-cut")?.click()?;
     page.by_role("button", "Cut off")?;
 
     page.unfold("more-acts")?;
@@ -145,9 +145,9 @@ fn use_message_tools(page: &Page) -> Outcome {
     page.click_beside_message("#tool-drop")?;
     wait_until(page, ".message-tools", false)?;
     page.press("p")?;
-    page.wait_for_text(&format!("Command: delay message {name} by 50 ms"))?;
-    page.wait_for_text(&format!("Command: duplicate message {name}"))?;
-    page.wait_for_text(&format!("Command: drop message {lost}"))?;
+    page.wait_for_event(&format!("Command: delay message {name} by 50 ms"))?;
+    page.wait_for_event(&format!("Command: duplicate message {name}"))?;
+    page.wait_for_event(&format!("Command: drop message {lost}"))?;
     drag_a_message_off_its_path(page, &lost)
 }
 
@@ -159,7 +159,7 @@ fn drag_a_message_off_its_path(page: &Page, except: &str) -> Outcome {
     page.click_at(at.0, at.1)?;
     page.find(&format!(".card[data-message={name}]"))?;
     page.drag(at, (at.0 - 90.0, at.1 + 130.0))?;
-    page.wait_for_text(&format!("Command: drop message {name}"))
+    page.wait_for_event(&format!("Command: drop message {name}"))
 }
 
 #[test]

@@ -43,6 +43,7 @@ fn buttons_keys_and_pointer_can_reach_any_moment() {
     in_each_browser(|page| {
         let head = play_and_pause(page)?;
         assert!(!in_the_past(page)?);
+        page.show("events")?;
         page.find("#back")?.click()?;
         let before = wait_for_clock(page, "a step back", |now| now < head)?;
         page.find("#back")?.click()?;
@@ -111,6 +112,7 @@ fn a_command_can_be_undone_and_two_branches_compared() {
         page.wait_until("n1 to crash", || down("n1"))?;
         page.press_holding(key::CONTROL, "z")?;
         page.wait_until("n1 to be up again", || Ok(!down("n1")?))?;
+        page.show("events")?;
         page.find("#redo")?.click()?;
         page.wait_until("n1 to be down again", || down("n1"))?;
         page.find("#undo")?.click()?;
@@ -128,7 +130,7 @@ fn a_command_can_be_undone_and_two_branches_compared() {
         page.find(".lanes-bar.unfolded")?;
         page.wait_for_text("Before (Original)")?;
         page.find("#lanes-toggle")?.click()?;
-        page.find(".controls #branches")?;
+        page.find(".lanes-side #branches")?;
 
         let is_open = || page.script::<bool>("return document.querySelector('#branches').open;");
         assert!(!is_open()?, "a click elsewhere closes the menu");
@@ -146,6 +148,7 @@ fn a_command_can_be_undone_and_two_branches_compared() {
         page.wait_until("the first branch to be shown", || {
             Ok(page.find("#branch-1")?.attribute("aria-pressed")?.as_deref() == Some("true"))
         })?;
+        page.show("events")?;
         page.find("#go")?.choose("Latest moment")?;
         page.wait_until("n1 to be down on this branch", || Ok(down("n1")? && !down("n2")?))?;
         if !is_open()? {
@@ -161,11 +164,10 @@ fn a_command_can_be_undone_and_two_branches_compared() {
 fn the_speed_is_automatic_until_the_user_chooses_one() {
     in_each_browser(|page| {
         page.open("preset=three&seed=5")?;
-        assert_eq!(page.find("#speed")?.attribute("aria-valuetext")?.as_deref(), Some("automatic"));
+        assert_eq!(page.find("#speed-menu")?.value()?, "0");
         page.find("#play")?.click()?;
         wait_for_clock(page, "the quiet time before the first election to pass", |now| now > 100.0)?;
-        page.find("#speed")?.focus()?;
-        page.press(key::END)?;
+        page.find("#speed-menu")?.choose("Speed: 100×")?;
         wait_for_clock(page, "the chosen speed", |now| now > 20_000.0).map(drop)
     });
 }

@@ -1,4 +1,4 @@
-//! The views below the stage. Each one shows the run, and all of them share the selection.
+//! The views of a run. Each one shows the run, and all of them share the selection.
 
 use recraft_e2e::{Outcome, Page, Size, in_each_browser, key};
 
@@ -7,10 +7,11 @@ fn open_with_committed_write(page: &Page, query: &str) -> Outcome<String> {
     page.open(query)?;
     page.find("#play")?.click()?;
     let leader = page.leader("c1")?;
+    page.unfold("key-section")?;
     page.find("#key")?.fill("apple")?;
     page.find("#value")?.fill("red")?;
     page.find("#write")?.click()?;
-    page.wait_for_text("gets a response to “put apple = red”")?;
+    page.wait_for_event("gets a response to “put apple = red”")?;
     page.find("#play")?.click()?;
     Ok(leader)
 }
@@ -94,18 +95,17 @@ fn the_time_axis_of_the_charts_is_in_sight_on_a_laptop() {
 }
 
 #[test]
-fn all_tabs_and_the_clock_fit_beside_the_side_column() {
+fn the_header_the_tabs_and_the_bar_fit_the_window() {
     in_each_browser(|page| {
         for language in ["en", "es"] {
-            page.open(&format!("preset=five&seed=1&lang={language}"))?;
-            for width in [900, 1000, 1280, 1600] {
+            page.open(&format!("preset=five&seed=1&speed=1&play=1&lang={language}"))?;
+            page.find("#offer-members")?;
+            for width in [900, 1100, 1240, 1280, 1600] {
                 page.resize(Size { name: "laptop", width, height: 700 })?;
                 page.wait_until(&format!("rows that fit at {width} px in {language}"), || {
                     page.script(&format!(
                         "const fits = (row) => row.scrollWidth <= row.clientWidth;
-                         const box = (css) => document.querySelector(css)?.getBoundingClientRect();
-                         const overlaps = box('.dock .strip').right > box('.beside-title')?.left + 1;
-                         return innerWidth === {width} && !overlaps && [...document.querySelectorAll('.dock .strip, .controls')].every(fits);"
+                         return innerWidth === {width} && [...document.querySelectorAll('.header, .strip, .controls, .tries, .tries .button')].every(fits);"
                     ))
                 })?;
             }

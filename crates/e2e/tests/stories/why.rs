@@ -77,12 +77,14 @@ fn step_through_node_events(page: &Page) -> Outcome {
     page.find(".card.event")?.text()?;
     page.press(key::ESCAPE)?;
     // An event that is selected in the list is also marked in the inspector and in the text of the diagram.
+    page.show("events")?;
     page.find("#go")?.choose("Latest moment")?;
     let line = page.script::<String>(
         "const line = document.querySelector('.lines .major, .lines .minor'); line.querySelector('button').click(); return line.dataset.seq;",
     )?;
-    page.find(&format!("[data-event='{line}']"))?;
     page.find(&format!(".line[data-seq='{line}'] [aria-current=true]"))?;
+    page.find("#event-card")?.click()?;
+    page.find(&format!("[data-event='{line}']"))?;
     page.find(".in-words summary")?.click()?;
     page.find(".in-words .told[aria-current=true]").map(drop)
 }
@@ -151,13 +153,13 @@ fn logs_events_and_charts_work_for_a_long_run() {
 
 /// Changes every setting of the protocol, and resets all of them at once.
 fn change_every_setting(page: &Page) -> Outcome {
-    for (sheet, least) in [("#protocol", 5), ("#mistakes", 20)] {
-        page.find(sheet)?.click()?;
+    for (section, least) in [("extensions", 5), ("mistakes", 20)] {
+        page.show(section)?;
         page.find(".switches")?;
         let ids: Vec<String> = page.script(
             "return [...document.querySelectorAll('.switches input[type=checkbox]')].map(input => input.id);",
         )?;
-        assert!(ids.len() >= least, "{sheet}: {}", ids.len());
+        assert!(ids.len() >= least, "{section}: {}", ids.len());
         for id in &ids {
             let is_on = || page.script::<bool>(&format!("return document.getElementById('{id}').checked;"));
             let was = is_on()?;
@@ -178,20 +180,12 @@ fn change_every_setting(page: &Page) -> Outcome {
 
 /// Tests the slowest speed (a thousandth of real time) and the fastest (a hundred times real time).
 fn change_the_speed(page: &Page) -> Outcome {
-    let speed = page.find("#speed")?;
-    speed.focus()?;
-    page.press(key::HOME)?;
-    assert_eq!(attribute(page, "#speed", "aria-valuetext")?, "automatic");
-    page.press(key::RIGHT)?;
-    let slowest = attribute(page, "#speed", "aria-valuetext")?;
+    page.find("#speed-menu")?.choose("Speed: 1/1000×")?;
     page.find("#play")?.click()?;
     let from = clock(page)?;
     let moved = wait_for_clock(page, "time to pass slowly", |now| now > from)?;
-    assert!(moved - from < 60.0, "{moved} − {from} at {slowest}");
-    page.find("#speed")?.focus()?;
-    page.press(key::END)?;
-    let fastest = attribute(page, "#speed", "aria-valuetext")?;
-    assert!(slowest.contains("1000") && fastest.contains("100"), "{slowest} and {fastest}");
+    assert!(moved - from < 60.0, "{moved} − {from}");
+    page.find("#speed-menu")?.choose("Speed: 100×")?;
     wait_for_clock(page, "time to pass fast", |now| now > moved + 3_000.0)?;
     page.find("#play")?.click()
 }
@@ -215,8 +209,11 @@ fn find_a_membership_change(page: &Page) -> Outcome {
     page.find("#play")?.click()?;
     page.find("#outline[data-playing=false]")?;
     let now = clock(page)?;
+    page.find(".run-lanes.open #lanes-toggle")?.click()?;
+    page.wait_for_rest()?;
     let steps: String = page.script("return document.getElementById('outline-lanes').textContent;")?;
     assert!(steps.contains("Grow"), "{steps}");
+    page.show("events")?;
     page.find("#go")?.choose("Previous reconfiguration")?;
     wait_for_clock(page, "the membership change", |there| there < now)?;
     page.find("#head").map(drop)
@@ -242,6 +239,9 @@ fn speeds_settings_and_members_can_be_changed() {
 fn animations_end_soon_with_reduced_motion() {
     in_each_browser_as(&Look { reduced_motion: true, ..Look::default() }, |page| {
         play_under_load(page, "preset=three&seed=5&load=3&speed=1&play=1", 600.0)?;
+        // Otherwise the crash would open the lanes, and the stage would change its size.
+        page.find("#lanes-toggle")?.click()?;
+        page.wait_for_rest()?;
         page.script::<()>(
             "const request = window.requestAnimationFrame; window.frames_asked = 0;
              window.requestAnimationFrame = callback => { window.frames_asked += 1; return request.call(window, callback); };",
@@ -278,6 +278,8 @@ fn what_is_out_of_view_under_load_is_there_after_a_scroll_or_a_pause() {
         };
         let lines = || page.script::<usize>("return document.querySelectorAll('.events .line').length;");
         page.open("preset=five-by-five&seed=1&load=20&play=1&speed=1")?;
+        page.show("space-time")?;
+        page.show("events")?;
         // The list keeps a number of events with their details. How many others are among them depends on the moment.
         page.find(".events input[type=checkbox]")?.click()?;
         wait_for_clock(page, "many events", |now| now > 2_000.0)?;

@@ -112,11 +112,9 @@ fn all_texts_of_the_views_come_from_message_files() {
         page.open("lang=en-XA&preset=five&seed=5&speed=1&load=2")?;
         expect_no_plain_word(page, "the page at the beginning")?;
         let leader = play_until_leader(page)?;
-        for tab in VIEWS {
-            if let Some(button) = page.all(&format!("#tab-{tab}"))?.first() {
-                button.click()?;
-                expect_no_plain_word(page, tab)?;
-            }
+        for view in VIEWS.into_iter().filter(|view| *view != "lineage").chain(["flights", "environment"]) {
+            page.show(view)?;
+            expect_no_plain_word(page, view)?;
         }
         page.select(&leader)?;
         page.find("#whole-state")?.focus()?;
@@ -132,8 +130,11 @@ fn all_texts_of_the_views_come_from_message_files() {
             page.select("n1")?;
             page.select("c1")?;
         }
+        page.open_tool("#menu-help")?;
+        expect_no_plain_word(page, "help")?;
+        page.press(key::ESCAPE)?;
         for (button, sheet) in
-            [("help-button", "help"), ("share-button", "sharing"), ("lessons-button", "the lessons")]
+            [("menu-button", "the tools"), ("share-button", "sharing"), ("lessons-button", "the lessons")]
         {
             page.find(&format!("#{button}"))?.click()?;
             page.find("[role=dialog] h2")?;
@@ -239,14 +240,14 @@ fn all_errors_in_links_and_files_come_from_message_files() {
 fn all_texts_about_settings_and_searches_come_from_message_files() {
     in_test_languages(&Look::default(), |page| {
         page.open("lang=en-XA&preset=five&seed=3")?;
-        page.show("settings")?;
+        page.show("extensions")?;
         expect_no_plain_word(page, "the protocol")?;
         page.press(key::ESCAPE)?;
         page.show("mistakes")?;
         page.find("#mistake-forget-vote-at-restart")?.click()?;
         page.find("#find-broken")?;
         expect_no_plain_word(page, "what can be wrong")?;
-        page.press(key::ESCAPE)?;
+        page.show("state")?;
         page.find("#preset")?.script::<()>(
             "element.selectedIndex = element.options.length - 1; element.dispatchEvent(new Event('change', { bubbles: true }));",
             &serde_json::Value::Null,
@@ -258,7 +259,7 @@ fn all_texts_about_settings_and_searches_come_from_message_files() {
         page.find("#search")?.click()?;
         page.find("#load-find")?;
         expect_no_plain_word(page, "what a search has found")?;
-        page.find("#legend-button")?.click()?;
+        page.show("legend")?;
         expect_no_plain_word(page, "the legend")
     });
 }
@@ -275,9 +276,9 @@ fn time_runs_to_the_right_in_right_to_left_languages() {
             assert!(!too_wide, "the page can be scrolled sideways");
             play_until_leader(page)?;
             let of = |css: &str| page.find(css)?.place();
-            let (start, play) = (of("#start")?, of("#play")?);
+            let (start, play) = (of("#previous-step")?, of("#play")?);
             assert!(start[0] < play[0], "what moves time is ordered as time is");
-            assert!(of(".brand")?[0] > of("#help-button")?[0], "the header begins at the right");
+            assert!(of(".brand")?[0] > of("#menu-button")?[0], "the header begins at the right");
             let thumb: String =
                 page.script("return getComputedStyle(document.querySelector('#lanes')).direction;")?;
             assert_eq!(thumb, "ltr");
@@ -327,7 +328,7 @@ fn a_split_works_in_spanish_with_the_keyboard() {
         page.find("#play")?.click()?;
         page.find("#outline section[data-cluster='c2']")?;
         page.find("#outline section[data-cluster='c3']")?;
-        page.wait_for_text("entra en c2 en la época 1")
+        page.wait_for_event("entra en c2 en la época 1")
     });
 }
 
@@ -336,14 +337,14 @@ fn changing_the_language_keeps_the_run() {
     in_each_browser(|page| {
         page.open("preset=three&seed=5&speed=1&lang=en")?;
         let leader = play_until_leader(page)?;
-        page.find("#help-button")?.click()?;
+        page.open_tool("#menu-help")?;
         page.find("#language")?.choose("Español")?;
         page.wait_for_text("Semilla")?;
         let kept = page.find("#outline section[data-cluster='c1']")?.attribute("data-leader")?;
         assert_eq!(kept, Some(leader), "it is the same moment of the same run");
         page.open("preset=three")?;
         page.wait_for_text("Semilla")?;
-        page.find("#help-button")?.click()?;
+        page.open_tool("#menu-help")?;
         page.find("#language")?.choose("English")?;
         page.wait_for_text("Seed")
     });
@@ -426,8 +427,8 @@ fn all_first_and_embedded_texts_come_from_message_files() {
         page.find("#offer-fault")?;
         page.find("#play")?.click()?;
         expect_no_plain_word(page, "the Sandbox")?;
-        page.find("#sandbox-button")?.click()?;
-        expect_no_plain_word(page, "the menu of the Sandbox")?;
+        page.show("state")?;
+        expect_no_plain_word(page, "This run")?;
         page.press(key::ESCAPE)?;
         page.find("#menu-button")?.click()?;
         expect_no_plain_word(page, "the tools")?;

@@ -134,7 +134,7 @@ fn a_worker_that_does_not_start_is_reported() {
         page.wait_until("why there is no search", || {
             Ok(page.find("#search-state")?.text()?.contains("could not be loaded"))
         })?;
-        page.find("#next")?.click()?;
+        page.find("#next-step")?.click()?;
         page.find("#outline-n1")?;
         // The browser reports that it has blocked the worker.
         page.forget_reports()

@@ -22,8 +22,8 @@ fn a_wrong_answer_shows_its_harm_and_the_keyboard_is_enough() {
         page.find("#harm")?;
         page.expect_accessible("the harm")?;
         page.find("#which-rule")?.click()?;
-        page.find("#tab-checks[aria-selected=true]")?;
-        page.find("#collapse")?.click()?;
+        page.find("#side .checks")?;
+        page.find("#column-close")?.click()?;
         page.find("#lesson-next")?.focus()?;
         page.press(key::ENTER)?;
         shows(page, "turn")?;

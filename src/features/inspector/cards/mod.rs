@@ -83,7 +83,7 @@ pub struct StartCard {
 }
 
 impl StartCard {
-    fn of(session: &Session) -> Self {
+    pub fn of(session: &Session) -> Self {
         Self {
             network: session.world().network(),
             load: session.world().load().clients,

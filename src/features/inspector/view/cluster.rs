@@ -54,7 +54,7 @@ pub fn cluster_card(card: &Rc<ClusterCard>, props: &super::Props) -> Html {
         // It comes and goes while the run plays, and must not move the buttons.
         .child(stage(card, names))
         .child(props.variants.clone())
-        .child(quorum_section(card, props))
+        .child((!props.has_quorums_below).then(|| quorum_section(card, props)))
         .child(data_section(card, on, names))
         .child(learners(card, on, names))
         .child(

@@ -1,4 +1,4 @@
-//! The inspector. It has a component for each kind of item, and one for when nothing is selected.
+//! The inspector. It has a component for each kind of item.
 //!
 //! Every card has the same order: title, state, one row of actions, folded sections.
 
@@ -15,7 +15,6 @@ pub mod node;
 pub mod parts;
 mod recovery;
 mod split;
-mod start;
 mod variables;
 
 use recraft_scene::palette::Theme;
@@ -33,7 +32,6 @@ use cluster::cluster_card;
 use event::{entry_card, event_card};
 use message::message_card;
 use node::node_card;
-use start::start_card;
 
 #[derive(PartialEq)]
 pub struct Props {
@@ -46,14 +44,8 @@ pub struct Props {
     pub variants: Option<Html>,
     /// The section that says why the selected node is the leader.
     pub crown: Option<Html>,
-    /// The section with the legend, if nothing is selected.
-    pub legend: Option<Html>,
-    /// Whether closing it hides the panel.
-    pub closes: bool,
-    /// Whether another run of the user has been kept.
-    pub has_own_run: bool,
-    /// Whether the user can add random faults and notes.
-    pub has_pins: bool,
+    /// Whether the section Quorums follows the card, so that a cluster needs none of its own.
+    pub has_quorums_below: bool,
     pub editor: Option<Editor>,
     /// The split or merge that the user is planning.
     pub planned: Option<Planned>,
@@ -73,7 +65,7 @@ fn card(props: &Props) -> Html {
     let on = &props.on;
 
     match &props.inspected {
-        Inspected::Nothing(card) => start_card(card, props),
+        Inspected::Nothing(_) => Html::default(),
         Inspected::Node(card) => node_card(card, props),
         Inspected::Cluster(card) => cluster_card(card, props),
         Inspected::Client(card) => client_card(card, props),

@@ -17,7 +17,7 @@ use crate::ui::element::{button, div, el};
 use crate::ui::press::{send, unless};
 use crate::ui::slider::slider;
 
-use super::parts::edit;
+use super::parts::{edit, folded};
 
 const LATENCY_MS_MAX: u64 = 150;
 const LOSS_PERCENT_MAX: u64 = 60;
@@ -75,9 +75,8 @@ pub fn Partition(props: &PartitionProps) -> Html {
     let cut = Action::Do(Command::Partition { groups: vec![chosen.clone()] });
     let is_whole = chosen.is_empty() || chosen.len() == props.nodes.len();
     let why_not = is_whole.then(|| t!("Choose some nodes first, but not all."));
-    el("details")
+    folded("partition-section", t!("Partition"), None)
         .class("partition")
-        .child(el("summary").child(t!("Partition…")))
         .child(
             el("fieldset")
                 .child(

@@ -80,6 +80,7 @@ pub fn folded(id: &'static str, title: impl Piece, hint: Option<String>) -> Elem
 pub fn folded_by(
     id: &'static str,
     title: impl Piece,
+    hint: Option<Element>,
     content: Option<Html>,
     toggle: Msg,
     on: &Callback<Msg>,
@@ -91,7 +92,7 @@ pub fn folded_by(
     el("details")
         .class("fold controlled")
         .attr("open", content.is_some())
-        .child(el("summary").id(id).on_click(press).child(el("span").child(title)))
+        .child(el("summary").id(id).on_click(press).child(el("span").child(title)).child(hint))
         .child(content)
 }
 
