@@ -8,7 +8,6 @@
 mod caption;
 mod column;
 mod dialogs;
-mod dock;
 mod doors;
 mod embedding;
 mod english;
@@ -32,6 +31,7 @@ mod search;
 mod start;
 #[cfg(test)]
 mod tests;
+mod timeline;
 mod tools;
 mod update;
 mod views;
@@ -285,8 +285,7 @@ impl App {
                 page.places.open(None);
                 return self.handle(*msg);
             }
-            Msg::Collapse => page.places.level = None,
-            Msg::ResizeDock(px) => page.places.resize_dock(px),
+            Msg::ResizeTimeline(px) => page.places.resize_timeline(px),
             Msg::Sharing(msg) => self.sharing.update(msg, page, &self.stage.view(page)),
             Msg::Explorer(msg) => self.explorer.update(msg, page),
             Msg::Rules(msg) => self.rules.update(msg, page),

@@ -71,10 +71,8 @@ pub enum Msg {
     Present(bool),
     /// Handle the message that was chosen in a dialog, and close the dialog.
     Choose(Box<Msg>),
-    /// Close the diagram or the charts.
-    Collapse,
-    /// Give the panel below the stage this height.
-    ResizeDock(f64),
+    /// Give the content of the open timeline this height.
+    ResizeTimeline(f32),
     Sharing(SharingMsg),
     Explorer(ExplorerMsg),
     Rules(RulesMsg),

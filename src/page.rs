@@ -11,6 +11,7 @@ mod layout;
 pub mod library;
 pub mod narrator;
 pub mod opening;
+mod panes;
 pub mod places;
 mod watched;
 

@@ -147,7 +147,7 @@ impl App {
     /// Draws the stage and the diagram after this much real time.
     pub fn draw(&mut self, real_ms: f64) {
         self.stage.draw(real_ms, &self.page);
-        self.diagram.draw(real_ms, &mut self.page);
+        self.diagram.draw(real_ms, &self.panels.inspected, &mut self.page);
         self.lanes.draw(&self.page);
         // Styles of elements must change after all drawing. Setting a font on a canvas makes the browser
         // compute the styles of the page.

@@ -29,14 +29,13 @@ use crate::features::start_logs::view as start_logs;
 use crate::features::tasks::tools::all_tools;
 use crate::features::timeline::transport::{self, Controls};
 use crate::features::what_if::view::watched;
-use crate::msg::{Column, Msg, Place, PresenterPanel, Section, Tab};
+use crate::msg::{Column, Msg, PresenterPanel, Section, Tab};
 use crate::session::{Action, Guide, MoveStep, ReaderState, Selection, TaskCard};
 use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
 use crate::ui::press::leave_presenter_view;
 
-use super::dock::dock;
 use super::doors::Room;
 use super::{App, header};
 
@@ -365,22 +364,6 @@ impl App {
     pub fn stage(&self) -> Html {
         let above = fragment().child(self.targets()).child(self.outline()).child(self.stage_notes());
         stage(&self.stage, &self.page, above.into())
-    }
-
-    fn timeline(&self) -> Element {
-        let view = |level| {
-            let content = self.veiled().or_else(|| Some(self.view_of(Tab::at(Place::Level(level))?)));
-            dock(level, content.unwrap_or_default(), &self.page)
-        };
-        div("timeline")
-            .id("run-timeline")
-            .class_if("moving", self.panels.playback.is_moving())
-            .child(self.lanes())
-            .child(self.page.level().map(view))
-    }
-
-    fn lanes(&self) -> Html {
-        lanes::view::lanes(&self.lanes, &self.panels.timeline, &self.page)
     }
 
     fn transport(&self) -> Html {

@@ -84,6 +84,7 @@ impl App {
             ..named(t!("Start from logs…"), t!("New run"), Msg::StartLogs(StartLogsMsg::Open))
         });
         entries.extend(Tab::ALL.iter().skip(1).map(|&tab| named(tab.name(), t!("View"), Msg::Show(tab))));
+        entries.push(named(t!(in "level": "Messages"), t!("View"), Msg::Show(Tab::SpaceTime)));
         // A log has its own link.
         let is_of_run = |dialog| matches!(dialog, Dialog::Share | Dialog::Code | Dialog::Worksheet);
         let dialogs = DIALOGS.into_iter().filter(|&dialog| !is_of_run(dialog) || self.page.has_run());

@@ -6,6 +6,7 @@ mod cards;
 mod challenges;
 mod chance;
 mod chapters;
+mod column;
 mod cue;
 mod endings;
 mod famous;
@@ -30,8 +31,10 @@ mod sharing;
 mod step_questions;
 mod tasks;
 mod time_travel;
+mod timeline;
 mod undo;
 mod update;
+mod view_names;
 mod walks;
 mod you;
 

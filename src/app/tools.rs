@@ -246,8 +246,8 @@ pub fn tools(page: &Page) -> Element {
     // The Sandbox has them in This run.
     let earlier_runs = if page.is_sandbox() { None } else { earlier::list(&page.activities, on) };
     div("menu tool-list")
-        .children(groups)
         .child(earlier_runs.map(|list| part(t!("Your earlier runs")).id("earlier-runs").child(list)))
+        .children(groups)
         .child(div("row").child(theme_button(page)).child(language_menu(on)))
 }
 

@@ -65,20 +65,29 @@ impl App {
         };
         match view.clone() {
             View::Charts(charts) => self.charts_pane(&charts),
-            View::SpaceTime(told) => {
-                let canvas = self.diagram.canvas.clone();
-                let over = self.diagram.points_at_item();
-                let selection = self.page.session.selection();
-                let on = self.page.on.clone();
-                memo(
-                    space_time::view::space_time,
-                    space_time::view::Props { canvas, told, over, selection, on },
-                )
-            }
+            View::SpaceTime(_) => self
+                .diagram_props()
+                .map(|props| memo(space_time::view::space_time, props))
+                .unwrap_or_default(),
             View::Quorums(quorums) => self.memo_view(quorums::view::quorums, quorums),
             View::Data(data) => self.memo_view(data::view::data, data),
             View::Checks(checked_properties) => self.memo_view(checks::view::checks, checked_properties),
         }
+    }
+
+    /// `None` unless the diagram is open.
+    pub fn diagram_props(&self) -> Option<space_time::view::Props> {
+        let told = self.panels.views.iter().find_map(|(_, view)| match view {
+            View::SpaceTime(told) => Some(told.clone()),
+            _ => None,
+        })?;
+        Some(space_time::view::Props {
+            canvas: self.diagram.canvas.clone(),
+            told,
+            over: self.diagram.points_at_item(),
+            selection: self.page.session.selection(),
+            on: self.page.on.clone(),
+        })
     }
 
     fn memo_view<M: PartialEq + 'static>(&self, draw: fn(&ViewProps<M>) -> Html, shown: Rc<M>) -> Html {
@@ -104,7 +113,6 @@ impl App {
             .label(t!("Charts"))
             .attr("tabindex", "0")
             .child(charts::view::charts(charts, timeline, timeline.now_us, self.page.device.palette(), on))
-            .child(charts::table::more(on))
             .into()
     }
 }

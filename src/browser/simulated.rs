@@ -28,6 +28,7 @@ pub struct Browser {
     pub later: Vec<HistoryEntry>,
     pub is_embedded: bool,
     pub reduces_motion: bool,
+    pub is_narrow: bool,
     /// Whether a newer build cannot be fetched.
     pub is_offline: bool,
     /// How often the page has asked to be loaded again.
@@ -204,16 +205,19 @@ impl Worker {
 }
 
 pub struct Media {
-    is_about_motion: bool,
+    query: String,
 }
 
 impl Media {
     pub fn new(query: &str, _on_change: impl Fn()) -> Self {
-        Self { is_about_motion: query.contains("reduced-motion") }
+        Self { query: query.into() }
     }
 
     pub fn matches(&self) -> bool {
-        self.is_about_motion && BROWSER.with_borrow(|browser| browser.reduces_motion)
+        BROWSER.with_borrow(|browser| {
+            (browser.reduces_motion && self.query.contains("reduced-motion"))
+                || (browser.is_narrow && self.query.contains("max-width"))
+        })
     }
 }
 

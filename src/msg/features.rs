@@ -16,6 +16,7 @@ use yew::AttrValue;
 
 use crate::activity::StartAt;
 use crate::browser::{Given, Peer, Recorded, Value};
+use crate::session::diagram_lanes::DiagramLanes;
 use crate::work::Sent;
 
 /// What needs the library. `app/lessons.rs` passes it on when the library is loaded.
@@ -458,7 +459,7 @@ pub enum Linked {
     Lecture,
 }
 
-/// A pointer event on the diagram.
+/// What the user does in the diagram.
 #[derive(Clone, Copy, Debug)]
 pub enum DiagramMsg {
     /// The pointer is pressed.
@@ -469,6 +470,9 @@ pub enum DiagramMsg {
     Gone(i32),
     /// How far the pointer is from the left edge, and how far the wheel turns right and down.
     Wheel(f64, f64, f64),
+    /// The lanes have scrolled up or down.
+    Scrolled,
+    Lanes(DiagramLanes),
 }
 
 /// A message for the editor of logs to start from.

@@ -16,7 +16,11 @@ pub enum LanesMsg {
     Scrub(u64),
     /// Move the window this many pixels to the right.
     Scroll(f32),
+    /// Fit the whole run into the lanes, or give the steps their room again.
+    Fit(bool),
     Show(Detail),
+    /// Open the lanes at this pin.
+    ShowPin(PinId),
     /// Open the card of an item, and give it the keyboard focus.
     Open(LaneItem),
     Close,

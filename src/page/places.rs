@@ -1,6 +1,7 @@
 //! Which parts of the page are open, and where the keyboard focus goes.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use recraft_scene::lanes::Detail;
 use yew::AttrValue;
@@ -10,8 +11,8 @@ use crate::keep;
 use crate::msg::{Column, ColumnTab, Dialog, Level, Place, PresenterPanel, Section, Tab};
 use crate::ui::dialog::CLOSE;
 
-/// The height of the panel below the stage, before the user changes it.
-pub const DOCK_PX: f64 = 260.0;
+/// The heights that the user can give the content of the timeline, in CSS pixels.
+pub const TIMELINE_PX: RangeInclusive<f32> = 120.0..=640.0;
 /// How the storage says how far the lanes are unfolded.
 const LANES: [(Detail, &str); 3] =
     [(Detail::Steps, "steps"), (Detail::Clusters, "clusters"), (Detail::Nodes, "lanes")];
@@ -33,8 +34,8 @@ pub struct Places {
     pub level: Option<Level>,
     /// How far the lanes are unfolded. With `None`, they open at the first fault.
     pub lanes: Option<Detail>,
-    /// The height of the panel below the stage, in CSS pixels, if the user has changed it.
-    pub dock_px: Option<f64>,
+    /// The height of the content of the open timeline, in CSS pixels, if the user has changed it.
+    pub timeline_px: Option<f32>,
     /// Whether the presentation view is open.
     pub presenting: bool,
     pub presenter_panel: Option<PresenterPanel>,
@@ -173,9 +174,8 @@ impl Places {
         }
     }
 
-    /// Gives the panel below the stage this height.
-    pub const fn resize_dock(&mut self, px: f64) {
-        self.dock_px = Some(px.clamp(120.0, 640.0));
+    pub const fn resize_timeline(&mut self, px: f32) {
+        self.timeline_px = Some(px.clamp(*TIMELINE_PX.start(), *TIMELINE_PX.end()));
     }
 
     pub fn show(&mut self, tab: Tab) {
@@ -190,12 +190,10 @@ impl Places {
         }
     }
 
-    /// Open lanes take the room of the diagram and the charts.
-    pub fn show_lanes(&mut self, detail: Detail) {
+    /// Opens the timeline at the lanes, or folds it to its steps.
+    pub const fn show_lanes(&mut self, detail: Detail) {
         self.lanes = Some(detail);
-        if detail != Detail::Steps {
-            self.level = None;
-        }
+        self.level = None;
     }
 
     /// The view that a link opens. A link has room for only one, and the timeline comes first.

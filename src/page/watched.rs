@@ -1,7 +1,7 @@
 //! What the user watches: a run, or the log of another cluster. Features ask here, and need not know which it is.
 
 use recraft_scene::palette::Theme;
-use recraft_scene::spacetime::Diagram;
+use recraft_scene::spacetime::{Diagram, Verdict};
 
 use crate::session::{LogSession, Playback, Selection, Session};
 
@@ -92,10 +92,16 @@ impl Page {
     }
 
     /// The space-time diagram, in this size (CSS pixels).
-    pub fn diagram(&mut self, size: (f32, f32), theme: Theme, hover: Option<Selection>) -> Diagram {
+    pub fn diagram(
+        &mut self,
+        size: (f32, f32),
+        theme: Theme,
+        hover: Option<Selection>,
+        verdict: Option<Verdict>,
+    ) -> Diagram {
         match self.log() {
             Some(log) => log.diagram(size, theme, hover),
-            None => self.session.diagram(size, theme, hover),
+            None => self.session.diagram(size, theme, hover, verdict),
         }
     }
 }

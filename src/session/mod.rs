@@ -9,6 +9,7 @@ pub mod acts;
 pub mod aids;
 pub mod branches;
 mod commands;
+pub mod diagram_lanes;
 pub mod draft;
 mod event;
 pub mod examples;

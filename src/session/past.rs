@@ -3,19 +3,17 @@
 
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::palette::Theme;
-use recraft_scene::spacetime::{Cone, Diagram, Focus, Look};
+use recraft_scene::spacetime::{Annotations, Cone, Diagram, Focus, Look, Verdict};
 use recraft_sim::event::{Event, What};
 use recraft_sim::flight::Endpoint;
 use recraft_sim::traffic::Sent;
 use recraft_sim::world::World;
 
+use super::diagram_lanes::DiagramLanes;
 use super::{Selection, Session};
 
 /// The shortest and the longest time range, in microseconds.
 const SPAN_US: (f64, f64) = (50.0, 900_000_000.0);
-/// The position of the present while the diagram follows it, as a share of the width.
-const PRESENT: f64 = 0.9;
-
 /// The time range that the diagram shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TimeWindow {
@@ -27,11 +25,13 @@ pub struct TimeWindow {
     from_us: Option<f64>,
     /// Whether it left the present automatically, to show the selected item.
     lent: bool,
+    /// The position of the present while the diagram follows it, as a share of the width.
+    present: f64,
 }
 
 impl Default for TimeWindow {
     fn default() -> Self {
-        Self { span_us: 400_000.0, in_words: false, from_us: None, lent: false }
+        Self { span_us: 400_000.0, in_words: false, from_us: None, lent: false, present: 0.9 }
     }
 }
 
@@ -52,9 +52,14 @@ impl TimeWindow {
         Self { span_us, ..Self::default() }
     }
 
+    /// The range of the timeline. It is short enough to tell single messages apart, and has room for those in flight.
+    fn of_timeline() -> Self {
+        Self { span_us: 100_000.0, present: 0.75, ..Self::default() }
+    }
+
     /// Its start, in microseconds.
     pub fn begins_us(&self, now_us: u64) -> f64 {
-        self.from_us.unwrap_or(now_us as f64 - PRESENT * self.span_us)
+        self.from_us.unwrap_or(now_us as f64 - self.present * self.span_us)
     }
 
     pub const fn follows(&self) -> bool {
@@ -102,14 +107,39 @@ impl TimeWindow {
 }
 
 /// What the session stores about the user's view of the past.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Past {
     pub window: TimeWindow,
+    /// Whether the diagram is in the timeline, and not in the presenter view.
+    pub is_in_timeline: bool,
+    /// Each of these two places keeps its own range.
+    other_window: TimeWindow,
+    pub(super) lanes: DiagramLanes,
     /// The item whose events the user steps through, while one of these events is selected.
     pub along: Option<Selection>,
 }
 
+impl Default for Past {
+    fn default() -> Self {
+        Self {
+            window: TimeWindow::default(),
+            is_in_timeline: false,
+            other_window: TimeWindow::of_timeline(),
+            lanes: DiagramLanes::default(),
+            along: None,
+        }
+    }
+}
+
 impl Session {
+    pub const fn put_diagram_in_timeline(&mut self, is_in_timeline: bool) {
+        let past = &mut self.past;
+        if past.is_in_timeline != is_in_timeline {
+            past.is_in_timeline = is_in_timeline;
+            std::mem::swap(&mut past.window, &mut past.other_window);
+        }
+    }
+
     pub const fn past(&self) -> &Past {
         &self.past
     }
@@ -126,13 +156,16 @@ impl Session {
         self.past.window.change(change, now_us, now_us);
     }
 
-    /// The space-time diagram, in this size (CSS pixels).
+    /// The space-time diagram, in this size (CSS pixels). `verdict` is the fate of the selected message.
     pub fn diagram(
         &mut self,
         (width, height): (f32, f32),
         theme: Theme,
         hover: Option<Selection>,
+        verdict: Option<Verdict>,
     ) -> Diagram {
+        let annotations =
+            self.past.is_in_timeline.then(|| Annotations { verdict, nodes: self.nodes_of_diagram() });
         let world = self.history.world();
         let window = &self.past.window;
         let selection = self.selected.item;
@@ -147,6 +180,7 @@ impl Session {
             selection,
             hover,
             cone: cone.as_ref(),
+            annotations,
         };
         Diagram::of(world, &self.record.lives, &look)
     }

@@ -207,6 +207,7 @@ impl Session {
                 self.past.along = None;
                 self.select(selection);
                 self.show_selected();
+                self.show_cluster_of_selection();
             }
 
             Action::LookAt(change) => self.look_at(change),

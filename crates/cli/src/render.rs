@@ -146,6 +146,7 @@ fn space_time(report: &Report, options: &Options, at: Moment) -> String {
         selection: None,
         hover: None,
         cone: None,
+        annotations: None,
     };
     spacetime::svg(&Diagram::of(&world, &lives, &look), theme)
 }

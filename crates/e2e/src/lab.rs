@@ -13,11 +13,11 @@ impl Page {
         self.find(entry)?.click()
     }
 
-    /// Opens a view of the run by its name in captions, or `state`, `settings`, or a section of the side column, such as
+    /// Opens a view of the run by its name in captions, or `nodes`, `state`, `settings`, or a section of the side column, such as
     /// `mistakes`. It clicks as a user does, and is the only step that knows the way.
     pub fn show(&self, name: &str) -> Outcome {
         let (tab, section) = match name {
-            "space-time" | "charts" => return self.show_in_timeline(name),
+            "nodes" | "space-time" | "charts" => return self.show_in_timeline(name),
             "lineage" => return self.show_lineage(),
             "state" | "events" | "settings" => (name, None),
             "flights" | "quorums" | "data" | "legend" => ("state", Some(name)),
@@ -56,14 +56,12 @@ impl Page {
         if self.script("return innerWidth < 900 && !!document.querySelector('#side');")? {
             self.find("#details")?.click()?;
         }
-        if !self.all(".run-lanes.open")?.is_empty() {
+        if self.all(".timeline.open")?.is_empty() {
             self.find("#lanes-toggle")?.click()?;
         }
-        if self.all(".dock")?.is_empty() {
-            self.find("#views")?.click()?;
-        }
-        self.find(&format!("#tab-{name}"))?.click()?;
-        self.find(&format!("#tab-{name}[aria-pressed=true]")).map(drop)
+        let level = if name == "space-time" { "messages" } else { name };
+        self.find(&format!("#level-{level}"))?.click()?;
+        self.find(&format!("#level-{level}[aria-pressed=true]")).map(drop)
     }
 
     /// Only Search, captions and links lead to it.

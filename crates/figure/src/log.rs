@@ -44,6 +44,7 @@ pub fn log_diagram(
         selection: None,
         hover: None,
         cone: None,
+        annotations: None,
     };
     spacetime::svg(&Diagram::of_log(&log, 1.0, &look), theme)
 }

@@ -92,6 +92,7 @@ fn space_time(moment: &Logged<'_>, size: &Size) -> String {
         selection: None,
         hover: None,
         cone: None,
+        annotations: None,
     };
     spacetime::svg(&Diagram::of_log(moment, 1.0, &look), Some(Theme::Light))
 }

@@ -113,23 +113,22 @@ fn the_section_about_a_crown_opens_and_folds() {
 
 #[test]
 fn the_legend_is_a_section_of_this_run_and_stands_alone_beside_a_caption() {
-    let has = |lab: &Lab, id| lab.controls().contains_key(id);
     let mut lab = after_a_write();
-    assert!(!has(&lab, "legend-button"));
+    assert!(!lab.has("legend-button"));
     lab.run("1 k");
-    assert!(has(&lab, "legend") && has(&lab, "tab-state") && has(&lab, "seed"));
+    assert!(lab.has("legend") && lab.has("tab-state") && lab.has("seed"));
     lab.run("#column-close");
-    assert!(!has(&lab, "side"));
+    assert!(!lab.has("side"));
     lab.run("#details");
-    assert!(has(&lab, "legend"), "the section has stayed open");
+    assert!(lab.has("legend"), "the section has stayed open");
     lab.run("#section-legend");
-    assert!(!has(&lab, "legend") && has(&lab, "seed"));
+    assert!(!lab.has("legend") && lab.has("seed"));
 
     let mut lab = Lab::open("?story=figure-8");
     lab.run("#legend-button");
-    assert!(has(&lab, "legend") && !has(&lab, "tab-state") && !has(&lab, "seed"));
+    assert!(lab.has("legend") && !lab.has("tab-state") && !lab.has("seed"));
     lab.run("k");
-    assert!(!has(&lab, "side"));
+    assert!(!lab.has("side"));
 }
 
 #[test]

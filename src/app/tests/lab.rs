@@ -96,6 +96,10 @@ impl Lab {
         self.controls().remove(id).map(|control| control.text).unwrap_or_default()
     }
 
+    pub fn has(&self, id: &str) -> bool {
+        self.controls().contains_key(id)
+    }
+
     /// The text of the whole page.
     pub fn page_text(&self) -> String {
         controls::text(&self.app.html())
@@ -154,8 +158,8 @@ impl Lab {
         }
     }
 
-    /// Gives one input: a key, `#id` for a click, `host:…` for a request, `wait`, `reload`, `back`, `forward` or `reduce-motion`.
-    /// Returns `false` if there is no such button.
+    /// Gives one input: a key, `#id` for a click, `host:…` for a request, `wait`, `reload`, `back`, `forward`, `reduce-motion` or
+    /// `narrow`. Returns `false` if there is no such button.
     pub fn give(&mut self, input: &str) -> bool {
         if let Some(id) = input.strip_prefix('#') {
             return self.click(id);
@@ -167,6 +171,10 @@ impl Lab {
         match input {
             "wait" => {}
             "reduce-motion" => BROWSER.with_borrow_mut(|browser| browser.reduces_motion = true),
+            "narrow" => {
+                BROWSER.with_borrow_mut(|browser| browser.is_narrow = true);
+                self.send(Msg::Resized);
+            }
             "reload" => {
                 self.send(Msg::Leave);
                 *self = Self::start();

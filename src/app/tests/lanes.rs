@@ -151,7 +151,9 @@ fn a_pin_that_is_switched_off_is_measured_and_its_repair_says_why_it_is_hollow()
     lab.run("#lanes-later #lanes-later #pin-6");
     assert_eq!(lab.text("pin-idle"), "It does not work here: n5 is already running.");
     let svg = lab.app.lanes.svg(&lab.app.page, Theme::Light);
-    assert!([">Before", ">Now<", ">Stuck<", ">crash<", ">515 ms<"].iter().all(|text| svg.contains(text)));
+    for text in [">Before", ">Now<", ">Stuck · ", ">crash<", ">515 ms<"] {
+        assert!(svg.contains(text), "{text}");
+    }
 }
 
 #[test]

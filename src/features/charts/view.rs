@@ -22,6 +22,7 @@ use crate::ui::figures;
 use crate::ui::press::{act, cluster_link};
 
 use super::model::{Charts, Served, Service};
+use super::table;
 
 /// The load that the page offers if there have been no requests yet.
 const LOAD: Command = Command::Load { clients: 8, pause_us: 20_000 };
@@ -46,8 +47,12 @@ pub fn charts(charts: &Charts, line: &Rc<Timeline>, now_us: u64, theme: Theme, o
                 .child(service(charts, theme, on))
                 .child(time_axis((0..=parts).map(|nth| tick(charts.span_us * nth / parts)).collect())),
         )
-        .child(super::table::figures(charts, on))
-        .child(words(charts, on))
+        .child(
+            div("chart-facts")
+                .child(table::figures(charts, on))
+                .child(words(charts, on))
+                .child(table::more(on)),
+        )
         .into()
 }
 
@@ -65,6 +70,7 @@ fn empty(charts: &Charts, on: &Callback<Msg>) -> Html {
                 .on_click(act(on, Action::Do(LOAD)))
                 .child(t!("Start eight clients that read and write")),
         )
+        .child(table::more(on))
         .into()
 }
 

@@ -1,4 +1,4 @@
-//! The line above the open lanes. It says how to edit, where a held pin would land, or what an edit has changed.
+//! The words and buttons of the open lanes. The words say how to edit, where a held pin would land, or what an edit has changed.
 
 use std::rc::Rc;
 
@@ -25,7 +25,35 @@ use crate::ui::words::milliseconds;
 /// How many differences two unfolded runs get.
 const DIFFERENCES_MAX: usize = 3;
 
-pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
+/// The row above the lanes.
+pub fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
+    let session = &page.session;
+    let row = row(lanes, timeline, page)?;
+    if !session.has_pins() {
+        return Some(row);
+    }
+    Some(
+        row.child(undo_button(timeline, page))
+            .child(note_button(page))
+            .child(faults_button(page))
+            .child(what_if_button(page)),
+    )
+}
+
+/// The buttons that a narrow page has above the lanes.
+pub fn main_aids(timeline: &Rc<Timeline>, page: &Page) -> Element {
+    let aids = || fragment().child(undo_button(timeline, page)).child(faults_button(page));
+    div("lanes-bar").child(page.session.has_pins().then(aids))
+}
+
+/// The row that a narrow page has below the lanes.
+pub fn footer(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
+    let aids = || fragment().child(note_button(page)).child(what_if_button(page));
+    Some(row(lanes, timeline, page)?.child(page.session.has_pins().then(aids)))
+}
+
+/// The branches and the words. While there is more to say than a hint, the style sheet takes room from the buttons that follow.
+fn row(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
     let session = &page.session;
     let has_before = session.before_branch().is_some();
     if lanes.picture.is_slim || !(has_before || session.has_pins()) {
@@ -34,8 +62,8 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
     let on = &page.on;
     let is_unfolded = session.compared_branch().is_some();
     let landing = landing(lanes, page);
-    let mut sentence =
-        p("").id("lanes-note").role("status").class_if("hint", !has_before && landing.is_none());
+    let is_dragging = landing.is_some();
+    let mut sentence = p("").id("lanes-note").role("status").class_if("hint", !has_before && !is_dragging);
     if has_before {
         sentence = sentence.on_click(act(on, toggle_before(page)));
     }
@@ -56,61 +84,69 @@ pub(super) fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option
             t!("The last command is far ahead. The pins appear when the run gets closer to it.").into()
         }
         None if lanes.picture.rows.iter().any(|(row, _)| matches!(row.lane, Lane::Cluster(_))) => {
-            t!("Drag a pin to another moment. Click a lane to add a fault.").into()
+            t!("Drag a pin, or click a lane.").into()
         }
-        None => t!("Drag a pin to move it. Click a lane to add a fault, or a step to ask why.").into(),
+        None => t!("Drag a pin, or click a lane or a step.").into(),
     };
     let others = session.differences().iter().take(DIFFERENCES_MAX).skip(1).cloned().collect::<Vec<_>>();
     let others = is_unfolded.then(|| span("hint").child(" ").child(paragraph(&others)));
     // The name of a branch is about an older edit. Beside the sentence about the latest one, it would mislead.
     let branches = branches_menu(timeline, session.compared_branch(), on);
-    let mut bar = div("lanes-bar")
-        .class_if("unfolded", is_unfolded)
-        .child((has_before || page.is_whole_page()).then_some(branches))
-        .child(sentence.child(text).child(others));
-    if session.has_pins() {
-        bar = bar.child(undoing(button("button quiet").id("lanes-undo").child(t!("Undo")), timeline, on));
-        if is_unfolded {
-            let many = button("button quiet").id("many-seeds").child(t!("Try with 200 seeds"));
-            bar = bar.child(many.on_click(press(on, Msg::WhatIf(WhatIfMsg::OfWholeRun))));
-        }
-    }
-    Some(bar.child(session.has_pins().then(|| aids(page))))
+    Some(
+        div("lanes-bar")
+            .class_if("unfolded", is_unfolded)
+            .class_if("explaining", has_before || explains_map)
+            .class_if("dragging", is_dragging)
+            .child((has_before || page.is_whole_page()).then_some(branches))
+            .child(sentence.child(text).child(others)),
+    )
+}
+
+fn undo_button(timeline: &Timeline, page: &Page) -> Element {
+    let undo = word_button("button quiet", Icon::Undo, t!("Undo"), t!("Undo (Ctrl+Z)"));
+    undoing(undo.id("lanes-undo"), timeline, &page.on)
+}
+
+fn aid(
+    id: &'static str,
+    icon: Icon,
+    word: &'static str,
+    title: &'static str,
+    msg: Msg,
+    page: &Page,
+) -> Element {
+    word_button("button quiet aid", icon, word, title).id(id).on_click(press(&page.on, msg))
+}
+
+fn note_button(page: &Page) -> Element {
+    let title = t!("Write about this moment. Share turns your notes into captions");
+    aid("add-note", Icon::Pen, t!("Add a note"), title, Msg::Lanes(LanesMsg::AddNote), page)
 }
 
 /// Shorten takes the place of Random faults as soon as a check fails.
-fn aids(page: &Page) -> Element {
-    let session = &page.session;
-    let aid = |id, icon, word, title, msg| {
-        word_button("button quiet aid", icon, word, title).id(id).on_click(press(&page.on, msg))
-    };
-    let note = aid(
-        "add-note",
-        Icon::Pen,
-        t!("Add a note"),
-        t!("Write about this moment. Share turns your notes into captions"),
-        Msg::Lanes(LanesMsg::AddNote),
-    );
-    let faults = if session.first_violation_us().is_some() {
-        let word = if session.is_shortening() { t!("Stop shortening") } else { t!("Shorten") };
-        aid(
-            "shorten",
-            Icon::Scissors,
-            word,
-            t!("Remove the pins that the failed check does not need"),
-            Msg::Act(Action::Pin(PinAction::Shorten)),
-        )
-        .class("urgent")
+fn faults_button(page: &Page) -> Element {
+    if page.session.first_violation_us().is_some() {
+        let word = if page.session.is_shortening() { t!("Stop shortening") } else { t!("Shorten") };
+        let title = t!("Remove the pins that the failed check does not need");
+        aid("shorten", Icon::Scissors, word, title, Msg::Act(Action::Pin(PinAction::Shorten)), page)
+            .class("urgent")
+            .once()
     } else {
-        aid(
-            "random-faults",
-            Icon::Dice,
-            t!("Random faults"),
-            t!("Five seconds of chaos: crashes, cuts and writes as pins"),
-            Msg::Lanes(LanesMsg::RandomFaults),
-        )
-    };
-    fragment().child(note).child(faults.once())
+        let title = t!("Five seconds of chaos: crashes, cuts and writes as pins");
+        aid("random-faults", Icon::Dice, t!("Random faults"), title, Msg::Lanes(LanesMsg::RandomFaults), page)
+            .once()
+    }
+}
+
+/// While two runs are compared, it repeats this comparison with many seeds.
+fn what_if_button(page: &Page) -> Element {
+    let session = &page.session;
+    if session.before_branch().is_some() && session.compared_branch().is_some() {
+        let many = button("button quiet").id("many-seeds").child(t!("Try with 200 seeds"));
+        return many.on_click(press(&page.on, Msg::WhatIf(WhatIfMsg::OfWholeRun)));
+    }
+    let title = t!("Compare settings in hundreds of runs");
+    aid("lanes-what-if", Icon::Compare, t!("What if?"), title, Msg::WhatIf(WhatIfMsg::OfRun), page)
 }
 
 fn landing(lanes: &Lanes, page: &Page) -> Option<String> {

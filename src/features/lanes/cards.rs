@@ -243,7 +243,7 @@ fn of_step(step: &Bar, page: &Page) -> Element {
             .id(id)
             .title(t!("See its messages"))
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::View(tab, step.until_us))))
-            .child(tab.name())
+            .child(if tab == Tab::SpaceTime { t!(in "level": "Messages") } else { tab.name() })
     };
     let name = step.labels.first().map_or("", String::as_str);
     frame(name, t!("from {at}", at = duration(step.from_us)), page)

@@ -6,6 +6,7 @@
 //! | `pointer` | turns clicks and drags into actions of the session |
 //! | `view` | the canvas, and the controls on it for the keyboard and screen readers |
 //! | `bar` | the line above the lanes: a hint, or what differs between Before and Now |
+//! | `overview` | the frame and the pins on the row of steps above the diagram |
 //! | `cards` | the cards of a pin, a lane and a step |
 //! | `map` | the fault map, in the lanes and in a card |
 //! | `notes` | the card of a note |
@@ -15,17 +16,19 @@
 //! The picture changes with the panels, a few times in a second, and is drawn only if it differs. The style sheet smooths the
 //! movement of the cursor. During a drag, everything follows once in each frame.
 
-mod bar;
+pub mod bar;
 pub mod cards;
 pub mod letters;
 mod map;
 pub mod model;
 mod notes;
+mod overview;
 mod pointer;
 pub mod view;
 pub mod words;
 
 use recraft_history::BranchId;
+use recraft_history::edit::PinId;
 use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::Point;
 use recraft_scene::hand::Pointer;
@@ -56,6 +59,8 @@ pub struct Lanes {
     /// The theme in which the canvas has the picture. `None` if it must be drawn.
     drawn: Option<Theme>,
     window: Window,
+    /// Whether the user has asked to see the whole run at once.
+    fits_whole_run: bool,
     /// The time of the cursor when the user scrolled. The window follows the cursor again as soon as it moves.
     scrolled_at_us: Option<u64>,
     /// The item whose card is open.
@@ -111,7 +116,12 @@ impl Lanes {
                 self.window = self.picture.scrolled(by);
                 self.scrolled_at_us = Some(page.watched().now_us);
             }
+            LanesMsg::Fit(fits) => {
+                self.dropped = None;
+                self.fits_whole_run = fits;
+            }
             LanesMsg::Show(detail) => self.show(detail, page),
+            LanesMsg::ShowPin(id) => self.show_pin(id, page),
             LanesMsg::Close => self.select(None, page),
             LanesMsg::Open(item) => {
                 self.select(Some(item), page);
@@ -157,8 +167,8 @@ impl Lanes {
             }
             LanesMsg::View(tab, at_us) => {
                 go_to(at_us, page);
-                page.places.show(tab);
-                page.places.focus(if tab == Tab::Events { column::PANEL } else { "level" });
+                page.show(tab);
+                page.places.focus(if tab == Tab::Events { column::PANEL } else { "level-messages" });
             }
         }
         true
@@ -184,6 +194,16 @@ impl Lanes {
         }
     }
 
+    fn show_pin(&mut self, id: PinId, page: &mut Page) {
+        self.show(Detail::Nodes, page);
+        self.select(Some(LaneItem::Pin(id)), page);
+        if let Some(named) = page.session.pin(id) {
+            self.window = Window { at_us: named.pin.at_us, share: CURSOR_SHARE };
+            self.scrolled_at_us = Some(page.session.world().now_us());
+        }
+        page.places.focus(cards::CARD);
+    }
+
     /// Shows a shortened run from its first fault or request, although the cursor is at the failed check.
     pub fn scroll_to_first_cause(&mut self, page: &Page) {
         if let Some(first) =
@@ -207,7 +227,7 @@ impl Lanes {
     }
 
     fn unfold(&mut self, page: &mut Page) {
-        if model::detail(page) == Detail::Steps {
+        if page.lanes_detail() == Detail::Steps {
             self.show(Detail::Nodes, page);
             self.scrolled_at_us = None;
         }
@@ -320,12 +340,13 @@ impl Lanes {
 
     fn next_picture(&mut self, page: &Page) -> Picture {
         let measured = self.surface.as_ref().map_or(0.0, |surface| surface.size().0 as f32);
-        let space = model::space(page, if measured > 0.0 { measured } else { USUAL_WIDTH });
+        let mut space = model::space(page, if measured > 0.0 { measured } else { USUAL_WIDTH });
+        space.fits_whole_time = self.fits_whole_run && space.lane_px.is_some();
         if let Some(log) = page.log() {
             return model::of_log(log, space);
         }
         let session = &page.session;
-        let detail = model::detail(page);
+        let detail = page.lanes_detail();
         if self.press.is_some() {
             let mut picture = self.picture.clone();
             let time = picture.axis.time_at(f32::MIN)..picture.axis.time_at(f32::MAX);
@@ -377,8 +398,8 @@ impl Lanes {
 
     /// The open lanes around the window as an SVG document.
     pub fn svg(&self, page: &Page, theme: Theme) -> String {
-        let detail = if model::detail(page) == Detail::Clusters { Detail::Clusters } else { Detail::Nodes };
-        let space = Space { width: USUAL_WIDTH, height: 0.0, lane_px: Some(28.0), is_beside_card: false };
+        let detail = if page.lanes_detail() == Detail::Clusters { Detail::Clusters } else { Detail::Nodes };
+        let space = Space { width: USUAL_WIDTH, lane_px: Some(28.0), ..Space::default() };
         let window = model::of_run(&page.session, detail, space, self.window);
         // A file cannot scroll, so it is as wide as the steps need.
         let width = (window.plot().start + window.axis.x(u64::MAX) - window.axis.x(0)).ceil();
@@ -408,7 +429,7 @@ fn has_room_after(picture: &Picture, us: u64) -> bool {
 
 /// Whether the lanes are open, and have pins and cards.
 fn is_editable(page: &Page) -> bool {
-    model::detail(page) != Detail::Steps && page.session.has_pins()
+    page.lanes_detail() != Detail::Steps && page.session.has_pins()
 }
 
 /// Goes to a time that the lanes show. The run is played up to it if necessary.

@@ -8,7 +8,7 @@ use recraft_scene::lanes::{Axis, Bar, Detail, Fill, Lane, Picture, Row, Sign, So
 use recraft_words::t;
 
 use super::map;
-use crate::browser;
+use crate::features::timeline::frame;
 use crate::page::Page;
 use crate::session::aids::MapChoice;
 use crate::session::log::EVENT_US;
@@ -18,42 +18,22 @@ use crate::session::{LogSession, Session};
 const PHASES_AROUND: usize = 60;
 /// The least time that the axis keeps free for a run that still grows.
 const ROOM_US: u64 = 400_000;
-/// Which share of the window's height the open lanes get, and two unfolded runs.
-const OPEN_SHARE: f32 = 0.26;
-const COMPARED_SHARE: f32 = 0.42;
-/// What the rest of the page needs at least.
-const OTHERS_PX: f32 = 420.0;
-const HEIGHT_PX_MIN: f32 = 156.0;
-const HEIGHT_PX_MAX: f32 = 420.0;
+/// The height of the row of steps above the diagram.
+const ABOVE_DIAGRAM_PX: f32 = 30.0;
 
-/// How far the lanes are unfolded. They share their room with the views, so only one of the two is open.
-pub fn detail(page: &Page) -> Detail {
-    let places = &page.places;
-    let has_sheet = page.device.is_narrow() && page.shows_column();
-    if !page.has_run() || has_sheet || places.level.is_some() || page.session.sees_only_own_node() {
-        return Detail::Steps;
-    }
-    match places.lanes {
-        Some(Detail::Clusters) => Detail::Clusters,
-        Some(Detail::Nodes) if page.session.has_pins() => Detail::Nodes,
-        _ if page.session.compared_branch().is_some() => Detail::Nodes,
-        _ => Detail::Steps,
-    }
-}
-
-/// The height does not depend on the run, so that a new lane does not move the stage.
 pub fn space(page: &Page, width: f32) -> Space {
     let has_touch = page.device.has_touch();
-    let is_beside_card = page.shows_column() && !page.device.is_narrow();
-    if detail(page) == Detail::Steps {
-        let height = if page.embedded.is_some() && !has_touch { 38.0 } else { 44.0 };
-        return Space { width, height, lane_px: None, is_beside_card };
-    }
-    // The height of a figure follows from its content.
-    let window_px = if page.embedded.is_some() { 0.0 } else { browser::height_below(0.0) as f32 };
-    let share = if page.session.compared_branch().is_some() { COMPARED_SHARE } else { OPEN_SHARE };
-    let height = (share * window_px).min(window_px - OTHERS_PX).clamp(HEIGHT_PX_MIN, HEIGHT_PX_MAX).round();
-    Space { width, height, lane_px: Some(if has_touch { 17.0 } else { 15.0 }), is_beside_card }
+    let is_beside_column = page.shows_column() && !page.device.is_narrow();
+    let (height, lane_px) = if page.lanes_detail() != Detail::Steps {
+        (frame::height_px(page), Some(if has_touch { 17.0 } else { 15.0 }))
+    } else if page.level().is_some() {
+        (ABOVE_DIAGRAM_PX, None)
+    } else if page.embedded.is_some() && !has_touch {
+        (38.0, None)
+    } else {
+        (44.0, None)
+    };
+    Space { width, height, lane_px, is_beside_column, fits_whole_time: false }
 }
 
 pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -> Picture {
@@ -61,7 +41,7 @@ pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -
     let before = if detail == Detail::Steps { None } else { session.lanes_before() };
     let end_us = end_of_axis(session, &now);
     let mut time = 0..end_us;
-    for source in before.iter().chain([&now]) {
+    for source in before.iter().chain([&now]).filter(|_| !space.fits_whole_time) {
         let around = source.tracks.time_around(window.at_us.min(end_us), PHASES_AROUND);
         time = time.start.max(around.start)..time.end.min(around.end);
     }

@@ -7,20 +7,23 @@ use recraft_history::edit::{Edit, Pin};
 use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hand::Phase;
-use recraft_scene::lanes::{Detail, Lane, Picture, PinKey};
+use recraft_scene::lanes::{Lane, Picture, PinKey};
+use recraft_telling::words::lists::duration;
 use recraft_words::punctuation::with_colon;
 use recraft_words::t;
 use yew::prelude::*;
 
 use super::bar::bar;
 use super::letters::{self, letters};
+use super::overview::overview;
 use super::pointer::toggle_before;
 use super::words::pin_words;
-use super::{Lanes, cards, is_editable, model, notes};
+use super::{Lanes, is_editable, model, notes};
 use crate::browser::{capture, pressed};
 use crate::features::timeline::branches::branches_menu;
+use crate::features::timeline::frame::{fold_button, open_button};
 use crate::features::timeline::model::Timeline;
-use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
+use crate::msg::{LaneItem, LanesMsg, Msg};
 use crate::page::Page;
 use crate::session::log::EVENT_US;
 use crate::session::{Action, PinAction, Travel};
@@ -37,32 +40,35 @@ const FINE_US: u64 = 1_000;
 pub fn lanes(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Html {
     let picture = &lanes.picture;
     let height = model::space(page, picture.width).height;
+    let is_above_diagram = page.level().is_some();
+    let scrolls = picture.height > height;
     let has_letters = page.has_run()
+        && !is_above_diagram
         && picture.is_slim
         && page.session.lanes_now().tracks.lineage().iter().nth(1).is_some();
     let sheet = div("lanes-sheet")
         .style(format!("height:{:.0}px", picture.height))
         .child(slider(lanes, timeline, page))
+        .child(is_above_diagram.then(|| overview(picture, page)))
         .child(before_button(picture, page))
         .child(is_editable(page).then(|| lane_buttons(picture, page)))
         .child(has_letters.then(|| letters::buttons(&letters(&page.session), picture, &page.on)));
     div("run-lanes")
         .class_if("open", !picture.is_slim)
         .class_if("past", timeline.past || picture.drag.is_some())
-        .child(bar(lanes, timeline, page))
+        .child(if page.is_whole_page() { None } else { bar(lanes, timeline, page) })
         .child(
             div("lanes-body")
                 .child(
                     div("lanes-window")
                         .id(WINDOW)
-                        .class_if("scrolls", picture.height > height)
-                        .style(format!("height:{height:.0}px"))
-                        .child(sheet),
+                        .class_if("scrolls", scrolls)
+                        .style(format!("--window:{height:.0}px"))
+                        .child(sheet.child(scrolls.then(|| times(picture)))),
                 )
-                .child(side_buttons(picture, timeline, page))
+                .child(side_buttons(lanes, timeline, page))
                 .child(lanes.hover.and_then(|at| tip(lanes, at, page))),
         )
-        .child(if page.device.is_narrow() { cards::card(lanes, page) } else { None })
         .into()
 }
 
@@ -253,46 +259,51 @@ fn pin_keys(pin: &Pin, page: &Page) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The buttons that open and fold the lanes, and that scroll a long run.
-fn side_buttons(picture: &Picture, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
-    let sends = |made: Element, msg| made.on_click(press(&page.on, Msg::Lanes(msg)));
-    let toggle = |made, detail| {
-        sends(made, LanesMsg::Show(detail)).id("lanes-toggle").truth("aria-expanded", !picture.is_slim)
-    };
+/// The times of the canvas once more. They stay in view while the lanes scroll.
+fn times(picture: &Picture) -> Element {
+    let time = |(x, text)| span("").style(format!("left:{x:.0}px")).child(text);
+    div("lanes-times")
+        .id("lanes-times")
+        .attr("aria-hidden", "true")
+        .children(picture.times().into_iter().map(time))
+        .child(span("end").child(duration(picture.time_in_view().end)))
+}
+
+/// The button that opens the timeline, or those that move through a long run.
+fn side_buttons(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
+    let picture = &lanes.picture;
+    let on = &page.on;
+    let side = div("lanes-side");
     if picture.is_slim {
-        if !page.has_run() || !page.is_whole_page() {
+        if !page.has_run() || !page.is_whole_page() || page.level().is_some() {
             return None;
         }
-        let open =
-            button("button quiet").title(t!("Show a lane for each node, where you can move your faults"));
-        let open = toggle(open.child(Icon::ChevronUp.draw()).child(t!("Lanes")), Detail::Nodes);
-        let has_view = page.places.level.is_some();
-        let views = button("button quiet")
-            .id("views")
-            .truth("aria-expanded", has_view)
-            .on_click(press(&page.on, if has_view { Msg::Collapse } else { Msg::Show(Tab::SpaceTime) }))
-            .child(t!("Views"));
-        return Some(
-            div("lanes-side")
-                .child((!page.device.is_narrow()).then(|| branches_menu(timeline, None, &page.on)))
-                .child(page.session.has_pins().then_some(open))
-                .child(views),
-        );
+        let branches = (!page.device.is_narrow()).then(|| branches_menu(timeline, None, on));
+        return Some(side.child(branches).child(open_button(page)));
     }
-    let mut side = div("lanes-side")
-        .child(toggle(icon_button(Icon::ChevronDown, t!("Lanes"), t!("Fold the lanes")), Detail::Steps));
+    // The timeline of the whole page has this button in its own row.
+    let side = side.child((!page.is_whole_page()).then(|| fold_button(on)));
     let [hides_earlier, hides_later] = picture.hides();
-    if hides_earlier || hides_later {
-        let scroll = |id: &'static str, icon, name: &'static str, by: f32, is_possible: bool| {
-            sends(icon_button(icon, name, name), LanesMsg::Scroll(by * picture.width))
-                .id(id)
-                .truth("aria-disabled", !is_possible)
-        };
-        side = side
-            .child(scroll("lanes-earlier", Icon::Previous, t!("Show earlier steps"), -0.5, hides_earlier))
-            .child(scroll("lanes-later", Icon::Following, t!("Show later steps"), 0.5, hides_later));
+    if !hides_earlier && !hides_later && !lanes.fits_whole_run {
+        return Some(side);
     }
-    Some(side)
+    let tool = |id: &'static str, icon, name: &'static str, msg| {
+        icon_button(icon, name, name).id(id).on_click(press(on, Msg::Lanes(msg)))
+    };
+    let fit = tool("lanes-fit", Icon::Whole, t!("Fit the whole run"), LanesMsg::Fit(!lanes.fits_whole_run));
+    let earlier = tool(
+        "lanes-earlier",
+        Icon::Previous,
+        t!("Show earlier steps"),
+        LanesMsg::Scroll(-0.5 * picture.width),
+    );
+    let later =
+        tool("lanes-later", Icon::Following, t!("Show later steps"), LanesMsg::Scroll(0.5 * picture.width));
+    Some(
+        side.child(page.is_whole_page().then(|| fit.truth("aria-pressed", lanes.fits_whole_run)))
+            .child(earlier.truth("aria-disabled", !hides_earlier))
+            .child(later.truth("aria-disabled", !hides_later)),
+    )
 }
 
 /// Says what is under the pointer.
@@ -312,7 +323,7 @@ fn tip(lanes: &Lanes, at: Point, page: &Page) -> Option<Element> {
         return None;
     } else {
         let time = format!("{} ms", milliseconds(us));
-        match picture.bar_at(at).and_then(|bar| bar.labels.first()) {
+        match picture.words_at(at) {
             Some(label) => with_colon(time, label),
             None => time,
         }

@@ -55,6 +55,8 @@ pub fn lines(picture: &Picture, session: &Session) -> Vec<String> {
                 ));
             } else if !row.is_before && matches!(bar.fill, Fill::Member | Fill::Request) {
                 lines.push((bar.from_us, with_colon(&row.name, label)));
+            } else if !row.is_before && bar.fill == Fill::CutOff {
+                lines.push((bar.from_us, with_colon(&row.name, bar.timed_label().as_ref().unwrap_or(label))));
             }
         }
     }

@@ -82,7 +82,7 @@ pub fn outline(props: &Props) -> Html {
         .child(el("h2").child(t!("On the stage")))
         .child(outline.has_inspector.then(|| {
             p("dim small").child(t!(
-                "Use the arrow keys to move and Enter to select. The inspector then shows what you can do with the selected item."
+                "Use the arrow keys to move and Enter to select. Details then shows what you can do with the selected item."
             ))
         }))
         .child(props.advice.map(|advice| p("dim small").child(advice)))

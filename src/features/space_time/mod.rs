@@ -5,11 +5,13 @@ pub mod view;
 
 use recraft_scene::hand::Pointer;
 use recraft_scene::spacetime::diagram::NAMES;
-use recraft_scene::spacetime::{self, Diagram, hit};
+use recraft_scene::spacetime::{self, Diagram, Verdict, hit};
+use recraft_telling::words::fate::Mood;
 use recraft_words::t;
 use yew::NodeRef;
 
 use crate::browser;
+use crate::features::inspector::cards::Inspected;
 use crate::msg::{DiagramMsg, Msg};
 use crate::page::Page;
 use crate::session::{Action, LookAt, Selection};
@@ -55,7 +57,7 @@ impl Canvas {
         }
     }
 
-    pub fn draw(&mut self, real_ms: f64, page: &mut Page) {
+    pub fn draw(&mut self, real_ms: f64, inspected: &Inspected, page: &mut Page) {
         let theme = page.device.palette();
         let Some(stage) = &self.surface else { return };
         self.waited_ms += real_ms;
@@ -66,8 +68,8 @@ impl Canvas {
         self.waited_ms = 0.0;
         let (width, height) = stage.size();
         let size = (width as f32, height as f32);
-        self.diagram = page.diagram(size, theme, self.hover);
-        if plays {
+        self.diagram = page.diagram(size, theme, self.hover, verdict(inspected));
+        if plays || self.diagram.is_annotated {
             // Of many lanes, few are in view. If the user scrolls, the next drawing follows in a moment.
             stage.draw_diagram(&self.diagram.part(stage.heights_in_view()));
         } else {
@@ -100,6 +102,11 @@ impl Canvas {
                 self.down.retain(|other| other.id != id);
                 self.hover = None;
                 false
+            }
+            DiagramMsg::Scrolled => false,
+            DiagramMsg::Lanes(lanes) => {
+                page.session.choose_diagram_lanes(lanes);
+                true
             }
             DiagramMsg::Wheel(x, right, down) => {
                 let change = if right.abs() > down.abs() {
@@ -162,4 +169,10 @@ impl Canvas {
     pub const fn points_at_item(&self) -> bool {
         self.hover.is_some()
     }
+}
+
+/// The fate of the selected message, as far as its card gives it away.
+fn verdict(inspected: &Inspected) -> Option<Verdict> {
+    let Inspected::Message(card) = inspected else { return None };
+    Some(Verdict { words: card.fate.title.clone(), is_negative: card.fate.mood == Mood::No })
 }

@@ -1,6 +1,9 @@
 //! The text beside the space-time diagram, and the same time range in words.
 
+use recraft_protocol::types::ClusterId;
 use recraft_scene::spacetime::diagram::{Weight, weight};
+use recraft_scene::spacetime::involves;
+use recraft_sim::flight::Endpoint;
 use recraft_sim::traffic::{End, Sent};
 use recraft_telling::glyph::Glyph;
 use recraft_telling::words::lists::duration;
@@ -8,6 +11,7 @@ use recraft_telling::words::{Importance, messages};
 use recraft_words::{NodeNames, t, tn};
 
 use crate::session::log::EVENT_US;
+use crate::session::past::place_of;
 use crate::session::{LogSession, Selection, Session};
 
 /// How many lines the list has at most.
@@ -20,6 +24,9 @@ pub struct SpaceTime {
     /// Whether the diagram follows the present.
     pub follows: bool,
     pub lanes: usize,
+    /// The clusters among which the user can choose, and the one that is shown.
+    pub clusters: Vec<ClusterId>,
+    pub cluster: Option<ClusterId>,
     /// Whether the diagram can also be described in words. The lines of a log are beside it.
     pub has_words: bool,
     /// The diagram in words. `None` unless the user asks for it, because it changes with almost every event.
@@ -47,11 +54,14 @@ impl SpaceTime {
     pub fn of(session: &Session) -> Self {
         let world = session.world();
         let window = &session.past().window;
+        let nodes = world.servers().count();
         let clients = usize::from(world.clients().next().is_some());
         Self {
             span: duration(window.span_us as u64),
             follows: window.follows(),
-            lanes: world.servers().count() + clients,
+            lanes: session.nodes_of_diagram().map_or(nodes, |shown| nodes.min(shown.len() + 1)) + clients,
+            clusters: session.clusters_for_diagram().iter().map(|view| view.cluster).collect(),
+            cluster: session.cluster_of_diagram().map(|view| view.cluster),
             has_words: true,
             words: window.in_words.then(|| Words::of(session)),
         }
@@ -64,6 +74,8 @@ impl SpaceTime {
             span: tn!(events, "{count} event", "{count} events"),
             follows: window.follows(),
             lanes: shown.log.trace.nodes().len(),
+            clusters: Vec::new(),
+            cluster: None,
             has_words: false,
             words: None,
         }
@@ -78,7 +90,12 @@ impl Words {
         let from_us = window.begins_us(now_us).max(0.0);
         let to_us = (from_us + window.span_us) as u64;
         let mut lines: Vec<Line> = Vec::new();
-        let told = session.feed().lines.iter();
+        let nodes = session.nodes_of_diagram();
+        let has_lane = |end| match (end, &nodes) {
+            (Some(Endpoint::Node(node)), Some(nodes)) => nodes.contains(node),
+            _ => true,
+        };
+        let told = session.feed().lines.iter().filter(|line| has_lane(place_of(&line.event)));
         let told = told.filter(|line| line.importance != Importance::Detail || line.is_loss());
         lines.extend(told.filter(|line| (from_us as u64..=to_us).contains(&line.event.at_us)).map(|line| {
             Line {
@@ -88,6 +105,7 @@ impl Words {
             }
         }));
         let sent = world.traffic().since(from_us as u64).take_while(|sent| sent.at.us <= to_us);
+        let sent = sent.filter(|sent| nodes.as_ref().is_none_or(|nodes| involves(sent, nodes)));
         let player = sent.filter(|sent| weight(Glyph::of(&sent.cargo)) != Weight::Routine);
         lines.extend(player.map(|sent| Line {
             at_us: sent.at.us,

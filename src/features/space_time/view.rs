@@ -2,15 +2,18 @@
 
 use std::rc::Rc;
 
+use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{capture, pressed};
 use crate::features::events::told;
 use crate::msg::{DiagramMsg, Msg};
+use crate::session::diagram_lanes::DiagramLanes;
 use crate::session::{Action, LookAt, Selection};
-use crate::ui::element::{button, div, el, p, span};
+use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::icon::Icon;
+use crate::ui::menu::menu;
 use crate::ui::press::{act, icon_button, press, send};
 
 use super::model::{Line, SpaceTime, Words};
@@ -28,23 +31,80 @@ pub struct Props {
 const ZOOM: f64 = 1.6;
 const PAN: f64 = 0.25;
 
+/// The diagram with its controls, in the presenter view and below a log.
 pub fn space_time(props: &Props) -> Html {
+    let tools = toolbar()
+        .child(look("past-earlier", t!("Earlier"), Icon::Backward, LookAt::Pan(-PAN), props))
+        .child(look("past-later", t!("Later"), Icon::Forward, LookAt::Pan(PAN), props))
+        .child(zoom(props))
+        .child(span("gap"))
+        .child(save_and_walk(props));
+    frame(props)
+        .child(tools)
+        .child(plot(props))
+        .child(props.told.has_words.then(|| folded_words(props)))
+        .into()
+}
+
+/// The diagram in the timeline, which has [`timeline_tools`] in its own row.
+pub fn in_timeline(props: &Props) -> Html {
+    let words = props.told.words.as_ref().map(|words| {
+        let refusals = t!("A red cross in a circle: the node refuses a request.");
+        div("in-words").child(lines(props, words)).child(symbols().child(signs().space).child(refusals))
+    });
+    frame(props).child(plot(props)).child(words).into()
+}
+
+pub fn timeline_tools(props: &Props) -> Html {
     let told = &props.told;
+    let as_text = button("button quiet")
+        .id("past-words")
+        .truth("aria-pressed", told.words.is_some())
+        .on_click(act(&props.on, Action::LookAt(LookAt::Words)))
+        .child(t!("As text"));
+    toolbar()
+        .child((!told.clusters.is_empty()).then(|| cluster_menu(props)))
+        .child(p("hint").child(told.clusters.is_empty().then(|| t!("Click an arrow to see its message."))))
+        .child(zoom(props))
+        .child(as_text)
+        .child(save_and_walk(props))
+        .into()
+}
+
+fn cluster_menu(props: &Props) -> Element {
+    let choice = |name, lanes, is_chosen| (name, is_chosen, Msg::Diagram(DiagramMsg::Lanes(lanes)));
+    let shown = props.told.cluster;
+    let clusters = props.told.clusters.iter().map(|&cluster| {
+        choice(t!("Nodes of {cluster}", cluster), DiagramLanes::Cluster(cluster), shown == Some(cluster))
+    });
+    let all = choice(t!("All nodes").into(), DiagramLanes::AllNodes, shown.is_none());
+    menu("diagram-cluster", &props.on, vec![("", clusters.chain([all]).collect())])
+        .label(t!("Nodes in the diagram"))
+}
+
+fn frame(props: &Props) -> Element {
     div("spacetime")
-    .attr("data-follows", told.follows.to_string())
-    .attr("data-span", told.span.clone())
-    .child(controls(props))
-    .child(div("plot")
+        .attr("data-follows", props.told.follows.to_string())
+        .attr("data-span", props.told.span.clone())
+}
+
+fn plot(props: &Props) -> Element {
+    let label = if props.told.has_words {
+        t!(
+            "Space-time diagram. Press the left and right arrow keys to move, plus and minus to zoom, and End to follow the latest events. “As text” shows the same events as a list."
+        )
+    } else {
+        t!(
+            "Space-time diagram. Press the left and right arrow keys to move, plus and minus to zoom, and End to follow the present event."
+        )
+    };
+    div("plot")
         .attr("tabindex", "0")
         .role("group")
+        .label(label)
         .on_key_down(keys(&props.on))
-        .label(if told.has_words {
-            t!("Space-time diagram. Press the left and right arrow keys to move, plus and minus to zoom, and End to follow the latest events. “As text” shows the same events as a list.")
-        } else {
-            t!("Space-time diagram. Press the left and right arrow keys to move, plus and minus to zoom, and End to follow the present event.")
-        })
-        .child(canvas(props)))
-    .child(told.has_words.then(|| words(props))).into()
+        .on_scroll(props.on.reform(|_| Msg::Diagram(DiagramMsg::Scrolled)))
+        .child(canvas(props))
 }
 
 fn canvas(props: &Props) -> Html {
@@ -66,7 +126,7 @@ fn canvas(props: &Props) -> Html {
         .node_ref(props.canvas.clone())
         .attr("aria-hidden", "true")
         .class_if("over", props.over)
-        .style(format!("min-height:{}px", props.told.lanes * 17 + 20))
+        .style(format!("--lanes:{}", props.told.lanes))
         .on_wheel(onwheel)
         .on_pointer_down(down)
         .on_pointer_move(gesture(|event| DiagramMsg::Move(pressed(event))))
@@ -91,41 +151,45 @@ fn keys(on: &Callback<Msg>) -> Callback<KeyboardEvent> {
     })
 }
 
-fn controls(props: &Props) -> Html {
-    let tool = |id: &'static str, name: &'static str, icon: Icon, msg: Msg| {
-        icon_button(icon, name, name).id(id).on_click(press(&props.on, msg))
-    };
-    let look = |id: &'static str, name: &'static str, icon: Icon, change: LookAt| {
-        tool(id, name, icon, Msg::Act(Action::LookAt(change)))
-    };
-    let walk = |id: &'static str, name: &'static str, icon: Icon, onward: bool| {
-        tool(id, name, icon, Msg::Act(Action::Walk { onward })).attr("disabled", props.selection.is_none())
-    };
-    div("viewbar")
-        .role("toolbar")
-        .label(t!("Visible time range"))
-        .child(look("past-earlier", t!("Earlier"), Icon::Backward, LookAt::Pan(-PAN)))
-        .child(look("past-later", t!("Later"), Icon::Forward, LookAt::Pan(PAN)))
-        .child(look("past-out", t!("Zoom out"), Icon::Minus, LookAt::Zoom(ZOOM, 0.5)))
-        .child(look("past-in", t!("Zoom in"), Icon::Plus, LookAt::Zoom(1.0 / ZOOM, 0.5)))
+fn toolbar() -> Element {
+    div("viewbar").role("toolbar").label(t!("Visible time range"))
+}
+
+fn tool(id: &'static str, name: &'static str, icon: Icon, msg: Msg, props: &Props) -> Element {
+    icon_button(icon, name, name).id(id).on_click(press(&props.on, msg))
+}
+
+fn look(id: &'static str, name: &'static str, icon: Icon, change: LookAt, props: &Props) -> Element {
+    tool(id, name, icon, Msg::Act(Action::LookAt(change)), props)
+}
+
+fn zoom(props: &Props) -> Element {
+    let follow = button("button quiet")
+        .id("past-follow")
+        .truth("aria-pressed", props.told.follows)
+        .on_click(act(&props.on, Action::LookAt(LookAt::Present)))
+        .child(t!("Follow"));
+    fragment()
+        .child(look("past-out", t!("Zoom out"), Icon::Minus, LookAt::Zoom(ZOOM, 0.5), props))
+        .child(look("past-in", t!("Zoom in"), Icon::Plus, LookAt::Zoom(1.0 / ZOOM, 0.5), props))
         .child(span("span").child(&props.told.span))
-        .child(
-            button("button quiet")
-                .id("past-follow")
-                .truth("aria-pressed", props.told.follows)
-                .on_click(act(&props.on, Action::LookAt(LookAt::Present)))
-                .child(t!("Follow")),
-        )
-        .child(span("gap"))
-        .child(tool("past-save", t!("Save the diagram as SVG"), Icon::Save, Msg::SaveDiagram))
+        .child(follow)
+}
+
+fn save_and_walk(props: &Props) -> Element {
+    let walk = |id: &'static str, name: &'static str, icon: Icon, onward: bool| {
+        tool(id, name, icon, Msg::Act(Action::Walk { onward }), props)
+            .attr("disabled", props.selection.is_none())
+    };
+    fragment()
+        .child(tool("past-save", t!("Save the diagram as SVG"), Icon::Save, Msg::SaveDiagram, props))
         .child(walk("walk-back", t!("Previous event of the selected item ([)"), Icon::Previous, false))
         .child(walk("walk-on", t!("Next event of the selected item (])"), Icon::Following, true))
-        .into()
 }
 
 /// The diagram in words. The rows exist only while this part is open, because under load they all change ten
 /// times a second.
-fn words(props: &Props) -> Html {
+fn folded_words(props: &Props) -> Html {
     let on = props.on.clone();
     let toggle = move |event: MouseEvent| {
         event.prevent_default();
@@ -137,9 +201,13 @@ fn words(props: &Props) -> Html {
         .attr("open", told.map(|_| ""))
         .child(el("summary").on_click(toggle).child(t!("As text")))
         .children(told.map(|told| lines(props, told)))
-        .child(p("dim small signs")
-            .child(t!("Symbols. Ring: starts an election. Crown: becomes leader. Bar: commits. Diamond: commits a configuration. Vertical line: enters an epoch. Cross: crashes. Triangle: restarts. Red cross: lost message. The colour of the band shows the cluster, and its shade shows the term.")))
+        .child(symbols())
         .into()
+}
+
+fn symbols() -> Element {
+    p("dim small signs")
+            .child(t!("Symbols. Ring: starts an election. Crown: becomes leader. Bar: commits. Diamond: commits a configuration. Vertical line: enters an epoch. Cross: crashes. Triangle: restarts. Red cross: lost message. The colour of the band shows the cluster, and its shade shows the term."))
 }
 
 fn lines(props: &Props, words: &Words) -> Html {

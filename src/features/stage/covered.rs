@@ -9,7 +9,7 @@ use crate::page::Page;
 
 /// The style sheets hide some buttons on a stage that is narrower than this.
 const NARROW_PX: f32 = 640.0;
-/// On a narrower stage than this, a column of buttons has no words.
+/// On a narrower stage than this, a column of buttons has no words, and above a sheet there are no buttons.
 const WORDLESS_PX: f32 = 500.0;
 /// The style sheets also hide some buttons on a stage that is lower than this.
 const LOW_PX: f32 = 300.0;
@@ -70,6 +70,9 @@ fn toolbar(width: f32, height: f32, sizes: &Sizes, page: &Page) -> (f32, f32) {
     }
     if !page.has_run() {
         return if page.embedded.is_some() { HIDDEN } else { (sizes.toolbar_across, sizes.few_buttons) };
+    }
+    if width < WORDLESS_PX && page.device.is_narrow() && (page.shows_column() || page.shows_open_timeline()) {
+        return HIDDEN;
     }
     let is_column = is_wide((width, height));
     if !page.places.is_kept_open && !page.session.has_lesson() {

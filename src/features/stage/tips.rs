@@ -42,7 +42,7 @@ impl Stage {
             }
             Some(Draft::Merge(_)) => Some(t!("The clusters become one, with all their keys.")),
             None if self.hand.cutting => Some(t!(
-                "Draw a line through a cluster, or from node to node. With the keyboard, “Partition…” under More does the same."
+                "Draw a line through a cluster, or from node to node. With the keyboard, Partition under Details does the same."
             )),
             None => None,
         }

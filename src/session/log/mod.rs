@@ -138,6 +138,7 @@ impl LogSession {
             selection: self.selection(),
             hover,
             cone: None,
+            annotations: None,
         };
         Diagram::of_log(&self.moment(), EVENT_US as f64, &look)
     }

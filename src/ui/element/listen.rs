@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::html::{
     onblur, onchange, onclick, onfocus, oninput, onkeydown, onpointercancel, onpointerdown, onpointerleave,
-    onpointermove, onpointerup, onsubmit, ontoggle, onwheel,
+    onpointermove, onpointerup, onscroll, onsubmit, ontoggle, onwheel,
 };
 use yew::prelude::*;
 use yew::virtual_dom::Listener;
@@ -26,6 +26,10 @@ impl Element {
     /// Called when the element opens or closes.
     pub fn on_toggle(self, told: impl Into<Callback<Event>>) -> Self {
         self.listen(Rc::new(ontoggle::Wrapper::new(told.into())))
+    }
+
+    pub fn on_scroll(self, told: impl Into<Callback<Event>>) -> Self {
+        self.listen(Rc::new(onscroll::Wrapper::new(told.into())))
     }
 
     /// Called when the user has finished a change.

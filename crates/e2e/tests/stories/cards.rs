@@ -8,17 +8,22 @@ use crate::stage::selected_message_point;
 /// Five nodes at 337 ms, after a write (`#pin-0`) and a split (`#pin-1`). Only n1 has entered its new cluster.
 fn after_a_split(page: &Page, size: Size) -> Outcome {
     page.resize(size)?;
-    page.open_as_is("preset=five&seed=3&chance=keyed&speed=1&panels=0")?;
+    play_to_the_split(page, "en")?;
+    page.wait_for_text("c1 has split into c2 and c3")
+}
+
+pub(crate) fn play_to_the_split(page: &Page, language: &str) -> Outcome {
+    page.open_as_is(&format!("preset=five&seed=3&chance=keyed&speed=1&panels=0&lang={language}"))?;
     let step = "#next-step";
     for button in [step, step, step, "#offer-write", step, step, "#offer-split", step, step] {
         page.find(button)?.click()?;
         page.wait_for_rest()?;
     }
-    page.wait_for_text("c1 has split into c2 and c3")
+    page.find("#outline-c2").map(drop)
 }
 
 /// Waits until nothing covers or cuts off any of these elements.
-fn expect_in_sight(page: &Page, css: &str) -> Outcome {
+pub(crate) fn expect_in_sight(page: &Page, css: &str) -> Outcome {
     let script = format!(
         "const all = [...document.querySelectorAll({css:?})];
          return all.length > 0 && all.every((it) => {{

@@ -144,7 +144,9 @@ fn check_message_card(page: &Page) -> Outcome {
 fn check_tabs(page: &Page) -> Outcome {
     for tab in ["flights", "mistakes", "extensions", "environment"].into_iter().chain(VIEWS) {
         page.show(tab)?;
-        if let Some(words) = page.all(".in-words:not([open]) summary")?.first() {
+        if let Some(words) =
+            page.all(".in-words:not([open]) summary, #past-words[aria-pressed=false]")?.first()
+        {
             words.focus()?;
             page.press(key::ENTER)?;
         }
@@ -217,7 +219,7 @@ fn check_every_view(scheme: Scheme, sizes: &[Size]) {
             prepare_two_branches(page)?;
             check_cards(page)?;
             check_tabs(page)?;
-            click(page, "#lanes-toggle")?;
+            page.show("nodes")?;
             click(page, "#branches summary")?;
             click(page, ".branches button[aria-label^='Compare']")?;
             page.find(".lanes-bar.unfolded")?;

@@ -54,6 +54,7 @@ mod same_run;
 mod sandbox;
 mod scorm;
 mod share;
+mod shell;
 mod site_plugins;
 mod site_themes;
 mod sites;

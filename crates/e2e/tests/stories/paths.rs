@@ -119,7 +119,7 @@ fn running_splits_can_be_inspected_and_running_merges_cancelled() {
 /// In each part of the page, clicks the first name of a node or cluster. The inspector must open this item.
 fn follow_name_links(page: &Page, view: &str) -> Outcome {
     let containers: Vec<String> = page.script(
-        "const homes = [...document.querySelectorAll('.dock .link, .side .link')].filter((link) => /^[nc]\\d+$/.test(link.textContent)).map((link) => link.parentElement.closest('[class]').classList[0]);
+        "const homes = [...document.querySelectorAll('.timeline .link, .side .link')].filter((link) => /^[nc]\\d+$/.test(link.textContent)).map((link) => link.parentElement.closest('[class]').classList[0]);
          return [...new Set(homes)];",
     )?;
     for container in containers {
@@ -173,8 +173,8 @@ fn step_through_events(page: &Page) -> Outcome {
     select(page, "n1")?;
     page.script::<()>("document.querySelector('.card .recent .told').click();")?;
     page.find(".card.event")?;
-    if page.all(".in-words[open]")?.is_empty() {
-        click(page, ".in-words summary")?;
+    if page.all(".in-words")?.is_empty() {
+        click(page, "#past-words")?;
     }
     moves(&|| page.script("document.querySelector('.in-words .told:not([aria-current])').click();"))
 }

@@ -85,7 +85,7 @@ fn step_through_node_events(page: &Page) -> Outcome {
     page.find(&format!(".line[data-seq='{line}'] [aria-current=true]"))?;
     page.find("#event-card")?.click()?;
     page.find(&format!("[data-event='{line}']"))?;
-    page.find(".in-words summary")?.click()?;
+    page.find("#past-words")?.click()?;
     page.find(".in-words .told[aria-current=true]").map(drop)
 }
 
@@ -279,6 +279,7 @@ fn what_is_out_of_view_under_load_is_there_after_a_scroll_or_a_pause() {
         let lines = || page.script::<usize>("return document.querySelectorAll('.events .line').length;");
         page.open("preset=five-by-five&seed=1&load=20&play=1&speed=1")?;
         page.show("space-time")?;
+        page.find("#diagram-cluster")?.choose("All nodes")?;
         page.show("events")?;
         // The list keeps a number of events with their details. How many others are among them depends on the moment.
         page.find(".events input[type=checkbox]")?.click()?;

@@ -9,6 +9,8 @@ use crate::text::width;
 const AFTER_FAULT_US: [u64; 2] = [30_000, 80_000];
 /// A short run is stretched by at most this factor. The rest of the width is for the time after its last step.
 const STRETCH_MAX: f32 = 2.5;
+/// A run gets room for the durations of its steps if it then needs to shrink only this far.
+const TIMED_SQUEEZE: f32 = 0.85;
 const NAMED_REGIONS_MAX: usize = 6;
 
 /// Which part of a long run is in view: this time is at this share of the width, as far as the ends of the run allow.
@@ -16,6 +18,15 @@ const NAMED_REGIONS_MAX: usize = 6;
 pub struct Window {
     pub at_us: u64,
     pub share: f32,
+}
+
+/// How an axis may be fitted into its plot.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Fit {
+    /// How far it may shrink before it shows only the window.
+    pub squeeze: f32,
+    /// Whether spare room is for the durations of the steps.
+    pub has_durations: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -42,10 +53,19 @@ impl Axis {
         Self { knots: vec![Knot { us: time.start, x: plot.start }, Knot { us: end_us, x: plot.end }] }
     }
 
-    /// An axis for these rows. If it would have to shrink below `squeeze` to fit the plot, it shows only the window.
-    pub fn fitted(rows: &[Row], time: &Range<u64>, plot: &Range<f32>, squeeze: f32, window: Window) -> Self {
-        let mut axis = Self::natural(rows, &(time.start..time.end.max(time.start + 1)));
+    /// An axis for these rows.
+    pub fn fitted(rows: &[Row], time: &Range<u64>, plot: &Range<f32>, fit: Fit, window: Window) -> Self {
+        let time = time.start..time.end.max(time.start + 1);
         let room = plot.end - plot.start;
+        let mut squeeze = fit.squeeze;
+        let mut axis = Self::natural(rows, &time, false);
+        if fit.has_durations && axis.x(u64::MAX) <= room {
+            let timed = Self::natural(rows, &time, true);
+            if timed.x(u64::MAX) * TIMED_SQUEEZE <= room {
+                axis = timed;
+                squeeze = squeeze.min(TIMED_SQUEEZE);
+            }
+        }
         let natural = axis.x(u64::MAX);
         let scale = (room / natural).clamp(squeeze, STRETCH_MAX);
         let hidden = (natural * scale - room).max(0.0);
@@ -60,8 +80,9 @@ impl Axis {
     }
 
     /// The axis with as much room as everything needs, from 0 on.
-    fn natural(rows: &[Row], time: &Range<u64>) -> Self {
-        let demands: Vec<Demand> = rows.iter().flat_map(|row| demands_of(row, time.end)).collect();
+    fn natural(rows: &[Row], time: &Range<u64>, has_durations: bool) -> Self {
+        let demands: Vec<Demand> =
+            rows.iter().flat_map(|row| demands_of(row, time.end, has_durations)).collect();
         let mut times = vec![time.start, time.end];
         times.extend(demands.iter().flat_map(|demand| [demand.time.start, demand.time.end]));
         for fault in rows.iter().flat_map(|row| &row.pins).filter(|pin| pin.is_fault) {
@@ -113,7 +134,7 @@ fn width_of(us: u64) -> f32 {
     21.0 * libm::log1pf(us as f32 / 7_000.0)
 }
 
-fn demands_of(row: &Row, end_us: u64) -> Vec<Demand> {
+fn demands_of(row: &Row, end_us: u64, has_durations: bool) -> Vec<Demand> {
     let mut demands = Vec::new();
     for bar in &row.bars {
         let Some(label) = bar.labels.first() else { continue };
@@ -121,7 +142,9 @@ fn demands_of(row: &Row, end_us: u64) -> Vec<Demand> {
         let is_open = bar.until_us >= row.end_us;
         let time = bar.from_us..if is_open { end_us } else { bar.until_us };
         if bar.fill.is_step() {
-            demands.push(Demand { time, width: 1.15 * width(label, LETTERS) + 14.0 });
+            let timed = if has_durations { bar.timed_label() } else { None };
+            demands
+                .push(Demand { time, width: 1.15 * width(timed.as_ref().unwrap_or(label), LETTERS) + 14.0 });
         } else if bar.fill == Fill::Request {
             demands.push(Demand { time, width: 110.0 });
         }

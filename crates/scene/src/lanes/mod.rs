@@ -25,3 +25,4 @@ pub use row::{Bar, Fill, Lane, PinKey, PinMark, PinState, Row, Shade, Sign};
 
 /// The size of the letters, in pixels.
 const LETTERS: f32 = 12.0;
+const SMALL_LETTERS: f32 = 11.0;

@@ -151,6 +151,7 @@ impl Part<'_> {
         let names = self.source.names;
         // The latest working leader, if it was in the middle of a reconfiguration.
         let mut reconfigurer = None;
+        let phases = self.source.tracks.phases(cluster, &self.time);
         let bar = |Span { from_us, until_us, value: step }| {
             let fill = match step {
                 StepName::Phase(Phase::Stuck) => Fill::StuckStep,
@@ -170,9 +171,15 @@ impl Part<'_> {
                 StepName::Phase(Phase::Leading { .. }) => reconfigurer = None,
                 _ => {}
             }
+            // News has no duration, and a phase that news interrupts lasts longer than its bars.
+            let is_whole_phase = matches!(step, StepName::Phase(_))
+                && phases
+                    .binary_search_by_key(&from_us, |phase| phase.from_us)
+                    .is_ok_and(|index| phases[index].until_us == until_us);
             Bar {
                 from_us,
                 until_us,
+                duration_us: self.duration_us(&(from_us..until_us)).filter(|_| is_whole_phase),
                 level,
                 fill,
                 hue: self.hue(Some(cluster)),
@@ -181,6 +188,12 @@ impl Part<'_> {
             }
         };
         self.source.tracks.steps(cluster, &self.time).into_iter().map(bar).collect()
+    }
+
+    /// `None` if the time may go on beyond this part of the run.
+    fn duration_us(&self, time: &Range<u64>) -> Option<u64> {
+        let has_start = time.start == 0 || time.start > self.time.start;
+        (has_start && time.end < self.time.end).then(|| time.end - time.start)
     }
 
     fn lane_of_cluster(&self, record: &ClusterRecord) -> Row {
@@ -197,8 +210,8 @@ impl Part<'_> {
             level: 1,
             fill: Fill::Member,
             hue: self.hue(Some(record.cluster)),
-            cluster: None,
             labels: (1..=facts.len()).rev().map(|count| facts[..count].join(" · ")).collect(),
+            ..Bar::default()
         });
         Row { levels: 2, bars, ..Row::new(Lane::Cluster(record.cluster), record.cluster.to_string()) }
     }
@@ -214,14 +227,35 @@ impl Part<'_> {
                 Status::Paused => Fill::Paused,
                 Status::Down => Fill::Down,
             };
-            row.bars.push(Bar { from_us, until_us, fill, hue: self.hue(state.cluster), ..Bar::default() });
+            let mut bar = Bar { from_us, until_us, fill, hue: self.hue(state.cluster), ..Bar::default() };
             let epoch =
                 state.cluster.and_then(|cluster| tracks.lineage().get(cluster)).map(|record| record.epoch);
             if last_epoch.is_some() && epoch > last_epoch {
                 row.signs.push((from_us, Sign::NewEpoch));
+                bar.labels.extend(epoch.map(|epoch| t!("epoch {epoch}", epoch)));
             }
+            if fill == Fill::Leader
+                && let Some(term) = tracks.led_term(node, from_us)
+            {
+                let term = t!("term {term}", term);
+                bar.labels = bar
+                    .labels
+                    .iter()
+                    .map(|epoch| format!("{epoch} · {term}"))
+                    .chain([term.clone()])
+                    .collect();
+            }
+            row.bars.push(bar);
             last_epoch = epoch;
         }
+        row.bars.extend(tracks.cut_offs(node, &self.time).into_iter().map(|time| Bar {
+            from_us: time.start,
+            until_us: time.end,
+            fill: Fill::CutOff,
+            labels: vec![t!(in "time span": "cut off").into()],
+            duration_us: self.duration_us(&time),
+            ..Bar::default()
+        }));
         for (at_us, bid) in tracks.bids(node, &self.time) {
             row.signs.push((at_us, if bid == Bid::Votes { Sign::Candidacy } else { Sign::PreVote }));
         }

@@ -3,7 +3,9 @@
 use recraft_telling::words::lists::duration;
 
 use super::picture::{CROWN_PX, TIMES_PX, level};
-use super::{Bar, Drag, Fill, LETTERS, Lane, Picture, PinKey, PinMark, PinState, Row, Shade, Sign};
+use super::{
+    Bar, Drag, Fill, LETTERS, Lane, Picture, PinKey, PinMark, PinState, Row, SMALL_LETTERS, Shade, Sign,
+};
 use crate::geometry::{Point, Rect, pt};
 use crate::paint::{Brush, Face, Stroke};
 use crate::palette::{Ink, Theme, Tone};
@@ -13,7 +15,8 @@ use crate::text::{clip, width};
 
 /// How much of the background covers what has not been played yet.
 const PALE: f32 = 0.55;
-const SMALL_LETTERS: f32 = 11.0;
+/// The distance between the strokes of a time in which a node is cut off.
+const HATCH_PX: f32 = 7.0;
 
 pub fn svg(picture: &Picture, theme: Theme) -> String {
     drawn((picture.width, picture.height), theme, |brush| paint(picture, brush))
@@ -68,12 +71,49 @@ fn paint_row(picture: &Picture, row: &Row, frame: Rect, brush: &mut dyn Brush) {
     }
     // The words come after the pale layer, so that they keep their contrast.
     let pins: Vec<Rect> = picture.pins(row, frame).into_iter().map(|(_, frame)| frame).collect();
+    let obstacles = obstacles(picture, row, frame, &pins);
     for (shown, frame) in picture.bars(row, frame) {
-        label(shown, widest_gap(frame, &pins), shown.from_us > row.played_us, brush);
+        if matches!(row.lane, Lane::Node(_)) && shown.fill != Fill::CutOff {
+            state_label(shown, frame, &obstacles, picture.axis.x(row.played_us), brush);
+        } else {
+            label(shown, widest_gap(frame, &pins), shown.from_us > row.played_us, !picture.is_slim, brush);
+        }
     }
     for (region, frame) in picture.regions(row, frame) {
         bar(region, frame, brush);
-        label(region, widest_gap(frame, &pins), false, brush);
+        label(region, widest_gap(frame, &pins), false, false, brush);
+    }
+}
+
+/// What the term or the epoch on the lane of a node must not touch, from left to right.
+fn obstacles(picture: &Picture, row: &Row, frame: Rect, pins: &[Rect]) -> Vec<Rect> {
+    let cut_offs =
+        picture.bars(row, frame).filter(|(bar, _)| bar.fill == Fill::CutOff).map(|(_, frame)| frame);
+    let bids = row.signs.iter().filter(|(_, sign)| *sign != Sign::NewEpoch);
+    let bids = bids.map(|&(at_us, _)| Rect { x: picture.axis.x(at_us) - 6.0, w: 12.0, ..frame });
+    let mut all: Vec<Rect> = pins.iter().copied().chain(cut_offs).chain(bids).collect();
+    all.sort_by(|one, other| one.x.total_cmp(&other.x));
+    all
+}
+
+/// Writes a term or an epoch as near to the beginning of its bar as it fits.
+fn state_label(bar: &Bar, frame: Rect, obstacles: &[Rect], future_x: f32, brush: &mut dyn Brush) {
+    if bar.labels.is_empty() {
+        return;
+    }
+    let is_leader = bar.fill == Fill::Leader;
+    let crown_px = if is_leader { CROWN_PX - 4.0 } else { 0.0 };
+    let gaps = gaps(Rect { x: frame.x + crown_px, w: frame.w - crown_px, ..frame }, obstacles);
+    // The pale part of a leader's bar needs another ink than the solid one.
+    let parts = gaps.into_iter().flat_map(|gap| {
+        let x = if is_leader { future_x.clamp(gap.x, gap.right()) } else { gap.x };
+        [(Rect { w: x - gap.x, ..gap }, Ink::OnSolid), (Rect { x, w: gap.right() - x, ..gap }, Ink::Text)]
+    });
+    for (room, ink) in parts {
+        if let Some(text) = bar.labels.iter().find(|text| width(text, SMALL_LETTERS) + 10.0 <= room.w) {
+            let face = Face { size: SMALL_LETTERS, bold: false, align: Align::Start, ink };
+            return brush.text(text, pt(room.x + 6.0, room.centre().y), face);
+        }
     }
 }
 
@@ -114,10 +154,23 @@ fn bar(bar: &Bar, frame: Rect, brush: &mut dyn Brush) {
             let block = Rect { w: (frame.w - 1.0).max(1.0), h: frame.h - 1.0, ..frame };
             brush.blocks(&mut [block].into_iter(), Ink::Region(shade), 1.0);
         }
+        Fill::CutOff => hatch(strip, brush),
         Fill::Hint => brush.blocks(&mut [strip].into_iter(), Ink::Stage, 1.0),
         Fill::Paused => across(frame, Stroke::new(ink(Tone::Line), 2.0).dashed(7.0, 6.0), brush),
         Fill::Down => across(frame, Stroke::new(Ink::Down, 1.6).dashed(0.5, 5.0), brush),
     }
+}
+
+/// Slanted strokes, through which the bar below stays visible.
+fn hatch(strip: Rect, brush: &mut dyn Brush) {
+    brush.begin();
+    brush.rect(strip);
+    brush.fill(Ink::Stage, PALE);
+    for nth in 0..(strip.w / HATCH_PX) as u32 {
+        let x = strip.x + nth as f32 * HATCH_PX;
+        brush.line(pt(x, strip.bottom()), pt(x + HATCH_PX, strip.y));
+    }
+    brush.stroke(Stroke::new(Ink::Alarm, 1.0).alpha(0.7));
 }
 
 fn crown(middle: Point, half: f32, brush: &mut dyn Brush) {
@@ -139,24 +192,33 @@ fn sign(sign: Sign, x: f32, frame: Rect, brush: &mut dyn Brush) {
     }
 }
 
-/// The widest part of a bar that no pin covers.
-fn widest_gap(bar: Rect, pins: &[Rect]) -> Rect {
-    let mut widest = Rect { w: 0.0, ..bar };
+/// The parts of a bar that nothing covers. The obstacles are in order from left to right.
+fn gaps(bar: Rect, obstacles: &[Rect]) -> Vec<Rect> {
+    let mut gaps = Vec::new();
     let mut x = bar.x;
     let end = Rect { x: bar.right(), ..bar };
-    for pin in pins.iter().filter(|pin| pin.overlaps(&bar)).chain([&end]) {
-        if pin.x - x > widest.w {
-            widest = Rect { x, w: pin.x - x, ..bar };
+    for obstacle in obstacles.iter().filter(|obstacle| obstacle.overlaps(&bar)).chain([&end]) {
+        if obstacle.x > x {
+            gaps.push(Rect { x, w: obstacle.x - x, ..bar });
         }
-        x = x.max(pin.right());
+        x = x.max(obstacle.right());
     }
-    widest
+    gaps
 }
 
-fn label(bar: &Bar, room: Rect, is_future: bool, brush: &mut dyn Brush) {
+fn widest_gap(bar: Rect, pins: &[Rect]) -> Rect {
+    let wider = |widest: Rect, gap: Rect| if gap.w > widest.w { gap } else { widest };
+    gaps(bar, pins).into_iter().fold(Rect { w: 0.0, ..bar }, wider)
+}
+
+fn label(bar: &Bar, room: Rect, is_future: bool, has_duration: bool, brush: &mut dyn Brush) {
     let size = if room.h < 18.0 { SMALL_LETTERS } else { LETTERS };
     let fits = |text: &&String| width(text, size) + 8.0 <= room.w && size + 2.0 <= room.h;
-    let Some(text) = bar.labels.iter().find(fits) else { return };
+    let timed = if has_duration { bar.timed_label() } else { None };
+    let Some(text) = timed.iter().chain(&bar.labels).find(fits) else { return };
+    if bar.fill == Fill::CutOff {
+        brush.plate(Rect::centred(room.centre(), width(text, size) + 6.0, size + 1.0), 3.0, Ink::Stage, 1.0);
+    }
     let ink = match bar.fill {
         Fill::StuckStep | Fill::Request => Ink::PatienceWord,
         Fill::Region(Shade::Purple | Shade::Red) => Ink::OnSolid,
@@ -226,7 +288,6 @@ fn names(picture: &Picture, brush: &mut dyn Brush) {
     }
 }
 
-/// The times at which steps begin, as far as they have room. The axis is uneven, so round times would say little.
 fn times(picture: &Picture, brush: &mut dyn Brush) {
     let Some((_, last)) = picture.rows.last() else { return };
     let line = Rect { y: last.bottom(), h: TIMES_PX, ..*last };
@@ -234,17 +295,8 @@ fn times(picture: &Picture, brush: &mut dyn Brush) {
     let end = duration(picture.time_in_view().end);
     brush.text(&end, pt(line.right() - 2.0, line.centre().y), Face { align: Align::End, ..face });
 
-    let mut starts_us: Vec<u64> = picture.steps().map(|step| step.from_us).collect();
-    starts_us.sort_unstable();
-    let mut free = line.x..line.right() - width(&end, SMALL_LETTERS);
-    for at_us in starts_us {
-        let x = picture.axis.x(at_us);
-        let text = if at_us == 0 { "0".into() } else { duration(at_us) };
-        let right = x + width(&text, SMALL_LETTERS) + 28.0;
-        if x >= free.start && right <= free.end {
-            upright(x, line, Stroke::new(Ink::Faint, 1.0), brush);
-            brush.text(&text, pt(x + 4.0, line.centre().y), face);
-            free.start = right;
-        }
+    for (x, text) in picture.times() {
+        upright(x, line, Stroke::new(Ink::Faint, 1.0), brush);
+        brush.text(&text, pt(x + 4.0, line.centre().y), face);
     }
 }

@@ -2,8 +2,12 @@
 
 use std::ops::Range;
 
-use super::{Axis, Bar, Fill, Lane, PinKey, PinMark, Row, Window};
+use recraft_telling::words::lists::duration;
+
+use super::axis::Fit;
+use super::{Axis, Bar, Fill, Lane, PinKey, PinMark, Row, SMALL_LETTERS, Window};
 use crate::geometry::{Point, Rect};
+use crate::text::width;
 
 /// The width of the column with the names.
 const NAMES_PX: f32 = 68.0;
@@ -16,8 +20,8 @@ const RUN_GAP_PX: f32 = 5.0;
 /// How far the axis may shrink before it scrolls. Open lanes keep their words, and a slim row shows as much as it can.
 const SQUEEZE_OPEN: f32 = 0.9;
 const SQUEEZE_SLIM: f32 = 0.25;
-/// A card takes about a quarter of the width, so open lanes shrink further beside it.
-const SQUEEZE_BESIDE_CARD: f32 = 0.65;
+/// The side column takes about a quarter of the width, so open lanes shrink further beside it.
+const SQUEEZE_BESIDE_COLUMN: f32 = 0.65;
 /// In a narrower row, no step would keep its name.
 const NARROW_PX: f32 = 400.0;
 
@@ -28,16 +32,20 @@ pub struct Space {
     pub height: f32,
     /// The least height of a lane. If the lanes need more room, the picture is higher. `None` is a slim row without names.
     pub lane_px: Option<f32>,
-    /// Whether a card has taken some of the width.
-    pub is_beside_card: bool,
+    /// Whether the side column has taken some of the width.
+    pub is_beside_column: bool,
+    /// Whether the whole time must be in view, however little room each step then gets.
+    pub fits_whole_time: bool,
 }
 
 impl Space {
     fn squeeze(self) -> f32 {
-        if self.lane_px.is_none() && self.width >= NARROW_PX {
+        if self.fits_whole_time {
+            0.0
+        } else if self.lane_px.is_none() && self.width >= NARROW_PX {
             SQUEEZE_SLIM
-        } else if self.is_beside_card {
-            SQUEEZE_BESIDE_CARD
+        } else if self.is_beside_column {
+            SQUEEZE_BESIDE_COLUMN
         } else {
             SQUEEZE_OPEN
         }
@@ -75,7 +83,8 @@ impl Picture {
     pub fn new(rows: Vec<Row>, time: &Range<u64>, space: Space, window: Window) -> Self {
         let is_slim = space.lane_px.is_none();
         let plot = plot(space.width, is_slim);
-        let axis = Axis::fitted(&rows, time, &plot, space.squeeze(), window);
+        let fit = Fit { squeeze: space.squeeze(), has_durations: !is_slim };
+        let axis = Axis::fitted(&rows, time, &plot, fit, window);
 
         let levels = rows.iter().map(|row| row.levels).sum::<usize>().max(1) as f32;
         let rows_before = rows.iter().filter(|row| row.is_before).count();
@@ -206,6 +215,38 @@ impl Picture {
         let mut bars =
             self.rows.iter().flat_map(|(row, frame)| self.regions(row, *frame).chain(self.bars(row, *frame)));
         bars.find(|(_, frame)| frame.holds(at)).map(|(bar, _)| bar)
+    }
+
+    /// The words for what is at this point, also if it has no room for them.
+    #[must_use]
+    pub fn words_at(&self, at: Point) -> Option<String> {
+        let mut bars = self.rows.iter().flat_map(|(row, frame)| self.bars(row, *frame));
+        let cut_off =
+            bars.find(|(bar, frame)| bar.fill == Fill::CutOff && frame.holds(at)).map(|(bar, _)| bar);
+        let below = self.bar_at(at)?;
+        let bar = if matches!(below.fill, Fill::Region(_)) { below } else { cut_off.unwrap_or(below) };
+        bar.timed_label().or_else(|| bar.labels.first().cloned())
+    }
+
+    /// The times at which steps begin, with their positions, as far as they have room beside the time of the right edge. The
+    /// axis is uneven, so round times would say little.
+    #[must_use]
+    pub fn times(&self) -> Vec<(f32, String)> {
+        let mut starts_us: Vec<u64> = self.steps().map(|step| step.from_us).collect();
+        starts_us.sort_unstable();
+        let mut free = self.plot();
+        free.end -= width(&duration(self.time_in_view().end), SMALL_LETTERS);
+        let mut times = Vec::new();
+        for at_us in starts_us {
+            let x = self.axis.x(at_us);
+            let text = if at_us == 0 { "0".into() } else { duration(at_us) };
+            let right = x + width(&text, SMALL_LETTERS) + 28.0;
+            if x >= free.start && right <= free.end {
+                times.push((x, text));
+                free.start = right;
+            }
+        }
+        times
     }
 
     /// Whether the crown at the beginning of a leader's bar is at this point.

@@ -2,6 +2,7 @@
 
 use recraft_history::edit::PinId;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_telling::words::lists::duration;
 
 use super::LETTERS;
 use crate::text::width;
@@ -71,6 +72,16 @@ pub struct Bar {
     pub cluster: Option<ClusterId>,
     /// The longest comes first. The first one that fits is shown.
     pub labels: Vec<String>,
+    /// How long it lasts, if both of its ends are known. Open lanes show this where there is room.
+    pub duration_us: Option<u64>,
+}
+
+impl Bar {
+    /// Its longest label, followed by its duration.
+    #[must_use]
+    pub fn timed_label(&self) -> Option<String> {
+        Some(format!("{} · {}", self.labels.first()?, duration(self.duration_us?)))
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -86,6 +97,8 @@ pub enum Fill {
     Leader,
     Paused,
     Down,
+    /// A node cannot exchange messages with a majority. It lies on top of its other bars.
+    CutOff,
     /// A client waits for its response.
     Request,
     /// Only words, which say what an empty lane is for.

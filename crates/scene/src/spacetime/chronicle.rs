@@ -14,6 +14,8 @@ pub(super) struct Chronicle<'a> {
     pub axis: Axis,
     /// From top to bottom.
     pub nodes: Vec<Life>,
+    /// Whether there are more nodes, which share one lane.
+    pub has_others: bool,
     pub has_clients: bool,
     /// Whether the first node of each cluster has the name of the cluster beside it.
     pub labels_clusters: bool,

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_words::t;
 
@@ -32,6 +32,24 @@ pub struct Look<'a> {
     pub hover: Option<Target>,
     /// The past and the future of the selected item. Everything else is pale.
     pub cone: Option<&'a Cone>,
+    /// `None` draws the plain diagram.
+    pub annotations: Option<Annotations>,
+}
+
+/// What the timeline of the Sandbox adds to a diagram. It also gets large arrowheads, and a cross at each refusal.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Annotations {
+    /// The fate of the selected message.
+    pub verdict: Option<Verdict>,
+    /// The nodes that have their own lanes. The others share one. `None` means all nodes.
+    pub nodes: Option<NodeSet>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Verdict {
+    pub words: String,
+    /// Whether the message does not get what it asks for.
+    pub is_negative: bool,
 }
 
 /// The width of the area with the names of the lanes.
@@ -49,7 +67,7 @@ const REACH_PX: f32 = 12.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
-    /// The node, or `None` for the lane of all clients.
+    /// The node, or `None` for the lane of all clients and for that of the other nodes.
     pub node: Option<NodeId>,
     pub name: String,
     /// The middle of its height.
@@ -140,14 +158,21 @@ pub struct Diagram {
     pub now_x: Option<f32>,
     /// The number of messages that are not drawn, because there are too many.
     pub left_out: usize,
+    pub is_annotated: bool,
+    /// In an annotated diagram, the name and the fate of a chosen message.
+    pub note: Option<(FlightId, Verdict)>,
 }
 
 impl Diagram {
-    /// The same diagram, with only what can be seen between these distances from its top.
+    /// The same diagram, with only what can be seen between these distances from its top. If it is annotated, its time axis
+    /// moves up to stay in view.
     #[must_use]
     pub fn part(&self, heights: Range<f32>) -> Self {
         let near = heights.start - REACH_PX..heights.end + REACH_PX;
         let mut part = self.clone();
+        if self.is_annotated {
+            part.height = part.height.min(heights.end);
+        }
         part.lanes.retain(|lane| near.contains(&lane.y));
         part.bands.retain(|band| near.contains(&band.from.y));
         part.signs.retain(|sign| near.contains(&sign.at.y));
@@ -174,6 +199,8 @@ impl Diagram {
             lines,
             signs: plan.signs(),
             now_x: (now_x <= look.width).then_some(now_x),
+            is_annotated: look.annotations.is_some(),
+            note: None,
         }
     }
 }
@@ -188,6 +215,7 @@ struct Plan<'a> {
     look: &'a Look<'a>,
     /// The middle of the lane of each node.
     heights: Table<NodeId, f32>,
+    others_y: Option<f32>,
     clients_y: Option<f32>,
     /// The pixels for one microsecond.
     scale: f64,
@@ -196,14 +224,16 @@ struct Plan<'a> {
 impl<'a> Plan<'a> {
     fn new(chronicle: &'a Chronicle<'a>, look: &'a Look<'a>) -> Self {
         let nodes = &chronicle.nodes;
-        let count = (nodes.len() + usize::from(chronicle.has_clients)).max(1);
+        let node_lanes = nodes.len() + usize::from(chronicle.has_others);
+        let count = (node_lanes + usize::from(chronicle.has_clients)).max(1);
         let step = (look.height - AXIS) / count as f32;
         let y = |place: usize| (place as f32 + 0.5) * step;
         Self {
             chronicle,
             look,
             heights: nodes.iter().enumerate().map(|(place, life)| (life.node, y(place))).collect(),
-            clients_y: chronicle.has_clients.then(|| y(nodes.len())),
+            others_y: chronicle.has_others.then(|| y(nodes.len())),
+            clients_y: chronicle.has_clients.then(|| y(node_lanes)),
             scale: f64::from(look.width - NAMES) / look.span_us.max(1.0),
         }
     }
@@ -216,7 +246,7 @@ impl<'a> Plan<'a> {
 
     fn y(&self, end: Endpoint) -> Option<f32> {
         match end {
-            Endpoint::Node(node) => self.heights.get(&node).copied(),
+            Endpoint::Node(node) => self.heights.get(&node).copied().or(self.others_y),
             Endpoint::Client(_) => self.clients_y,
             Endpoint::Manager => None,
         }
@@ -270,15 +300,15 @@ impl<'a> Plan<'a> {
             });
             cluster_above = life.cluster;
         }
-        if let Some(y) = self.clients_y {
-            lanes.push(Lane {
+        for (y, name) in [(self.others_y, t!(in "lane": "others")), (self.clients_y, t!("clients"))] {
+            lanes.extend(y.map(|y| Lane {
                 node: None,
-                name: t!("clients").into(),
+                name: name.into(),
                 y,
                 selected: false,
                 hue: None,
                 group: None,
-            });
+            }));
         }
         lanes
     }
@@ -346,7 +376,7 @@ impl<'a> Plan<'a> {
         let mut last_drawn: Table<NodeId, f32> = Table::new();
         let mut marks = Vec::new();
         for event in &self.chronicle.events {
-            let Some(y) = self.y(Endpoint::Node(event.node)) else { continue };
+            let Some(&y) = self.heights.get(&event.node) else { continue };
             let x = self.x(event.at_us);
             let chosen = event.is_in_focus || self.is_chosen(Target::Event(event.seq));
             let before = match event.sign {

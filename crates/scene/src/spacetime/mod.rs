@@ -30,16 +30,21 @@ use recraft_sim::world::World;
 use crate::compose::Logged;
 
 pub use cone::{Cone, Focus};
-pub use diagram::{Diagram, Look};
+pub use diagram::{Annotations, Diagram, Look, Verdict};
 pub use hit::hit;
 pub use lives::{Lives, Sign};
+pub use of_run::involves;
 pub use paint::{paint, svg};
 
 impl Diagram {
     /// Draws a part of the past of a run.
     #[must_use]
     pub fn of(world: &World, lives: &Lives, look: &Look) -> Self {
-        Self::draw(&of_run::chronicle(world, lives, look), look)
+        let mut diagram = Self::draw(&of_run::chronicle(world, lives, look), look);
+        if let Some(annotations) = &look.annotations {
+            diagram.note = of_run::note(&diagram, annotations, look.selection, world);
+        }
+        diagram
     }
 
     /// Draws a part of a log, as if each event took `event_us` microseconds. Events are numbered as in the trace.

@@ -84,6 +84,7 @@ pub(super) fn chronicle<'a>(log: &'a Logged<'a>, event_us: f64, look: &Look<'_>)
         axis: Axis::Terms(terms),
         nodes,
         labels_clusters: true,
+        has_others: false,
         has_clients: false,
         events,
         messages: messages(log, &visible),
@@ -195,6 +196,7 @@ mod tests {
             selection: None,
             hover: None,
             cone: None,
+            annotations: None,
         };
         Diagram::of_log(&log, 10.0, &look)
     }

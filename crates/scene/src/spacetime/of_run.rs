@@ -3,18 +3,21 @@
 use std::ops::Range;
 
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, Fate, FlightId};
 use recraft_sim::traffic::{End, Sent};
 use recraft_sim::world::World;
 use recraft_telling::glyph::Glyph;
+use recraft_telling::words::messages;
+use recraft_words::punctuation::with_colon;
 
 use crate::kin::Kin;
 use crate::order::Order;
 use crate::short_names::ShortNames;
+use crate::view::Target;
 
 use super::chronicle::{Axis, Chronicle, Colour, Event, Life, Period, Standing, Way, Waypoint};
-use super::diagram::{Look, NAMES};
+use super::diagram::{Annotations, Diagram, Look, NAMES, Verdict};
 use super::lives::{Lives, State};
 
 /// The time that `look` shows, with its cone.
@@ -23,13 +26,17 @@ pub(super) fn chronicle<'a>(world: &'a World, lives: &'a Lives, look: &'a Look<'
     let labels_clusters = world.names().is_empty() || world.lineage().iter().count() > 1;
     let names = ShortNames::fitting(NAMES - if labels_clusters { 31.0 } else { 12.0 }, 12.0, world.names());
     let past = Past { world, lives, look, names, kin: Kin::of_all(world.lineage()) };
-    let mut nodes: Vec<Life> =
-        world.servers().map(|server| past.life(server.id(), server.node_or_disk().cluster())).collect();
+    let mut nodes: Vec<Life> = world
+        .servers()
+        .filter(|server| past.has_lane(server.id()))
+        .map(|server| past.life(server.id(), server.node_or_disk().cluster()))
+        .collect();
     // Spare nodes are last.
     nodes.order_by_key(|life| (life.cluster.is_none(), life.cluster, life.node));
     Chronicle {
         now_us: world.now_us() as f64,
         axis: Axis::Time,
+        has_others: nodes.len() < world.servers().count(),
         nodes,
         labels_clusters,
         has_clients: world.clients().next().is_some(),
@@ -37,6 +44,31 @@ pub(super) fn chronicle<'a>(world: &'a World, lives: &'a Lives, look: &'a Look<'
         messages: past.messages(),
         way: Box::new(move |id| Some(past.way(world.traffic().get(id)?))),
     }
+}
+
+/// Whether one of these nodes sends or receives a message.
+#[must_use]
+pub fn involves(sent: &Sent, nodes: &NodeSet) -> bool {
+    [sent.from, sent.to].into_iter().any(|end| matches!(end, Endpoint::Node(node) if nodes.contains(node)))
+}
+
+/// The words for the message under the pointer, or else for the selected one. Only the selected one has its fate.
+pub(super) fn note(
+    diagram: &Diagram,
+    annotations: &Annotations,
+    selection: Option<Target>,
+    world: &World,
+) -> Option<(FlightId, Verdict)> {
+    let is_selected = |id| selection == Some(Target::Flight(id));
+    let line = diagram.lines.iter().filter(|line| line.chosen).min_by_key(|line| is_selected(line.id))?;
+    let name = messages::name(&world.traffic().get(line.id)?.cargo);
+    let verdict = match &annotations.verdict {
+        Some(verdict) if is_selected(line.id) => {
+            Verdict { words: with_colon(name, &verdict.words), is_negative: verdict.is_negative }
+        }
+        _ => Verdict { words: name, is_negative: false },
+    };
+    Some((line.id, verdict))
 }
 
 struct Past<'a> {
@@ -48,6 +80,15 @@ struct Past<'a> {
 }
 
 impl Past<'_> {
+    /// The nodes with their own lanes, unless all have one.
+    fn chosen_nodes(&self) -> Option<&NodeSet> {
+        self.look.annotations.as_ref()?.nodes.as_ref()
+    }
+
+    fn has_lane(&self, node: NodeId) -> bool {
+        self.chosen_nodes().is_none_or(|nodes| nodes.contains(node))
+    }
+
     fn first_us(&self) -> u64 {
         self.look.from_us.max(0.0) as u64
     }
@@ -129,7 +170,9 @@ impl Past<'_> {
         traffic
             .since(self.first_us().saturating_sub(traffic.longest_us()))
             .take_while(|sent| sent.at.us <= self.last_us())
-            .filter(|sent| !has_ended_before(sent))
+            .filter(|sent| {
+                !has_ended_before(sent) && self.chosen_nodes().is_none_or(|nodes| involves(sent, nodes))
+            })
             .map(|sent| (sent.id, Glyph::of(&sent.cargo)))
             .collect()
     }

@@ -2,10 +2,11 @@
 
 use recraft_words::t;
 
-use crate::geometry::{Rect, pt};
+use crate::geometry::{Point, Rect, pt};
 use crate::paint::{Brush, Face, Stroke, diamond};
 use crate::palette::{Ink, Theme, Tone};
 use crate::scene::Align;
+use recraft_telling::glyph::Glyph;
 use recraft_telling::words::messages;
 
 use super::diagram::{AXIS, Band, Diagram, Lane, Line, NAMES, SignMark, Weight};
@@ -14,13 +15,25 @@ use super::lives::Sign;
 /// The opacity of items outside the cone.
 const DIM: f32 = 0.16;
 
+/// The size of an arrowhead, in pixels.
+#[derive(Clone, Copy)]
+struct Head {
+    length: f32,
+    half_width: f32,
+    /// How far it stays away from the middle of the lane, which would hide it.
+    gap: f32,
+}
+
+const SMALL_HEAD: Head = Head { length: 5.0, half_width: 2.4, gap: 0.0 };
+const LARGE_HEAD: Head = Head { length: 7.0, half_width: 3.2, gap: 3.0 };
+
 /// Draws a diagram. The area must be empty.
 pub fn paint(diagram: &Diagram, brush: &mut dyn Brush) {
     axis(diagram, brush);
     for band in &diagram.bands {
         stretch(band, brush);
     }
-    lines(&diagram.lines, brush);
+    lines(&diagram.lines, diagram.is_annotated, brush);
     if let Some(x) = diagram.now_x {
         brush.begin();
         brush.line(pt(x, 0.0), pt(x, diagram.height - AXIS));
@@ -29,8 +42,22 @@ pub fn paint(diagram: &Diagram, brush: &mut dyn Brush) {
     for mark in &diagram.signs {
         sign(mark, brush);
     }
+    if diagram.is_annotated {
+        refusals(&diagram.lines, brush);
+    }
     names(diagram, brush);
-    label(diagram, brush);
+    if diagram.is_annotated {
+        // Lanes that have scrolled below the axis must not run through its times.
+        brush.blocks(
+            &mut [Rect::new(0.0, diagram.height - AXIS, diagram.width, AXIS)].into_iter(),
+            Ink::Stage,
+            1.0,
+        );
+        times(diagram, brush);
+        note(diagram, brush);
+    } else {
+        label(diagram, brush);
+    }
     if diagram.left_out > 0 {
         let text = t!("{left_out} messages not drawn: zoom in to see them", left_out = diagram.left_out);
         let at = pt(diagram.width - 8.0, 9.0);
@@ -60,6 +87,13 @@ fn axis(diagram: &Diagram, brush: &mut dyn Brush) {
         brush.line(pt(tick.x, 0.0), pt(tick.x, bottom));
     }
     brush.stroke(Stroke::new(Ink::Faint, 1.0).alpha(0.6));
+    if !diagram.is_annotated {
+        times(diagram, brush);
+    }
+}
+
+fn times(diagram: &Diagram, brush: &mut dyn Brush) {
+    let bottom = diagram.height - AXIS;
     for tick in &diagram.ticks {
         brush.text(&tick.label, pt(tick.x, bottom + AXIS / 2.0), Face::middle(Ink::Muted, 10.5));
     }
@@ -84,7 +118,7 @@ fn stretch(band: &Band, brush: &mut dyn Brush) {
 }
 
 /// Draws lines with the same look together.
-fn lines(all: &[Line], brush: &mut dyn Brush) {
+fn lines(all: &[Line], is_annotated: bool, brush: &mut dyn Brush) {
     let look = |line: &Line| (line.chosen, line.dim, line.weight, line.hue);
     for group in all.chunk_by(|a, b| look(a) == look(b)) {
         let first = &group[0];
@@ -100,8 +134,10 @@ fn lines(all: &[Line], brush: &mut dyn Brush) {
         brush.begin();
         for line in group {
             brush.line(line.from, line.to);
-            if line.onward.is_none() && !line.lost {
-                arrow(line, brush);
+            if !is_annotated && line.onward.is_none() && !line.lost {
+                arrow(line.from, line.to, SMALL_HEAD, brush);
+            } else if is_annotated && !line.lost {
+                arrow(line.from, line.onward.unwrap_or(line.to), LARGE_HEAD, brush);
             }
         }
         brush.stroke(Stroke::new(ink, width).alpha(alpha));
@@ -123,17 +159,50 @@ fn lines(all: &[Line], brush: &mut dyn Brush) {
 }
 
 /// The head of an arrow, if there is enough room.
-fn arrow(line: &Line, brush: &mut dyn Brush) {
-    let way = line.to.minus(line.from);
+fn arrow(from: Point, to: Point, head: Head, brush: &mut dyn Brush) {
+    let way = to.minus(from);
     if way.length() < 16.0 {
         return;
     }
     let along = way.direction();
-    let back = line.to.minus(along.times(5.0));
-    let side = along.left().times(2.4);
+    let tip = to.minus(along.times(head.gap));
+    let back = tip.minus(along.times(head.length));
+    let side = along.left().times(head.half_width);
     brush.move_to(back.plus(side));
-    brush.line_to(line.to);
+    brush.line_to(tip);
     brush.line_to(back.minus(side));
+}
+
+/// A cross where a node sends a refusal.
+fn refusals(lines: &[Line], brush: &mut dyn Brush) {
+    for line in lines.iter().filter(|line| matches!(line.glyph, Glyph::VoteRefused | Glyph::AppendRefused)) {
+        refusal(line.from, if line.dim { 0.45 } else { 1.0 }, brush);
+    }
+}
+
+/// Its disc tells it from the cross of a lost message.
+fn refusal(at: Point, alpha: f32, brush: &mut dyn Brush) {
+    brush.disc(at, 6.0, Ink::Stage, 1.0);
+    brush.stroke(Stroke::new(Ink::Alarm, 1.0).alpha(alpha));
+    brush.begin();
+    brush.cross(at, 2.6);
+    brush.stroke(Stroke::new(Ink::Alarm, 1.8).alpha(alpha));
+}
+
+/// Writes the note after the end of its message. Near the edge, it stands beyond the lane, where it does not cover the arrow.
+fn note(diagram: &Diagram, brush: &mut dyn Brush) {
+    let Some((id, verdict)) = &diagram.note else { return };
+    let Some(line) = diagram.lines.iter().find(|line| line.id == *id) else { return };
+    let end = line.onward.unwrap_or(line.to);
+    let text = crate::text::clip(&verdict.words, 11.0, diagram.width - NAMES - 16.0);
+    let width = crate::text::width(&text, 11.0);
+    let last_x = diagram.width - width - 8.0;
+    let beside_lane = if end.y < line.from.y { -14.0 } else { 14.0 };
+    let at = if end.x + 12.0 <= last_x { pt(end.x + 12.0, end.y) } else { pt(last_x, end.y + beside_lane) };
+    let at = pt(at.x.max(NAMES + 4.0), at.y.min(diagram.height - AXIS - 9.0).max(9.0));
+    brush.plate(Rect::new(at.x - 4.0, at.y - 9.0, width + 8.0, 18.0), 5.0, Ink::Stage, 0.92);
+    let ink = if verdict.is_negative { Ink::Alarm } else { Ink::Text };
+    brush.text(&text, at, Face { align: Align::Start, ..Face::middle(ink, 11.0) });
 }
 
 fn sign(mark: &SignMark, brush: &mut dyn Brush) {

@@ -10,8 +10,9 @@ use std::ops::Range;
 
 use recraft_checks::lineage::Lineage;
 use recraft_protocol::observation::Observation;
+use recraft_protocol::quorum::majority;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet, Term};
 
 use crate::event::What;
 use crate::run::Moment;
@@ -74,6 +75,9 @@ pub struct Tracks {
     phases: Table<ClusterId, Track<Phase>>,
     news: Table<ClusterId, Track<StepName>>,
     states: Table<NodeId, Track<NodeState>>,
+    /// The terms in which a node has led.
+    led_terms: Table<NodeId, Track<Term>>,
+    cut_offs: Table<NodeId, Track<bool>>,
     bids: Table<NodeId, Track<Bid>>,
     violations: Track<()>,
     requests: Vec<Request>,
@@ -120,6 +124,8 @@ impl Tracks {
         tracks.news.values_mut().for_each(|track| track.forget_after(end));
         tracks.states.retain(|node, _| world.server(*node).is_some());
         tracks.states.values_mut().for_each(|track| track.forget_after(end));
+        tracks.led_terms.values_mut().for_each(|track| track.forget_after(end));
+        tracks.cut_offs.values_mut().for_each(|track| track.forget_after(end));
         tracks.bids.values_mut().for_each(|track| track.forget_after(end));
         tracks.violations.forget_after(end);
         tracks.committed_changes.retain(|(at, ..)| *at <= end);
@@ -171,6 +177,10 @@ impl Tracks {
         };
         let state = NodeState { cluster: server.node_or_disk().cluster(), status };
         self.states.or_default(server.id()).change(self.end, state);
+        if status == Status::Leading {
+            self.led_terms.or_default(server.id()).change(self.end, server.node_or_disk().at().term);
+        }
+        self.cut_offs.or_default(server.id()).change(self.end, is_cut_off(server, world));
     }
 
     fn note_steps(&mut self, world: &World) {
@@ -254,6 +264,19 @@ impl Tracks {
         self.states.get(&node).map(|track| track.spans(time)).unwrap_or_default()
     }
 
+    /// The latest term in which a node has led up to this time.
+    #[must_use]
+    pub fn led_term(&self, node: NodeId, us: u64) -> Option<Term> {
+        self.led_terms.get(&node)?.spans(&(us..us + 1)).last().map(|span| span.value)
+    }
+
+    /// The times in which cuts keep a node from exchanging messages with a majority of its cluster.
+    #[must_use]
+    pub fn cut_offs(&self, node: NodeId, time: &Range<u64>) -> Vec<Range<u64>> {
+        let spans = self.cut_offs.get(&node).map(|track| track.spans(time)).unwrap_or_default();
+        spans.into_iter().filter(|span| span.value).map(|span| span.from_us..span.until_us).collect()
+    }
+
     /// When a node has asked for votes. Of several hundred times, this is a sample.
     pub fn bids(&self, node: NodeId, time: &Range<u64>) -> Vec<(u64, Bid)> {
         self.bids.get(&node).into_iter().flat_map(|track| track.points(time, POINTS_MAX)).collect()
@@ -282,6 +305,21 @@ impl Tracks {
         }
         time
     }
+}
+
+/// It goes by the members that the node itself knows. A node that is not one of them counts only if it is alone.
+fn is_cut_off(server: &Server, world: &World) -> bool {
+    if world.partition().is_none() && world.cut_links().next().is_none() {
+        return false;
+    }
+    let node = server.id();
+    let members = &server.node_or_disk().configuration().members;
+    if !members.contains(node) {
+        return world.is_isolated(node);
+    }
+    let connected =
+        members.iter().filter(|&other| world.can_reach(node, other) && world.can_reach(other, node));
+    connected.count() < majority(members.len())
 }
 
 fn moment_of(world: &World) -> Moment {

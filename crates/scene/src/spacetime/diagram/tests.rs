@@ -4,7 +4,7 @@ use recraft_sim::command::Command;
 use recraft_sim::presets::Preset;
 use recraft_sim::world::World;
 
-use crate::spacetime::{Focus, Lives, hit};
+use crate::spacetime::{Focus, Lives, hit, involves, svg};
 
 use super::*;
 
@@ -27,6 +27,7 @@ fn look(from_us: f64, span_us: f64) -> Look<'static> {
         selection: None,
         hover: None,
         cone: None,
+        annotations: None,
     }
 }
 
@@ -115,4 +116,37 @@ fn a_part_has_its_lanes_and_all_messages_that_cross_them() {
         left_out += whole.lines.len() - part.lines.len();
     }
     assert!(left_out > 0);
+}
+
+fn annotated(annotations: Annotations) -> Look<'static> {
+    Look { annotations: Some(annotations), ..look(0.0, 1_000_000.0) }
+}
+
+#[test]
+fn the_nodes_without_a_lane_share_one_and_their_own_messages_are_left_out() {
+    let (world, lives) = world(900_000, 0);
+    let nodes: NodeSet = [NodeId(2), NodeId(3)].into_iter().collect();
+    let diagram =
+        Diagram::of(&world, &lives, &annotated(Annotations { nodes: Some(nodes.clone()), verdict: None }));
+    assert_eq!(
+        diagram.lanes.iter().map(|lane| lane.name.as_str()).collect::<Vec<_>>(),
+        ["n2", "n3", "others"]
+    );
+    let involved = world.traffic().iter().filter(|sent| involves(sent, &nodes)).count();
+    assert!(involved < world.traffic().iter().count());
+    assert_eq!((diagram.lines.len(), diagram.left_out), (involved, 0));
+    assert!(diagram.signs.iter().all(|sign| sign.at.y < diagram.lanes[2].y));
+}
+
+#[test]
+fn only_the_selected_message_gets_the_verdict() {
+    let (world, lives) = world(900_000, 0);
+    let ids: Vec<FlightId> = world.traffic().iter().map(|sent| sent.id).collect();
+    let verdict = Verdict { words: "n2 refused it".into(), is_negative: true };
+    let mut look = annotated(Annotations { verdict: Some(verdict), nodes: None });
+    look.selection = Some(Target::Flight(ids[0]));
+    assert!(svg(&Diagram::of(&world, &lives, &look), None).contains(">RequestVote: n2 refused it<"));
+    look.hover = Some(Target::Flight(ids[1]));
+    let name = Verdict { words: "RequestVote".into(), is_negative: false };
+    assert_eq!(Diagram::of(&world, &lives, &look).note, Some((ids[1], name)));
 }
