@@ -119,7 +119,7 @@ fn for_teachers() -> Vec<Tool> {
             "menu-logs",
             Icon::Rows,
             t!("Start from logs…"),
-            t!("Let the logs of your slide run"),
+            t!("Simulate the logs on your slide"),
             Msg::StartLogs(StartLogsMsg::Open),
         )
         .keys("S")

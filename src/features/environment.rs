@@ -56,11 +56,7 @@ pub fn controls() -> [(&'static str, &'static str, &'static str); 8] {
             t!("Where the clients are"),
             t!("Their messages take as long as those of this region."),
         ),
-        (
-            "patience",
-            t!("Patience of clients"),
-            t!("The client timeout. After this time, a client tries another node."),
-        ),
+        ("patience", t!("Client timeout"), t!("After this time, a client tries another node.")),
         (
             "first-election",
             t!("First election at once"),

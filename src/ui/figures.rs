@@ -11,7 +11,7 @@ pub fn names() -> [&'static str; 5] {
         t!("Without a leader"),
         t!(in "measure": "Elections"),
         t!("Median latency"),
-        t!("Latency, 99 %"),
+        t!("p99 latency"),
     ]
 }
 

@@ -414,6 +414,6 @@ fn caption(design: &Design, chart: &Chart) -> String {
     if comparison::has_pairs(design) && design.no_verdict.is_none() {
         said.push(t!("A pair is two rows that differ in only one thing.").into());
     }
-    said.push(t!("The worst run is no upper limit.").into());
+    said.push(t!("Worse runs are possible.").into());
     said.join(signs().space)
 }

@@ -15,7 +15,7 @@ impl Design {
             Quantity::WithoutLeader => t!("Without a leader").into(),
             Quantity::Elections => t!(in "measure": "Elections").into(),
             Quantity::Latency50 => t!("Median latency").into(),
-            Quantity::Latency99 => t!("Latency, 99 %").into(),
+            Quantity::Latency99 => t!("p99 latency").into(),
         }
     }
 }

@@ -245,7 +245,7 @@ fn latencies(charts: &Charts) -> Html {
             .child(el("b").child(duration(median)))
             .child(span("dim").child(t!("median")))
             .child(el("b").child(duration(most)))
-            .child(span("dim").child(t!("99th percentile, at the cursor")))
+            .child(span("dim").child(t!("p99, at the cursor")))
             .into(),
     };
     let [low, high] = axis.ends();

@@ -247,7 +247,7 @@ fn settings(story: &Story<'_>) -> Vec<NewBlock> {
         blocks.push(NewBlock::before(measure, t!("Message loss"), losses.into_iter().skip(1).collect()));
     } else {
         blocks.extend([
-            block(t!("Patience of clients"), exactly_timed_cases("set patience", [100, 200, 400, 1_000])),
+            block(t!("Client timeout"), exactly_timed_cases("set patience", [100, 200, 400, 1_000])),
             block(t!("Message loss"), losses.into()),
             block(t!("Reads"), reads),
         ]);

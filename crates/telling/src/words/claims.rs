@@ -444,11 +444,7 @@ fn answered(answer: &Answer, spread: Spread) -> String {
             )
         }
         (Response::Done, Spread::AppliedByAll { members }) => {
-            t!(
-                "{written} is committed, and all {count} members have carried it out.",
-                written,
-                count = members
-            )
+            t!("{written} is committed, and all {count} members have applied it.", written, count = members)
         }
         (Response::Done, Spread::Stored { holders, members }) => tn!(
             holders,

@@ -226,8 +226,8 @@ fn step(cluster: ClusterId, entry: &ConfigEntry) -> String {
             let others = plan.participants.iter().map(|part| part.cluster).filter(|other| *other != cluster);
             t!("P is the promise of {cluster} to merge with {others}", cluster, others = all_of(others))
         }
-        ConfigEntry::MergeNew(decision) | ConfigEntry::Genesis(decision) => {
-            t!("N is the decision to merge {cluster} into {into}", cluster, into = decision.into)
+        ConfigEntry::MergeNew(_) | ConfigEntry::Genesis(_) => {
+            t!("{cluster} decides to merge (entry N)", cluster)
         }
         ConfigEntry::MergeAbort { .. } => t!("A is the decision that {cluster} does not merge", cluster),
         ConfigEntry::Joint { .. } => t!("Joint consensus: old and new members must agree").into(),

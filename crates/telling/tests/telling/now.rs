@@ -330,7 +330,7 @@ fn all_nodes_have_a_write_only_when_the_last_one_has_carried_it_out() {
     run.until(|world| Now::of(world).why.starts_with("apple = 1 is committed"));
     assert_eq!(Now::of(&run.world).why, "apple = 1 is committed, and 5 of 5 members have it.");
     run.run_ms(200);
-    assert_eq!(Now::of(&run.world).why, "apple = 1 is committed, and all 5 members have carried it out.");
+    assert_eq!(Now::of(&run.world).why, "apple = 1 is committed, and all 5 members have applied it.");
 }
 
 /// All headlines of the next seconds, with their reasons.
