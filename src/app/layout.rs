@@ -321,6 +321,7 @@ impl App {
             .class_if("whole-page", self.page.is_whole_page())
             .class_if("in-frame", is_embedded && !presenting)
             .class_if("lecturing", self.is_lecturing())
+            .class_if("improvising", presenting && !self.is_lecturing())
     }
 
     /// The root element of a page with a run or a log.

@@ -18,7 +18,11 @@ impl App {
                     .classes(&options.without)
                     .class_if("bare", options.bare)
                     .class_if("few-controls", self.page.has_few_controls())
-                    .class_if("by-captions", self.page.has_few_controls() && self.captions_lead())
+                    .class(if self.page.has_few_controls() && self.captions_lead() {
+                        "by-captions"
+                    } else {
+                        "by-controls"
+                    })
                     .class_if("behind-chart", self.page.is_chart_figure())
                     .class_if("unasked", self.shows_nothing())
                     .child(self.page.refused.as_ref().map(|why| p("refused").role("alert").child(why)))
