@@ -1,4 +1,4 @@
-//! `cargo xtask test scripts`: checks the JavaScript of the project and the workflows.
+//! `cargo xtask test scripts`: checks the JavaScript of the project, the format of its style sheets, and the workflows.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -7,16 +7,17 @@ use crate::failure::Outcome;
 use crate::process::{cargo_natively, command, run};
 use crate::{project, setup};
 
-/// Checks the format, the types and the usual mistakes of all scripts. Then checks the workflows, tests the scripts that read
-/// and draw code blocks, and compares our interpreter of rules with Node.js.
+/// Checks the format, the types and the usual mistakes of all scripts, and the format of the style sheets. Then checks the
+/// workflows, tests the scripts that read and draw code blocks, and compares our interpreter of rules with Node.js.
 pub fn check() -> Outcome {
     let scripts = project::sources(&["*.js", "*.mjs", "*.d.ts"])?;
+    let styles = project::sources(&["*.css"])?;
     let is_script = |file: &&PathBuf| file.extension().is_some_and(|extension| extension != "ts");
     let steps = [
         tool(
             "prettier/bin/prettier.cjs",
             &["--check", "--log-level=warn", "--config", "xtask/scripts/prettier.json"],
-            &scripts,
+            scripts.iter().chain(&styles),
         ),
         tool("typescript/bin/tsc", &["--project", "xtask/scripts"], []),
         tool("typescript/bin/tsc", &["--project", "xtask/scripts/tsconfig.node.json"], []),
