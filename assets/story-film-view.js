@@ -73,7 +73,12 @@ export class StoryView {
 
     const main = make("main", "main", make("div", "work", this.#area, this.#card));
     const colours = make("style", "", `.story-film { ${colourRules(film)} }`);
-    this.element = make("div", "story-film", colours, make("div", "app standalone whole-page telling on-script captioned reading", this.#header(), main));
+    this.element = make(
+      "div",
+      "story-film",
+      colours,
+      make("div", "app standalone whole-page telling on-script captioned reading", this.#header(), main),
+    );
     new ResizeObserver(() => this.sizePictureIn(this.element)).observe(this.#area);
   }
 

@@ -78,7 +78,7 @@ const IN_WEBKIT: [&str; 16] = [
     "smoke::the_page_opens_without_errors",
     "time::buttons_keys_and_pointer_can_reach_any_moment",
     "sandbox::a_link_opens_its_run_without_the_first_screen",
-    "sandbox::one_key_shows_all_panels_and_the_page_remembers_them",
+    "sandbox::one_key_keeps_the_column_open_and_the_page_remembers_it",
     "worker::all_workers_of_a_search_share_one_copy_of_their_program",
 ];
 

@@ -29,7 +29,7 @@ pub enum Part {
     Schemas,
     /// `recraft test` with programs in Go and Python, and the hook for MkDocs
     Programs,
-    /// Format, types and usual mistakes of the scripts, the workflows, the reader of code blocks, and our JavaScript against Node.js
+    /// Format, types and usual mistakes of the scripts, format of the style sheets, the workflows, the reader of code blocks, and our JavaScript against Node.js
     Scripts,
     /// The main browser tests, in Chromium, on the quickly built page
     Stories,

@@ -29,6 +29,13 @@ fn has_view(lab: &Lab, name: &str, words: &str) -> bool {
     }
 }
 
+/// Opens a link in a new browser.
+fn follow_link(lab: &mut Lab, link: &str) {
+    *lab = Lab::open("?preset=five");
+    lab.app.sharing.open_link(&mut lab.app.page, link);
+    lab.wait();
+}
+
 #[test]
 fn a_caption_shows_its_view_alone_and_takes_it_away_again() {
     assert_eq!(RELEASED.map(|(name, ..)| name), VIEWS);
@@ -55,11 +62,14 @@ fn a_link_and_a_reload_open_the_view_and_keep_the_selection() {
         lab.send(Msg::Show(tab));
         let selection = lab.session().selection();
         let link = NewLink::of(lab.session(), false, lab.app.page.places.open_view()).unwrap().text(None);
-        lab.run("reload");
-        for lab in [lab, Lab::open(&format!("?#{}", link.trim_start_matches('#')))] {
-            assert!(has_view(&lab, name, words), "{name}: {}", lab.page_text());
+        let check = |lab: &Lab| {
+            assert!(has_view(lab, name, words), "{name}: {}", lab.page_text());
             assert!(selection.is_some() && lab.session().selection() == selection, "{name}");
-        }
+        };
+        lab.run("reload");
+        check(&lab);
+        follow_link(&mut lab, &link);
+        check(&lab);
     }
 }
 

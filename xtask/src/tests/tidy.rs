@@ -290,10 +290,10 @@ fn texts_that_cannot_be_marked_stay_unmarked_in_safari() {
     for entry in fs::read_dir(root().join("styles")).unwrap() {
         let (file, text) =
             entry.map(|entry| (entry.path(), fs::read_to_string(entry.path()).unwrap())).unwrap();
-        for (number, line) in text.lines().enumerate() {
-            let count = |property: &str| line.matches(property).count();
+        for rule in text.split('}') {
+            let count = |property: &str| rule.matches(property).count();
             let (all, prefixed) = (count("user-select:"), count("-webkit-user-select:"));
-            assert_eq!(all, 2 * prefixed, "{}:{}: add -webkit-user-select", file.display(), number + 1);
+            assert_eq!(all, 2 * prefixed, "{}: add -webkit-user-select to {rule}", file.display());
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The search for runs ("Find me a run in which …"), the protocol settings, and the scenarios to start with.
 
-use recraft_e2e::{Outcome, Page, in_each_browser, key};
+use recraft_e2e::{Outcome, Page, in_each_browser};
 
 /// Waits until the search has ended.
 fn wait_for_the_end(page: &Page) -> Outcome {
