@@ -61,6 +61,10 @@ pub enum Msg {
     ShowColumn(Column),
     /// Open a part of the side column, and move the keyboard focus to the control with this id.
     ShowAt(Column, String),
+    /// Turn the side column to the card of the selected item, and give it the keyboard focus.
+    ShowCard,
+    /// Show the menu of speeds, and give it the keyboard focus.
+    ShowSpeed,
     /// Open or fold a section of the side column.
     ToggleSection(Section),
     /// Keep the side column open, or close it.

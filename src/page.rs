@@ -118,6 +118,12 @@ impl Page {
         {
             self.places.focus("play");
         }
+        if matches!(action, Action::Edit(Some(_)))
+            && browser::focused_id().is_some_and(|id| id == "offer-members")
+        {
+            // The editor comes before the bar, so Tab would not lead there.
+            self.places.focus("card-title");
+        }
         let closes = self.activities.act(action, &mut self.session);
         if self.device.is_still() {
             self.session.skip_rewinding();
@@ -130,7 +136,7 @@ impl Page {
             self.offer_own_run();
         }
         if selects {
-            self.show_selection();
+            self.turn_to_selection();
         }
         self.frames.request();
     }

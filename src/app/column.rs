@@ -1,5 +1,7 @@
 //! The content of the side column, and the ways to open and close it.
 
+use std::rc::Rc;
+
 use recraft_script::task::ActionKind;
 use recraft_sim::command::Command;
 use recraft_words::t;
@@ -12,6 +14,7 @@ use crate::features::explorer::view as explorer;
 use crate::features::inspector::cards::{Inspected, StartCard};
 use crate::features::inspector::view as inspector;
 use crate::features::inspector::view::node::node_of_story;
+use crate::features::inspector::view::parts::TITLE;
 use crate::features::lanes;
 use crate::features::offers::view::members_button;
 use crate::features::rules::view as rules;
@@ -20,7 +23,7 @@ use crate::features::tasks::tools::tools;
 use crate::features::this_run::flights::flights;
 use crate::features::this_run::start::new_run_button;
 use crate::features::this_run::{Parts, this_run};
-use crate::features::timeline::transport::{event_controls, speed_field};
+use crate::features::timeline::transport::{SPEED, event_controls, speed_field};
 use crate::features::why;
 use crate::msg::{Column, ColumnTab, Dialog, Section, Tab};
 use crate::session::Action;
@@ -54,6 +57,35 @@ impl App {
         self.page.places.focus(control);
     }
 
+    /// Changes the tab. Back at the card of a selection, the column closes with that selection again.
+    pub fn show_column(&mut self, column: Column) {
+        let has_selection = self.page.session.selection().is_some() || self.lanes.selected.is_some();
+        if column == Column::Tab(ColumnTab::State) && has_selection {
+            self.page.places.turn_to_state();
+        } else {
+            self.page.places.show_column(column);
+        }
+    }
+
+    pub fn show_card(&mut self) {
+        self.page.places.turn_to_state();
+        self.page.places.focus(TITLE);
+    }
+
+    /// The speed is in the bar, which a caption hides. A narrow page has it in the column.
+    pub fn show_speed(&mut self) {
+        if self.page.device.is_narrow() {
+            return self.show_at(Column::Tab(ColumnTab::State), SPEED.into());
+        }
+        if self.page.places.presenting {
+            self.present(false);
+        }
+        if self.hides_timeline() {
+            self.page.places.keep_open(true);
+        }
+        self.page.places.focus(SPEED);
+    }
+
     /// An embedded lab has no column, and offers only this part of it.
     fn show_mistakes_in_dialog(&mut self) {
         match self.why_settings_are_locked() {
@@ -64,6 +96,10 @@ impl App {
 
     pub fn show_details(&mut self, keeps_open: bool) {
         if keeps_open {
+            // On a narrow page, a card would hide the tabs that the user has asked for.
+            if self.page.device.is_narrow() {
+                self.clear_selection();
+            }
             self.page.places.keep_open(true);
         } else {
             self.close_column();
@@ -84,6 +120,8 @@ impl App {
     pub fn toggle_legend(&mut self) {
         if !self.page.shows_section(Section::Legend) {
             self.clear_selection();
+            self.page.bring_back_lone_view();
+            self.page.set_lone_view_aside();
             self.page.places.show_column(Column::Section(Section::Legend));
             self.page.places.focus(if self.page.column_has_tabs() { Section::Legend.id() } else { CLOSE });
             return;
@@ -152,7 +190,7 @@ impl App {
         }
     }
 
-    fn run_card(&self) -> std::rc::Rc<StartCard> {
+    fn run_card(&self) -> Rc<StartCard> {
         match &self.panels.inspected {
             Inspected::Nothing(card) => card.clone(),
             _ => StartCard::of(&self.page.session).into(),
@@ -164,7 +202,8 @@ impl App {
         let page = &self.page;
         let views = [Section::Quorums, Section::Data, Section::Legend].map(|section| self.section(section));
         if let Some(task) = &self.panels.task {
-            return tools(task, card, &page.on, page.session.names()).children(views).into();
+            let speed = page.device.is_narrow().then(|| speed_field(&self.panels.playback, &page.on));
+            return tools(task, card, &page.on, page.session.names()).child(speed).children(views).into();
         }
         let controls = page.device.is_narrow().then(|| {
             div("actions")
@@ -242,6 +281,8 @@ impl App {
             {
                 note
             }
+            // The search names the mistakes with which it plays.
+            Section::Search if page.session.is_puzzle() => self.locked_settings().unwrap_or_default(),
             Section::Flights => flights(&page.session, on),
             Section::Quorums => self.view_of(Tab::Quorums),
             Section::Data => self.view_of(Tab::Data),

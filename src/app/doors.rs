@@ -69,6 +69,7 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
         | Msg::Inspect(_)
         | Msg::ShowColumn(_)
         | Msg::ShowAt(..)
+        | Msg::ShowSpeed
         | Msg::Details(_)
         | Msg::Present(_)
         | Msg::AddToLecture

@@ -4,7 +4,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::column::details_button;
-use crate::features::this_run::start::new_run_button;
+use crate::features::this_run::start::new_run_menu;
 use crate::msg::{Dialog, Msg, Tab};
 use crate::session::Preset;
 use crate::ui::element::{Element, button, div, el, span};
@@ -40,11 +40,8 @@ pub fn header(props: &Props) -> Html {
     let on = &props.on;
     let name = el("h1").class("brand").child(mark()).child(span("brand-name").child("ReCraft Lab"));
     let has_verdict = (props.violations > 0 || props.has_lost) && !props.log && !props.is_harm_told;
-    let run_buttons = || {
-        div("run-buttons")
-            .child(new_run_button(props.preset, on).class("quiet"))
-            .child(share_button(on).class("quiet"))
-    };
+    let run_buttons =
+        || div("run-buttons").child(new_run_menu(props.preset, on)).child(share_button(on).class("quiet"));
     el("header")
         .class("header")
         .child(name)

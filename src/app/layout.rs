@@ -389,7 +389,7 @@ impl App {
         } else {
             Controls::Bar {
                 is_narrow: self.page.device.is_narrow(),
-                is_kept_open: self.page.places.is_kept_open,
+                is_kept_open: self.page.places.is_kept_open && self.page.column_has_tabs(),
             }
         };
         transport::Props {

@@ -36,6 +36,7 @@ impl App {
             return self.refresh_log();
         }
         self.page.session.put_diagram_in_timeline(self.page.is_whole_page());
+        self.page.bring_back_lone_view();
         // On a slide, the future would answer the question.
         let allows_pins = self.page.embedded.is_none() && !is_fresh_slide(&self.page);
         self.page.session.allow_pins(allows_pins);

@@ -13,6 +13,7 @@ pub struct Rendered {
     selection: Option<Selection>,
     editor: Option<Editor>,
     column: Option<Column>,
+    is_kept_open: bool,
     has_task_result: bool,
 }
 
@@ -24,6 +25,7 @@ impl App {
             selection: self.page.session.selection(),
             editor: self.page.session.editor(),
             column: self.page.places.column,
+            is_kept_open: self.page.places.is_kept_open,
             has_task_result: self
                 .panels
                 .task
@@ -35,6 +37,10 @@ impl App {
             && self.page.places.column_tab() == ColumnTab::State
         {
             browser::scroll_to_start(PANEL);
+        }
+        // A very small window scrolls as a whole, and has the column below the stage.
+        if now.is_kept_open && !before.is_kept_open && self.page.device.is_narrow() {
+            browser::show("side");
         }
         if let Some(Column::Section(section)) = now.column
             && now.column != before.column

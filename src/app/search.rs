@@ -197,7 +197,7 @@ impl App {
                     t!("The state of the run, its events, the rules and the settings"),
                     Msg::Details(!self.page.places.is_kept_open),
                 ),
-                entry(t!("Speed"), "", Msg::ShowAt(Column::Tab(ColumnTab::State), "speed-menu".into())),
+                entry(t!("Speed"), "", Msg::ShowSpeed),
                 entry(
                     t!("This run"),
                     t!("Its nodes and its seed"),

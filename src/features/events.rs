@@ -7,7 +7,7 @@ use recraft_telling::words::{Importance, Kind};
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::msg::{Column, ColumnTab, Msg};
+use crate::msg::Msg;
 use crate::session::feed::{Feed, Line};
 use crate::session::{Action, Selection};
 use crate::ui::checkbox::checkbox;
@@ -172,10 +172,9 @@ fn event_line(props: &LineProps) -> Html {
                 .child(span("text").child(&sentence.text)),
         )
         .child(props.selected.then(|| {
-            let show_card = Msg::ShowColumn(Column::Tab(ColumnTab::State));
             button("link")
                 .id("event-card")
-                .on_click(press(&props.on, show_card))
+                .on_click(press(&props.on, Msg::ShowCard))
                 .child(t!("Causes and effects"))
         }))
         .into()

@@ -41,12 +41,31 @@ impl Page {
 
     /// Turns the column to the card of a new selection. The list of events stays, because the user goes through it one
     /// event after the other.
-    pub fn show_selection(&mut self) {
+    pub fn turn_to_selection(&mut self) {
         let lists_events = self.places.column_tab() == ColumnTab::Events;
         match self.session.selection() {
             None => {}
             Some(Selection::Event(_)) if lists_events => {}
-            Some(_) => self.places.show_selection(),
+            Some(_) => {
+                if self.places.column_tab() != ColumnTab::State {
+                    self.set_lone_view_aside();
+                }
+                self.places.turn_to_state();
+            }
+        }
+    }
+
+    /// Remembers the view beside a caption before something else takes its place. No tab would lead back to it.
+    pub fn set_lone_view_aside(&mut self) {
+        if !self.places.is_kept_open && self.session.guide().has_card() {
+            self.places.set_aside = self.places.column;
+        }
+    }
+
+    /// Brings that view back as soon as its place is free.
+    pub fn bring_back_lone_view(&mut self) {
+        if self.places.column.is_none() && self.session.selection().is_none() {
+            self.places.column = self.places.set_aside.take();
         }
     }
 
@@ -75,7 +94,7 @@ impl Page {
     }
 
     /// Opens a view, and makes room for it.
-    pub fn show(&mut self, tab: Tab) {
+    pub fn show_view(&mut self, tab: Tab) {
         if !matches!(tab.place(), Place::Column(_)) {
             self.make_room_for_timeline();
         }

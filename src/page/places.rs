@@ -21,6 +21,8 @@ const LANES: [(Detail, &str); 3] =
 pub struct Places {
     /// What the side column was last asked to show. With `None`, it shows State, and only for a selection or while it is kept open.
     pub column: Option<Column>,
+    /// The view beside a caption, while a card or the legend has its place.
+    pub(super) set_aside: Option<Column>,
     /// Whether the side column stays open until the user closes it.
     pub is_kept_open: bool,
     /// Whether a story is on the stage. The reader keeps the column open for stories separately, so a story begins without it.
@@ -72,6 +74,7 @@ impl Places {
 
     /// Keeps the column open, or closes it.
     pub fn keep_open(&mut self, keeps: bool) {
+        self.set_aside = None;
         if !keeps {
             self.column = None;
         }
@@ -101,7 +104,7 @@ impl Places {
     }
 
     /// Turns the column to State, where the card of a new selection is.
-    pub fn show_selection(&mut self) {
+    pub fn turn_to_state(&mut self) {
         self.column.take_if(|column| column.tab() != ColumnTab::State);
     }
 
@@ -132,6 +135,7 @@ impl Places {
 
     /// Closes what a caption or a link has opened, unless the column is kept open.
     pub const fn close_views(&mut self) {
+        self.set_aside = None;
         if !self.is_kept_open {
             self.column = None;
             self.level = None;

@@ -41,20 +41,14 @@ impl Page {
         if !self.all("#tab-state")?.is_empty() {
             return Ok(());
         }
-        if self.all("#details[aria-pressed=true]")?.is_empty() {
-            self.find("#details")?.click()?;
-        }
-        self.find("#side")?;
-        if self.script("return innerWidth < 900 && !document.querySelector('#tab-state');")? {
-            // On a phone, the card of a selected item has no tabs.
-            self.find("#side :is(.heading, header) > .button")?.click()?;
-        }
-        Ok(())
+        self.find("#details")?.click()?;
+        self.find("#tab-state").map(drop)
     }
 
     fn show_in_timeline(&self, name: &str) -> Outcome {
         if self.script("return innerWidth < 900 && !!document.querySelector('#side');")? {
-            self.find("#details")?.click()?;
+            self.show_tabs()?;
+            self.find("#column-close")?.click()?;
         }
         if self.all(".timeline.open")?.is_empty() {
             self.find("#lanes-toggle")?.click()?;

@@ -18,6 +18,9 @@ fn a_selection_opens_the_column_and_takes_it_away_again() {
     lab.run("Escape");
     assert!(!lab.has("side"));
     assert_eq!(keep::PANELS.get(), None);
+    lab.run("1 #tab-events #tab-state");
+    lab.send(Msg::Act(Action::Select(None)));
+    assert!(!lab.has("side"));
 }
 
 #[test]
@@ -117,10 +120,10 @@ fn the_settings_do_not_give_a_puzzle_away() {
     let name = puzzles.map(|entry| entry.name().to_owned()).next().expect("a puzzle");
     lab = Lab::open(&format!("?lesson={name}&panels=1"));
     assert!(lab.session().is_puzzle());
-    for tab in ["#tab-rules", "#tab-settings"] {
+    for tab in ["#tab-rules", "#section-search", "#tab-settings"] {
         lab.run(tab);
         lab.assert_says("Finish the puzzle first.");
-        assert!(!lab.has("mistake-vote-for-stale-log") && !lab.has("plain"));
+        assert!(!lab.has("mistake-vote-for-stale-log") && !lab.has("plain") && !lab.has("variant"));
     }
 }
 
@@ -171,9 +174,36 @@ fn a_narrow_page_has_one_sheet_at_a_time() {
     assert!(!lab.has("tab-state"), "the card of a selected item has no tabs");
     lab.run("Escape");
     assert_eq!(is_open(&lab), (false, true));
-    lab.run("#details");
+    lab.run("#details 1 #details");
     assert_eq!(is_open(&lab), (true, false));
     assert!(["new-run", "share-button", "speed-menu", "offer-members"].iter().all(|id| lab.has(id)));
     lab.send(Msg::Show(Tab::Charts));
     assert_eq!(is_open(&lab), (false, true));
+}
+
+#[test]
+fn a_stuck_cluster_offers_a_recovery_in_the_place_of_members() {
+    let mut lab = Lab::led("three");
+    assert_eq!(lab.text("offer-members"), "Members…");
+    lab.run("1 c 2 c Escape");
+    lab.play_for_ms(1_000);
+    assert_eq!(lab.text("offer-members"), "Force recovery…");
+    lab.run("#offer-members");
+    assert_eq!(lab.session().editor(), Some(Editor::Recovery));
+}
+
+#[test]
+fn new_run_offers_each_number_of_nodes() {
+    let mut lab = Lab::led("five");
+    lab.run("#new-seven");
+    assert_eq!(lab.session().world().servers().count(), 7);
+}
+
+#[test]
+fn the_title_of_the_extensions_counts_those_that_are_on() {
+    let mut lab = Lab::led("five");
+    lab.run("#details #tab-settings #section-extensions");
+    assert_eq!(lab.text("section-extensions"), "Raft extensionsnone");
+    lab.fill("ext-0", "");
+    assert_eq!(lab.text("section-extensions"), "Raft extensions1");
 }

@@ -113,7 +113,11 @@ fn a_lane_shows_how_long_its_node_is_cut_off_from_a_majority() {
     lab.play_for_ms(300);
     assert_eq!(bars(&lab, NodeId(4), Fill::CutOff)[0].duration_us, None, "it has not ended");
     lab.command(Command::Heal);
-    lab.command(Command::CutLink { from: NodeId(2), to: NodeId(3) });
+    // With only its link to n1, n2 still hears from the leader.
+    for other in [3, 4, 5].map(NodeId) {
+        lab.command(Command::CutLink { from: NodeId(2), to: other });
+        lab.command(Command::CutLink { from: other, to: NodeId(2) });
+    }
     lab.play_for_ms(100);
     for node in lab.session().world().everyone().iter() {
         let times: Vec<_> =

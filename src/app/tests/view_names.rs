@@ -8,7 +8,7 @@ use crate::features::sharing::model::NewLink;
 use crate::msg::{Msg, Tab};
 use crate::page::places::Places;
 
-/// The name and the number of each view, and words that only this view shows.
+/// The name and the number of each view, and words that only this view shows, if [`has_view`] needs them.
 const RELEASED: [(&str, u32, &str); 9] = [
     ("events", 2, "Go to …"),
     ("space-time", 3, "Click an arrow"),
@@ -16,9 +16,9 @@ const RELEASED: [(&str, u32, &str); 9] = [
     ("data", 7, "all keys"),
     ("charts", 10, "Measure hundreds of runs"),
     ("checks", 8, "Election safety"),
-    ("explore", 9, "Search"),
+    ("explore", 9, ""),
     ("rules", 11, "function vote"),
-    ("lineage", 5, "Lineage"),
+    ("lineage", 5, ""),
 ];
 
 fn has_view(lab: &Lab, name: &str, words: &str) -> bool {
@@ -101,9 +101,23 @@ fn the_words_that_earlier_versions_have_stored_open_their_places() {
 
 #[test]
 fn a_reload_also_keeps_the_places_that_links_have_no_number_for() {
-    for (way, control) in [("#tab-settings", "latency"), ("#tab-settings #section-environment", "regions")] {
+    for (way, control) in [("#tab-settings", "load"), ("#tab-settings #section-environment", "regions")] {
         let mut lab = Lab::led("three");
         lab.run(&format!("#details {way} reload"));
         assert!(lab.has(control), "{way}");
     }
+}
+
+#[test]
+fn the_view_of_a_caption_comes_back_after_a_card_or_the_legend() {
+    let mut lab =
+        Lab::with_scenario("recraft scenario 1\nnodes 3\nsay \"One.\" see view checks\nsay \"Two.\"");
+    for (covers, uncovers) in [("1", "Escape"), ("k", "k"), ("1 k", "Escape")] {
+        lab.run(covers);
+        assert!(!lab.text("side").contains("Election safety"), "{covers}");
+        lab.run(uncovers);
+        assert!(lab.text("side").contains("Election safety"), "{covers}");
+    }
+    lab.run("1 Enter Escape");
+    assert!(!lab.has("side"), "it belongs to the first caption");
 }

@@ -167,7 +167,7 @@ impl Lanes {
             }
             LanesMsg::View(tab, at_us) => {
                 go_to(at_us, page);
-                page.show(tab);
+                page.show_view(tab);
                 page.places.focus(if tab == Tab::Events { column::PANEL } else { "level-messages" });
             }
         }
@@ -241,7 +241,7 @@ impl Lanes {
         if let Some(item) = &item {
             page.session.pause();
             page.session.act(Action::Select(None));
-            page.places.show_selection();
+            page.places.turn_to_state();
             let subject = subject_of(item, page.session.world().now_us());
             page.session.inquire(subject);
             self.keep_in_view(item, page);

@@ -165,7 +165,7 @@ impl Course {
             self.view = view;
             page.places.close_lineage();
             if let Some(tab) = view {
-                page.show(tab);
+                page.show_view(tab);
                 page.frames.request();
             } else {
                 page.places.close_views();

@@ -27,7 +27,8 @@ pub struct Offers {
     pub split: Option<Act>,
     /// Merge two clusters. `None` while there is only one.
     pub merge: Option<Act>,
-    /// Open the editor for the members of the cluster that `write` addresses.
+    /// Open the editor for the members of the cluster that `write` addresses. A stuck cluster cannot change them, so it
+    /// offers a forced recovery.
     pub members: Act,
     /// Crash the leader, or restart a node that is down.
     pub fault: Act,
@@ -137,8 +138,9 @@ fn keys_to_write(latest: &[&ClusterRecord], working: Option<&ClusterView>, world
 
 fn members(session: &Session, latest: &[&ClusterRecord], keys: &KeyRanges) -> Act {
     let addressed = latest.iter().find(|record| record.ranges == *keys).or(latest.first());
-    let act =
-        addressed.and_then(|record| session.act_on(Some(Selection::Cluster(record.cluster)), "open-members"));
+    let act_with = |id| session.act_on(Some(Selection::Cluster(addressed?.cluster)), id);
+    let recovery = act_with("open-recovery").filter(|act| !act.is_rare && act.does.is_ok());
+    let act = recovery.or_else(|| act_with("open-members"));
     act.unwrap_or_else(|| {
         Act::new(t!("Members…"), "", Action::TogglePlay)
             .unless(Some(t!("This works again when there is a leader.")))

@@ -42,7 +42,7 @@ fn row() -> Element {
 }
 
 pub fn members_button(offers: &Offers, on: &Callback<Msg>) -> Element {
-    acting(button("button").id("offer-members").child(t!("Members…")), &offers.members, on)
+    acting(button("button").id("offer-members").child(&offers.members.name), &offers.members, on)
 }
 
 /// The menu at the end of Write, with a key of each cluster.
@@ -66,7 +66,7 @@ fn other_writes(writes: &[Act], on: &Callback<Msg>) -> Option<Element> {
                     .child(Icon::ChevronUp.draw()),
             )
             .child(
-                div("write-menu")
+                div("popup-menu")
                     .on_click(|_: MouseEvent| {
                         browser::close_popup(None);
                         browser::focus("offer-writes");

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::features::ViewProps;
 use crate::ui::colour::css;
-use crate::ui::element::{component, div, el, fragment, p, span};
+use crate::ui::element::{component, div, el, fragment, span};
 use crate::ui::press::{cluster_link, node_link};
 
 use super::figure_5::{self, Calculator};
@@ -31,7 +31,7 @@ pub fn quorums(props: &ViewProps<Quorums>) -> Html {
                         fragment().child(span("swatch")).child(cluster_link(&props.on, cluster))
                     }),
                 ))
-                .child(p("standing").role("status").child(with_full_stop(&quorums.says)))
+                .child(el("p").role("status").child(with_full_stop(&quorums.says)))
                 .child(counts(props)),
         )
         .child(component::<Calculator>(figure_5::Props { members: quorums.members }))

@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use crate::browser::value_of;
 use crate::features::inspector::cards::StartCard;
-use crate::features::inspector::view::network::network;
+use crate::features::inspector::view::network::{network, spread};
 use crate::features::inspector::view::parts::titled;
 use crate::msg::{Column, ExplorerMsg, Msg, RulesMsg, Section};
 use crate::session::Action;
@@ -24,7 +24,7 @@ use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::memo::memo;
 use crate::ui::press::{act, press, send};
-use crate::ui::slider::slider;
+use crate::ui::slider::{self, slider};
 
 use super::model::{Extension, extensions, with_election_ms};
 
@@ -55,10 +55,10 @@ fn load(card: &StartCard, on: &Callback<Msg>) -> Html {
 
 /// How many extensions differ from the plain protocol, for the title of their section.
 pub fn extensions_hint(now: Settings) -> String {
-    let plain = Settings::default().extensions;
-    let all = extensions(now.extensions);
-    match all.iter().filter(|extension| extension.chosen(now.extensions) != extension.chosen(plain)).count() {
-        0 => t!("none").into(),
+    let choices =
+        |of: Settings| extensions(of.extensions).into_iter().map(move |it| it.chosen(of.extensions));
+    match choices(now).zip(choices(Settings::default())).filter(|(own, plain)| own != plain).count() {
+        0 => t!(in "extensions": "none").into(),
         count => count.to_string(),
     }
 }
@@ -239,42 +239,39 @@ fn timing(props: &Props) -> Html {
     let on = &props.on;
     let timing = now.timing;
     let change = |change: fn(Timing, u64) -> Timing| {
-        let changed = move |event: Event| {
-            let timing = change(timing, value_of(&event).parse().ok()?);
-            Some(Msg::Act(set(Settings { timing, ..now })))
-        };
-        send(on, changed)
+        on.reform(move |ms| Msg::Act(set(Settings { timing: change(timing, ms), ..now })))
     };
-    let ms = |us: u64| format!("{} ms", us / 1_000);
-    let election = format!("{}–{}", timing.election.min_us / 1_000, ms(timing.election.max_us));
-    div("sliders wide")
-        .child(slider(
-            "election",
-            t!("Election timeout"),
-            timing.election.min_us / 1_000,
-            20,
-            (timing.election.min_us / 1_000).max(2_000),
-            &election,
-            change(with_election_ms),
-        ))
-        .child(slider(
-            "heartbeat",
-            t!("Heartbeat every"),
-            timing.heartbeat_us / 1_000,
-            5,
-            (timing.heartbeat_us / 1_000).max(500),
-            &ms(timing.heartbeat_us),
-            change(|timing, ms| Timing { heartbeat_us: ms * 1_000, ..timing }),
-        ))
-        .child(slider(
-            "retry",
-            t!("Retry after"),
-            timing.retry_us / 1_000,
-            20,
-            1_000,
-            &ms(timing.retry_us),
-            change(|timing, ms| Timing { retry_us: ms * 1_000, ..timing }),
-        ))
+    let in_ms = |ms: u64| format!("{ms} ms");
+    let [election_ms, heartbeat_ms, retry_ms] =
+        [timing.election.min_us, timing.heartbeat_us, timing.retry_us].map(|us| us / 1_000);
+    div("sliders")
+        .child(slider(slider::Props {
+            id: "election",
+            name: t!("Election timeout"),
+            value: election_ms,
+            range: 20..=election_ms.max(2_000),
+            words: spread(timing.election),
+            words_for: Callback::from(move |ms| spread(with_election_ms(timing, ms).election)),
+            on_change: change(with_election_ms),
+        }))
+        .child(slider(slider::Props {
+            id: "heartbeat",
+            name: t!("Heartbeat every"),
+            value: heartbeat_ms,
+            range: 5..=heartbeat_ms.max(500),
+            words: in_ms(heartbeat_ms),
+            words_for: Callback::from(in_ms),
+            on_change: change(|timing, ms| Timing { heartbeat_us: ms * 1_000, ..timing }),
+        }))
+        .child(slider(slider::Props {
+            id: "retry",
+            name: t!("Retry after"),
+            value: retry_ms,
+            range: 20..=1_000,
+            words: in_ms(retry_ms),
+            words_for: Callback::from(in_ms),
+            on_change: change(|timing, ms| Timing { retry_us: ms * 1_000, ..timing }),
+        }))
         .into()
 }
 

@@ -228,7 +228,7 @@ impl Stage {
             }
         }
         page.session.act(Action::Select(Some(Target::Flight(flight))));
-        page.show_selection();
+        page.turn_to_selection();
     }
 
     /// `by` is the whole way since the drag began, so it counts from the key that the border had then.

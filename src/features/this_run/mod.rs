@@ -39,11 +39,11 @@ pub fn this_run(card: &StartCard, parts: Parts, page: &Page) -> Element {
     div("card start")
         .key("start")
         .child(el("h2").id(TITLE).attr("tabindex", "-1").child(t!("This run")))
-        .child(page.activities.own_run().is_some().then(way_back))
         // While the run plays, the column is rendered often. The field must keep what the user types.
         .child(memo(start::start, start::Props::of(page)))
         .child(parts.controls)
         .child(action_grid(card.acts.iter().filter(|act| act.id != "load"), on))
+        .child(page.activities.own_run().is_some().then(way_back))
         .child(parts.flights)
         .child(folded("key-section", t!("Read or write a key"), None).child(key_form(0, &card.asking, on)))
         .child((!card.cut).then(partition))

@@ -4,7 +4,7 @@ use recraft_words::full_width::narrowed;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::browser::{show_choice, value_of};
+use crate::browser::{close_popup, show_choice, value_of};
 use crate::msg::{Dialog, Msg};
 use crate::page::Page;
 use crate::session::Preset;
@@ -42,6 +42,22 @@ pub fn new_run_button(preset: Preset, on: &Callback<Msg>) -> Element {
         .title(t!("Start again with a new random seed"))
         .on_click(press(on, Msg::Start { preset, seed: None }))
         .child(t!("New run"))
+}
+
+/// New run in the header, where the choice of nodes is not beside it.
+pub fn new_run_menu(present: Preset, on: &Callback<Msg>) -> Element {
+    let entry = |preset: Preset| {
+        button("entry")
+            .id(format!("new-{}", preset.name()))
+            .attr("aria-current", (preset == present).then_some("true"))
+            .on_click(press(on, Msg::Start { preset, seed: None }))
+            .child(title(preset))
+    };
+    let summary =
+        el("summary").class("button quiet").id("new-run").title(t!("Start again with a new random seed"));
+    let entries =
+        div("popup-menu").on_click(|_: MouseEvent| _ = close_popup(None)).children(Preset::ALL.map(entry));
+    el("details").class("popup new-run").child(summary.child(t!("New run"))).child(entries)
 }
 
 fn presets(props: &Props) -> Element {

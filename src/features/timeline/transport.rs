@@ -21,6 +21,9 @@ use super::branches::branches_menu;
 use super::model::Timeline;
 use super::travel::{menu, past, undo_and_redo};
 
+/// The id of the menu of speeds.
+pub const SPEED: &str = "speed-menu";
+
 /// Which buttons the row has.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Controls {
@@ -286,7 +289,7 @@ fn speeds(
     let is_automatic = playback.auto.is_some();
     el("select")
         .class("select")
-        .id("speed-menu")
+        .id(SPEED)
         .label(t!("Speed"))
         .on_change(send(on, |event: Event| chosen_speed(&event)))
         .child(automatic.map(|name| el("option").value("0").attr("selected", is_automatic).child(name)))

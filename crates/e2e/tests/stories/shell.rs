@@ -161,3 +161,42 @@ fn the_charts_have_their_table_in_sight_and_no_line_crosses_a_title() {
         Ok(())
     });
 }
+
+#[test]
+fn a_slider_follows_a_slow_drag_while_the_run_plays() {
+    in_each_browser(|page| {
+        page.open("preset=five&seed=3&speed=1&play=1")?;
+        page.show("settings")?;
+        let [left, top, width, height] = page.find("#loss")?.place()?;
+        let words = || -> Outcome<String> {
+            Ok(page.find("#loss")?.attribute("aria-valuetext")?.unwrap_or_default())
+        };
+        page.mouse_down(left + 6.0, top + height / 2.0)?;
+        page.mouse_move(left + width / 2.0, top + height / 2.0)?;
+        let dragged =
+            page.wait_for("the value under the pointer", || Ok(Some(words()?).filter(|it| it != "0 %")))?;
+        let time = page.find("#clock")?.text()?;
+        page.wait_until("another rendering", || Ok(page.find("#clock")?.text()? != time))?;
+        page.mouse_up()?;
+        page.wait_for_event("Command: set the latency")?;
+        assert_eq!(words()?, dragged);
+        Ok(())
+    });
+}
+
+#[test]
+fn a_low_or_crowded_window_keeps_the_caption_the_column_and_the_levels_in_sight() {
+    in_each_browser(|page| {
+        page.resize(Size { name: "phone in landscape", width: 844, height: 390 })?;
+        page.open_as_is("lesson=13-recraft-membership-change&step=9")?;
+        page.find("#side")?;
+        expect_in_sight(page, "#lesson-says")?;
+        page.resize(Size { name: "low window", width: 1280, height: 480 })?;
+        page.open("preset=five&seed=3")?;
+        expect_in_sight(page, "#tab-settings")?;
+        page.resize(Size { name: "small laptop", width: 1000, height: 720 })?;
+        page.show("nodes")?;
+        page.show("rules")?;
+        expect_in_sight(page, ".timeline-head button")
+    });
+}

@@ -97,7 +97,7 @@ pub enum Fill {
     Leader,
     Paused,
     Down,
-    /// A node cannot exchange messages with a majority. It lies on top of its other bars.
+    /// Cuts separate a node from a majority. It lies on top of its other bars.
     CutOff,
     /// A client waits for its response.
     Request,

@@ -3,6 +3,7 @@
 //! The world forgets old events and steps. [`Tracks`] follow it from outside, and keep only what changes rarely. So they can
 //! cover a run of hours, and any part of it is found by a binary search. The lanes are drawn from them.
 
+mod cut_off;
 mod requests;
 mod track;
 
@@ -10,7 +11,6 @@ use std::ops::Range;
 
 use recraft_checks::lineage::Lineage;
 use recraft_protocol::observation::Observation;
-use recraft_protocol::quorum::majority;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet, Term};
 
@@ -20,6 +20,7 @@ use crate::server::Server;
 use crate::steps::{News, Phase, StepKind};
 use crate::world::World;
 
+use cut_off::cut_off_nodes;
 pub use requests::{Goal, Request};
 pub use track::Span;
 use track::Track;
@@ -166,6 +167,14 @@ impl Tracks {
         for server in world.servers() {
             self.note_node(server, world);
         }
+        self.note_cut_offs(world);
+    }
+
+    fn note_cut_offs(&mut self, world: &World) {
+        let cut_off = cut_off_nodes(world);
+        for server in world.servers() {
+            self.cut_offs.or_default(server.id()).change(self.end, cut_off.contains(server.id()));
+        }
     }
 
     fn note_node(&mut self, server: &Server, world: &World) {
@@ -180,7 +189,6 @@ impl Tracks {
         if status == Status::Leading {
             self.led_terms.or_default(server.id()).change(self.end, server.node_or_disk().at().term);
         }
-        self.cut_offs.or_default(server.id()).change(self.end, is_cut_off(server, world));
     }
 
     fn note_steps(&mut self, world: &World) {
@@ -197,6 +205,8 @@ impl Tracks {
             }
         }
         self.step_count = count;
+        // A step can change the members, and with them the majority.
+        self.note_cut_offs(world);
         if self.lineage != *world.lineage() {
             self.lineage = world.lineage().clone();
             self.finish_epochs();
@@ -270,7 +280,7 @@ impl Tracks {
         self.led_terms.get(&node)?.spans(&(us..us + 1)).last().map(|span| span.value)
     }
 
-    /// The times in which cuts keep a node from exchanging messages with a majority of its cluster.
+    /// The times in which cuts separate a node from a majority of its cluster.
     #[must_use]
     pub fn cut_offs(&self, node: NodeId, time: &Range<u64>) -> Vec<Range<u64>> {
         let spans = self.cut_offs.get(&node).map(|track| track.spans(time)).unwrap_or_default();
@@ -305,21 +315,6 @@ impl Tracks {
         }
         time
     }
-}
-
-/// It goes by the members that the node itself knows. A node that is not one of them counts only if it is alone.
-fn is_cut_off(server: &Server, world: &World) -> bool {
-    if world.partition().is_none() && world.cut_links().next().is_none() {
-        return false;
-    }
-    let node = server.id();
-    let members = &server.node_or_disk().configuration().members;
-    if !members.contains(node) {
-        return world.is_isolated(node);
-    }
-    let connected =
-        members.iter().filter(|&other| world.can_reach(node, other) && world.can_reach(other, node));
-    connected.count() < majority(members.len())
 }
 
 fn moment_of(world: &World) -> Moment {

@@ -8,14 +8,13 @@ use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::browser::value_of;
 use crate::msg::Msg;
 use crate::session::Action;
 use crate::session::draft::toggle;
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{button, div, el};
-use crate::ui::press::{send, unless};
-use crate::ui::slider::slider;
+use crate::ui::press::unless;
+use crate::ui::slider::{self, slider};
 
 use super::parts::{edit, folded};
 
@@ -28,36 +27,35 @@ fn around(ms: u64) -> Delay {
 }
 
 pub fn network(network: NetworkSetup, on: &Callback<Msg>) -> Html {
-    let change = |change: fn(&mut NetworkSetup, u64)| {
-        send(on, move |event: Event| {
-            let mut network = network;
-            change(&mut network, value_of(&event).parse().ok()?);
-            Some(Msg::Act(Action::Do(Command::SetNetwork { network })))
-        })
-    };
-    let latency_ms = (network.latency.min_us + network.latency.max_us) / 2000;
+    let set = |network| Msg::Act(Action::Do(Command::SetNetwork { network }));
+    let percent = |percent: u64| format!("{percent} %");
     let loss = u64::from(network.loss_ppm) / 10_000;
-    let spread = format!("{}–{} ms", network.latency.min_us / 1000, network.latency.max_us / 1000);
     div("sliders")
-        .child(slider(
-            "latency",
-            t!("Latency"),
-            latency_ms,
-            1,
-            LATENCY_MS_MAX,
-            &spread,
-            change(|network, ms| network.latency = around(ms)),
-        ))
-        .child(slider(
-            "loss",
-            t!("Loss"),
-            loss,
-            0,
-            LOSS_PERCENT_MAX,
-            &format!("{loss} %"),
-            change(|network, percent| network.loss_ppm = u32::try_from(percent * 10_000).unwrap_or(0)),
-        ))
+        .child(slider(slider::Props {
+            id: "latency",
+            name: t!("Latency"),
+            value: (network.latency.min_us + network.latency.max_us) / 2000,
+            range: 1..=LATENCY_MS_MAX,
+            words: spread(network.latency),
+            words_for: Callback::from(|ms| spread(around(ms))),
+            on_change: on.reform(move |ms| set(NetworkSetup { latency: around(ms), ..network })),
+        }))
+        .child(slider(slider::Props {
+            id: "loss",
+            name: t!("Loss"),
+            value: loss,
+            range: 0..=LOSS_PERCENT_MAX,
+            words: percent(loss),
+            words_for: Callback::from(percent),
+            on_change: on.reform(move |percent: u64| {
+                set(NetworkSetup { loss_ppm: percent as u32 * 10_000, ..network })
+            }),
+        }))
         .into()
+}
+
+pub fn spread(delay: Delay) -> String {
+    format!("{}–{} ms", delay.min_us / 1000, delay.max_us / 1000)
 }
 
 #[derive(Properties, PartialEq)]
