@@ -6,7 +6,7 @@ use recraft_words::punctuation::with_brackets;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
-use crate::browser::{focus, value_of};
+use crate::browser::{close_popup, focus, value_of};
 use crate::msg::Msg;
 use crate::session::branches::BranchItem;
 use crate::session::{Action, Travel};
@@ -105,7 +105,10 @@ fn deeds(
     span("deeds")
         .child((!item.is_current).then(|| {
             icon_button(Icon::Compare, t!("Compare with {name}", name), t!("Compare with “{name}”", name))
-                .on_click(act(on, Action::Travel(Travel::Compare(Some(id)))))
+                .on_click(on.reform(move |_: MouseEvent| {
+                    close_popup(None);
+                    Msg::Act(Action::Travel(Travel::Compare(Some(id))))
+                }))
         }))
         .child(
             icon_button(Icon::Pen, t!("Rename {name}", name), t!("Rename “{name}”", name)).on_click(rename),

@@ -22,6 +22,8 @@ const LARGE_SHARE: f32 = 0.365;
 const OTHERS_PX: f32 = 420.0;
 const OTHERS_PX_MIN: f32 = 300.0;
 const HEIGHT_PX_MIN: f32 = 156.0;
+/// The plots need this much to keep their time axis in view.
+const CHARTS_PX_MIN: f32 = 184.0;
 const HEIGHT_PX_MAX: f32 = 420.0;
 /// How far a key moves the grip.
 const KEY_PX: f32 = 32.0;
@@ -40,7 +42,8 @@ pub fn height_px(page: &Page) -> f32 {
         None => page.session.compared_branch().is_some(),
     };
     let share = if is_large { LARGE_SHARE } else { USUAL_SHARE };
-    (share * window_px).min(window_px - OTHERS_PX).clamp(HEIGHT_PX_MIN, HEIGHT_PX_MAX).round()
+    let least = if page.level() == Some(Level::Charts) { CHARTS_PX_MIN } else { HEIGHT_PX_MIN };
+    (share * window_px).min(window_px - OTHERS_PX).clamp(least, HEIGHT_PX_MAX).round()
 }
 
 /// The button of the closed timeline. A run without pins has no lanes to offer.

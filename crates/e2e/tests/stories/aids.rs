@@ -69,7 +69,7 @@ fn six_clicks_make_a_link_with_two_captions() {
             page.find("#note-text:focus")?.fill(text)?;
         }
         page.expect_accessible("the card of a note")?;
-        page.find("#share-notes")?.click()?;
+        page.find("#share-button")?.click()?;
         page.find("#copy-run-link")?.click()?;
         page.expect_accessible("Share with notes")?;
         let link = page.find("#run-link")?.value()?;

@@ -151,7 +151,7 @@ fn nothing_shifts_under_a_dragged_pin_and_a_clicked_pin_stays_in_view() {
         expect_in_sight(page, "#map-show")?;
         expect_in_lanes(page, "#pin-1")?;
         page.resize(SMALL_PHONE)?;
-        page.find(".run-lanes #map-show")?;
+        page.find(".timeline #map-show")?;
         expect_in_sight(page, "#map-show")?;
         page.expect_no_trouble()
     });

@@ -23,9 +23,9 @@ fn texts_have_high_contrast_in_light_and_dark_colours() {
             })?;
             page.press(" ")?;
             page.wait_until(&format!("a stage of {stage:?}"), || Ok(corner(page)? == stage))?;
-            for tab in ["Diagram", "Quorums", "Data", "Charts", "Checks", "Explore"] {
-                page.by_role("tab", tab)?.click()?;
-                page.expect_high_contrast(&format!("the tab {tab}"))?;
+            for view in ["space-time", "quorums", "data", "charts", "checks", "explore", "settings"] {
+                page.show(view)?;
+                page.expect_high_contrast(view)?;
             }
             page.find("#layout")?.click()?;
             page.expect_high_contrast("the board")?;

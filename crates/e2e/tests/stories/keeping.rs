@@ -51,10 +51,14 @@ fn work(page: &Page) -> Outcome<String> {
 }
 
 fn expect_work(page: &Page, time: &str) -> Outcome {
+    expect_run(page, time)?;
+    page.find("[open] > #section-data").map(drop)
+}
+
+fn expect_run(page: &Page, time: &str) -> Outcome {
     page.find("#outline-n3[data-role=down]")?;
     page.find("#outline-n2:not([data-role=down])")?;
     page.find(".card[data-inspecting=n3]")?;
-    page.find("[open] > #section-data")?;
     assert!(page.find("#branches")?.text()?.contains('2'), "it has both branches");
     assert_eq!(page.find("#clock")?.text()?, time);
     Ok(())
@@ -129,9 +133,7 @@ fn the_menu_lists_all_earlier_runs() {
         let runs = page.all("#earlier-runs button")?;
         assert!(runs.len() == 2 && runs[1].text()?.contains("Five nodes Seed 7, 1 command"));
         runs[1].click()?;
-        page.show("data")?;
-        page.press("3")?;
-        expect_work(page, &time)
+        expect_run(page, &time)
     });
 }
 

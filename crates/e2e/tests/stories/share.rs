@@ -51,7 +51,7 @@ fn create_branch(page: &Page) -> Outcome {
 
 /// The first fault opens them, and then the outline also lists the run before the latest edit, which a link does not have.
 fn fold_the_lanes(page: &Page) -> Outcome {
-    page.find(".run-lanes.open #lanes-toggle")?.click()?;
+    page.find(".timeline.open #lanes-toggle")?.click()?;
     page.wait_for_rest()
 }
 

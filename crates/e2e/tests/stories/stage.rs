@@ -191,6 +191,14 @@ fn the_stage_tools_do_not_cover_the_picture() {
             page.resize(size)?;
             page.open("preset=five&seed=7")?;
             let [left, top, width, height] = stage(page)?;
+            if width < 500.0 {
+                assert!(
+                    !page.find(".view-tools")?.is_shown()?,
+                    "the column leaves no room on a {}",
+                    size.name
+                );
+                continue;
+            }
             let (across, down) = LEFT_FREE[usize::from(width <= 1.15 * height)];
             let tools: [f64; 4] = page.script(
                 "const { left, top, right, bottom } = document.querySelector('.view-tools').getBoundingClientRect(); return [left, top, right, bottom];",

@@ -209,7 +209,7 @@ fn find_a_membership_change(page: &Page) -> Outcome {
     page.find("#play")?.click()?;
     page.find("#outline[data-playing=false]")?;
     let now = clock(page)?;
-    page.find(".run-lanes.open #lanes-toggle")?.click()?;
+    page.find(".timeline.open #lanes-toggle")?.click()?;
     page.wait_for_rest()?;
     let steps: String = page.script("return document.getElementById('outline-lanes').textContent;")?;
     assert!(steps.contains("Grow"), "{steps}");
