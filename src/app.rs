@@ -67,7 +67,7 @@ use crate::features::why::explain_crown;
 use crate::features::you::You;
 use crate::input::{Intent, Source};
 use crate::keep::Student;
-use crate::msg::{Dialog, LessonsMsg, Msg, SharingMsg, StageMsg, Tab};
+use crate::msg::{Dialog, LessonsMsg, Msg, Section, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
 use crate::page::places::Rendering;
@@ -282,6 +282,9 @@ impl App {
             Msg::ShowAt(column, control) => self.show_at(column, control),
             Msg::ToggleSection(section) => page.places.toggle_section(section),
             Msg::Details(keeps_open) => self.show_details(keeps_open),
+            Msg::CloseColumn if page.shows_section(Section::Legend) && !page.column_has_tabs() => {
+                self.toggle_legend()
+            }
             Msg::CloseColumn => self.close_column(),
             Msg::Choose(msg) => {
                 page.places.open(None);

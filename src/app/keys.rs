@@ -156,7 +156,9 @@ impl App {
             if self.page.shows_section(Section::Legend) {
                 self.toggle_legend();
             }
-            if !self.page.places.is_kept_open {
+            // Beside a caption, the view stays when only the card above it is closed.
+            let closes_only_card = self.page.column_has_card() && self.guide().has_card();
+            if !self.page.places.is_kept_open && !closes_only_card {
                 self.page.places.column = None;
             }
             self.page.act(Action::Select(None));

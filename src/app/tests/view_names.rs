@@ -110,14 +110,18 @@ fn a_reload_also_keeps_the_places_that_links_have_no_number_for() {
 
 #[test]
 fn the_view_of_a_caption_comes_back_after_a_card_or_the_legend() {
-    let mut lab =
-        Lab::with_scenario("recraft scenario 1\nnodes 3\nsay \"One.\" see view checks\nsay \"Two.\"");
-    for (covers, uncovers) in [("1", "Escape"), ("k", "k"), ("1 k", "Escape")] {
-        lab.run(covers);
-        assert!(!lab.text("side").contains("Election safety"), "{covers}");
-        lab.run(uncovers);
-        assert!(lab.text("side").contains("Election safety"), "{covers}");
+    for (name, words) in [("checks", "Election safety"), ("quorums", "An election needs")] {
+        let mut lab = Lab::with_scenario(&format!(
+            "recraft scenario 1\nnodes 3\nsay \"One.\" see view {name}\nsay \"Two.\""
+        ));
+        for inputs in ["1 Escape", "k k", "k #column-close", "1 k Escape"] {
+            lab.run(inputs);
+            assert!(
+                has_view(&lab, name, words) && !lab.has("legend") && !lab.has("card-title"),
+                "{name}: {inputs}"
+            );
+        }
+        lab.run("1 Enter Escape");
+        assert!(!lab.has("side"), "{name} belongs to the first caption");
     }
-    lab.run("1 Enter Escape");
-    assert!(!lab.has("side"), "it belongs to the first caption");
 }

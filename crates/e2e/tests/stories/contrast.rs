@@ -31,7 +31,10 @@ fn texts_have_high_contrast_in_light_and_dark_colours() {
             page.expect_high_contrast("the board")?;
             page.press("1")?;
             page.expect_high_contrast("a node")?;
-            for sheet in ["help-button", "lessons-button", "share-button"] {
+            page.open_tool("#menu-help")?;
+            page.expect_high_contrast("help")?;
+            page.find("#sheet-close")?.click()?;
+            for sheet in ["lessons-button", "share-button"] {
                 page.find(&format!("#{sheet}"))?.click()?;
                 page.expect_high_contrast(sheet)?;
                 page.find("#sheet-close")?.click()?;

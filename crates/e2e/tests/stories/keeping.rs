@@ -52,13 +52,13 @@ fn work(page: &Page) -> Outcome<String> {
 
 fn expect_work(page: &Page, time: &str) -> Outcome {
     expect_run(page, time)?;
+    page.find(".card[data-inspecting=n3]")?;
     page.find("[open] > #section-data").map(drop)
 }
 
 fn expect_run(page: &Page, time: &str) -> Outcome {
     page.find("#outline-n3[data-role=down]")?;
     page.find("#outline-n2:not([data-role=down])")?;
-    page.find(".card[data-inspecting=n3]")?;
     assert!(page.find("#branches")?.text()?.contains('2'), "it has both branches");
     assert_eq!(page.find("#clock")?.text()?, time);
     Ok(())

@@ -193,7 +193,7 @@ fn a_low_or_crowded_window_keeps_the_caption_the_column_and_the_levels_in_sight(
         expect_in_sight(page, "#lesson-says")?;
         page.resize(Size { name: "low window", width: 1280, height: 480 })?;
         page.open("preset=five&seed=3")?;
-        expect_in_sight(page, "#tab-settings")?;
+        expect_in_sight(page, "#tab-settings, #share-button, #details")?;
         page.resize(Size { name: "small laptop", width: 1000, height: 720 })?;
         page.show("nodes")?;
         page.show("rules")?;
