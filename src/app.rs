@@ -67,7 +67,7 @@ use crate::features::why::explain_crown;
 use crate::features::you::You;
 use crate::input::{Intent, Source};
 use crate::keep::Student;
-use crate::msg::{Dialog, LessonsMsg, Msg, Section, SharingMsg, StageMsg, Tab};
+use crate::msg::{Dialog, LessonsMsg, Msg, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
 use crate::page::places::Rendering;
@@ -282,10 +282,7 @@ impl App {
             Msg::ShowAt(column, control) => self.show_at(column, control),
             Msg::ToggleSection(section) => page.places.toggle_section(section),
             Msg::Details(keeps_open) => self.show_details(keeps_open),
-            Msg::CloseColumn if page.shows_section(Section::Legend) && !page.column_has_tabs() => {
-                self.toggle_legend()
-            }
-            Msg::CloseColumn => self.close_column(),
+            Msg::CloseColumn => self.close_top_of_column(),
             Msg::Choose(msg) => {
                 page.places.open(None);
                 return self.handle(*msg);
@@ -327,8 +324,7 @@ impl App {
             Msg::Dismiss => self.dismiss(),
             Msg::LeaveFrame => self.update_whole_link(),
             Msg::OpenWhole => {
-                self.update_whole_link();
-                whole_lab::open(&self.whole_link());
+                self.open_whole_lab();
                 return false;
             }
             Msg::HostRequest(peer, fields) => {
@@ -338,17 +334,26 @@ impl App {
             }
             Msg::HostAnswer(heard) => self.handle_answer(&heard.0, heard.1),
         }
+        self.after_change();
+        true
+    }
+
+    fn after_change(&mut self) {
         self.refresh();
         // A busy page may not get to handle `Msg::Leave`.
         self.page.store();
         // Nearly everything that a message changes can be seen on the stage.
         self.page.frames.request();
-        true
     }
 
     fn begin(&mut self) {
         self.input(Intent::Play, Source::Button);
         self.page.places.focus("play");
+    }
+
+    fn open_whole_lab(&mut self) {
+        self.update_whole_link();
+        whole_lab::open(&self.whole_link());
     }
 
     fn measure(&mut self) {

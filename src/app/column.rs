@@ -106,7 +106,16 @@ impl App {
         }
     }
 
-    pub fn close_column(&mut self) {
+    /// Closes the column, or only the legend if that stands alone: it may cover the view of a caption.
+    pub fn close_top_of_column(&mut self) {
+        if self.page.shows_section(Section::Legend) && !self.page.column_has_tabs() {
+            self.toggle_legend();
+        } else {
+            self.close_column();
+        }
+    }
+
+    fn close_column(&mut self) {
         self.lanes.selected = None;
         self.page.close_column();
     }
