@@ -290,7 +290,9 @@ fn what_is_out_of_view_under_load_is_there_after_a_scroll_or_a_pause() {
         scroll(0)?;
         page.wait_until("a diagram without it", || Ok(!page.script::<bool>(HAS_LOWEST_LANE)?))?;
         page.find("#play")?.click()?;
-        page.wait_until("all lanes", || page.script(HAS_LOWEST_LANE))?;
-        page.wait_until("all lines", || Ok(lines()? == 100))
+        page.wait_until("all lines", || Ok(lines()? == 100))?;
+        page.wait_for_rest()?;
+        scroll(1_000)?;
+        page.wait_until("the lane that is in view in the pause", || page.script(HAS_LOWEST_LANE))
     });
 }
