@@ -275,7 +275,11 @@ impl App {
             violations: self.panels.violations,
             has_lost: self.panels.has_lost,
             has_run_buttons: has_room && page.is_sandbox(),
-            is_kept_open: (has_room && !self.hides_timeline()).then_some(page.places.is_kept_open),
+            is_kept_open: if has_room && !self.hides_timeline() {
+                Some(page.places.is_kept_open)
+            } else {
+                None
+            },
             room: if self.page.is_sandbox() { Room::Sandbox } else { Room::Other },
             log: !self.page.has_run(),
             story: self.guide().is_story(),

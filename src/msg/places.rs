@@ -100,7 +100,7 @@ pub enum Place {
 /// What the timeline can show instead of the lanes of the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
-    /// The space-time diagram.
+    /// The space-time diagram, which has that name in captions and links.
     Messages,
     Charts,
 }

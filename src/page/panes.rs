@@ -72,7 +72,7 @@ impl Page {
     /// What the timeline shows instead of the lanes. On a narrow page, the column takes its place.
     pub fn level(&self) -> Option<Level> {
         let is_covered = self.device.is_narrow() && self.shows_column();
-        self.places.level.filter(|_| self.is_whole_page() && self.has_run() && !is_covered)
+        if self.is_whole_page() && self.has_run() && !is_covered { self.places.level } else { None }
     }
 
     /// How far the lanes are unfolded. Above the diagram, only the steps are left.

@@ -105,7 +105,9 @@ impl Places {
 
     /// Turns the column to State, where the card of a new selection is.
     pub fn turn_to_state(&mut self) {
-        self.column.take_if(|column| column.tab() != ColumnTab::State);
+        if self.column_tab() != ColumnTab::State {
+            self.column = None;
+        }
     }
 
     pub fn is_unfolded(&self, section: Section) -> bool {

@@ -41,9 +41,11 @@ pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -
     let before = if detail == Detail::Steps { None } else { session.lanes_before() };
     let end_us = end_of_axis(session, &now);
     let mut time = 0..end_us;
-    for source in before.iter().chain([&now]).filter(|_| !space.fits_whole_time) {
-        let around = source.tracks.time_around(window.at_us.min(end_us), PHASES_AROUND);
-        time = time.start.max(around.start)..time.end.min(around.end);
+    if !space.fits_whole_time {
+        for source in before.iter().chain([&now]) {
+            let around = source.tracks.time_around(window.at_us.min(end_us), PHASES_AROUND);
+            time = time.start.max(around.start)..time.end.min(around.end);
+        }
     }
 
     let mut rows = rows_of_now(session, detail, &time);

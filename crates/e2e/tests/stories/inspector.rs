@@ -119,12 +119,13 @@ fn a_phone_panel_opens_at_the_top_and_scrolls_completely() {
         let at_the_top = |what: &str| page.wait_until(what, || Ok(scrolled(page)?[0] == 0.0));
         let to_the_end = || -> Outcome {
             page.script::<()>("document.getElementById('panel').scrollTop = 1e6;")?;
-            assert!(scrolled(page)?[0] > 0.0, "there is something to scroll");
+            assert!(scrolled(page)?[0] > 100.0, "there is something to scroll");
             Ok(())
         };
         to_the_end()?;
         page.select("c1")?;
         at_the_top("another selection at its top")?;
+        page.unfold("quorum-section")?;
         to_the_end()?;
         page.script::<()>("document.getElementById('open-split').click();")?;
         page.find("#split-editor")?;

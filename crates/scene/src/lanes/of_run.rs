@@ -179,7 +179,7 @@ impl Part<'_> {
             Bar {
                 from_us,
                 until_us,
-                duration_us: self.duration_us(&(from_us..until_us)).filter(|_| is_whole_phase),
+                duration_us: if is_whole_phase { self.duration_us(&(from_us..until_us)) } else { None },
                 level,
                 fill,
                 hue: self.hue(Some(cluster)),
