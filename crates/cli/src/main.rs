@@ -21,6 +21,7 @@ mod library;
 mod link;
 mod markdown;
 mod open;
+mod overview;
 mod render;
 mod report;
 mod run;
@@ -32,7 +33,7 @@ mod what_if;
 
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::verdict::Verdict;
 
@@ -43,6 +44,7 @@ use crate::verdict::Verdict;
     version,
     about,
     after_help = "\
+`recraft COMMAND --help` shows the options of a command.
 Exit status: 0 if everything passed, 1 if an expectation or a check failed, 2 if the input or the options are wrong, 130 if interrupted.
 A scenario is a file, or the name of one that this program contains: `recraft list` shows them, and `recraft run merge` plays one. With `--json`, `run` prints its result for other programs."
 )]
@@ -97,7 +99,9 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    let result = match Arguments::parse().command {
+    let given = overview::with_groups(Arguments::command()).get_matches();
+    let arguments = Arguments::from_arg_matches(&given).unwrap_or_else(|error| error.exit());
+    let result = match arguments.command {
         Command::Run(options) => run::run(&options),
         Command::List(options) => Ok(library::list(&options)),
         Command::Check(options) => Ok(check::run(&options)),
