@@ -156,6 +156,19 @@ impl Form {
     }
 }
 
+/// The text of an experiment with a comparison in it, because a single row answers no question. Any other text stays as it is.
+#[must_use]
+pub fn with_comparison(text: String) -> String {
+    let Ok(experiment) = Experiment::read(&text) else { return text };
+    let design = experiment.design();
+    if design.cases.len() > 1 {
+        return text;
+    }
+    let source = Source::of(&experiment.outline);
+    let story = Story { source: &source, scenario: &experiment.cases[0] };
+    variations::first_comparison(&story, &design).map_or(text, |offer| offer.text)
+}
+
 impl Field {
     /// The field for these bytes of the line that has this place.
     fn of(source: &Source, place: usize, range: &Range<usize>) -> Self {

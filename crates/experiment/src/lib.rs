@@ -86,7 +86,7 @@ mod verdict;
 pub use chart::{Axis, Chart, Quantiles, Row, Sample, Unrecovered};
 pub use design::{Case, Design, Until};
 pub use experiment::Experiment;
-pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase};
+pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase, with_comparison};
 pub use real::Real;
 pub use recraft_script::model::Quantity;
 pub use results::{Dot, Impossible, Results, Value};

@@ -1,7 +1,9 @@
 //! Reads and plays [experiments](recraft_experiment).
 
 use recraft_experiment::export::{self, Format};
-use recraft_experiment::{Design, Dot, Experiment, Form, Quantity, Replay, Results, from_run};
+use recraft_experiment::{
+    Design, Dot, Experiment, Form, Quantity, Replay, Results, from_run, with_comparison,
+};
 use recraft_search::explore::Shard;
 use recraft_sim::codec_of_choice;
 use recraft_sim::run::Run;
@@ -12,7 +14,7 @@ use crate::serve::{EVERY_MS, flaws};
 /// If a text has errors, the answer to each of these is [`Answer::Checked`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WhatIf {
-    /// Turn a run into an experiment: [`Finding::Form`].
+    /// Turn a run into an experiment with a comparison: [`Finding::Form`].
     FromRun { run: Run },
     /// Read an experiment: [`Finding::Form`].
     Read { text: String },
@@ -47,7 +49,7 @@ codec_of_choice!(Finding { 0 => Form(form), 1 => Dots { dots, last }, 2 => Repla
 pub(crate) fn serve(request: WhatIf, now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(Answer)) {
     let last = match request {
         WhatIf::FromRun { run } => {
-            return serve(WhatIf::Read { text: from_run(&run) }, now_ms, answer);
+            return serve(WhatIf::Read { text: with_comparison(from_run(&run)) }, now_ms, answer);
         }
         WhatIf::Read { text } => {
             Experiment::read(&text).map(|experiment| Answer::WhatIf(Finding::Form(Form::of(&experiment))))

@@ -70,10 +70,10 @@ fn with_names(words: &str, fields: &[Range<usize>], line: &Line, names: &NodeNam
     text
 }
 
-/// These lines are no part of what happens. The page shows them in other places.
+/// These lines are no part of what happens. The text keeps them, and the page shows some of them in other places.
 const fn is_hidden(line: &Line) -> bool {
     use Statement::{
-        About, Edition, Header, ObservedIn, ObservedWithoutMajority, Published, Seed, Seeds, Title,
+        About, Chance, Edition, Header, ObservedIn, ObservedWithoutMajority, Published, Seed, Seeds, Title,
     };
     matches!(
         line.statement,
@@ -83,6 +83,7 @@ const fn is_hidden(line: &Line) -> bool {
                 | About(_)
                 | Seed(_)
                 | Seeds(_)
+                | Chance(_)
                 | Edition(_)
                 | Published(..)
                 | ObservedIn(_)

@@ -82,15 +82,18 @@ impl NewBlock {
 
     /// Puts a case that changes nothing before the others, and leaves out those that say the same.
     fn begin_unchanged(&mut self, story: &Story<'_>) {
-        let source = story.source;
-        self.cases.retain(|case| {
-            let text = source.text_with(self.replaces.clone(), std::slice::from_ref(&case.lines));
-            let first = Outline::of(&text).ok().and_then(|outline| outline.scenario(0, None).ok());
-            !first.is_some_and(|first| play_alike(&first, story.scenario))
-        });
+        let mut cases = std::mem::take(&mut self.cases);
+        cases.retain(|case| !self.changes_nothing(case, story));
         let present: Vec<&str> =
-            source.lines[self.replaces.clone()].iter().map(|line| line.text.trim()).collect();
-        self.cases.insert(0, case(t!("unchanged"), present.join("\n")));
+            story.source.lines[self.replaces.clone()].iter().map(|line| line.text.trim()).collect();
+        cases.insert(0, case(t!("unchanged"), present.join("\n")));
+        self.cases = cases;
+    }
+
+    fn changes_nothing(&self, case: &NewCase, story: &Story<'_>) -> bool {
+        let text = story.source.text_with(self.replaces.clone(), std::slice::from_ref(&case.lines));
+        let first = Outline::of(&text).ok().and_then(|outline| outline.scenario(0, None).ok());
+        first.is_some_and(|first| play_alike(&first, story.scenario))
     }
 
     fn lines(&self) -> Vec<String> {
@@ -169,6 +172,17 @@ fn extensions(story: &Story<'_>) -> Option<NewBlock> {
         }
         Some(_) => None,
     }
+}
+
+/// The comparison with which an experiment opens: ReCraft against a manager, or else several election timeouts. Its first case
+/// changes nothing, so the run that the user has seen is still there.
+pub(super) fn first_comparison(story: &Story<'_>, design: &Design) -> Option<Offer> {
+    let mut block = manager(story).unwrap_or_else(|| timeouts(story));
+    match block.cases.iter().position(|case| block.changes_nothing(case, story)) {
+        Some(index) => block.cases[..=index].rotate_right(1),
+        None => block.begin_unchanged(story),
+    }
+    block.offer(story.source, design)
 }
 
 /// The offers that have at most `cases_max` cases, and whose block the experiment does not have yet.

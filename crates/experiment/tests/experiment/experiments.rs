@@ -5,7 +5,7 @@ use std::time::Duration;
 use recraft_experiment::export::{Format, write};
 use recraft_experiment::{
     Case, Chart, Design, Dot, Experiment, Form, Offer, PlayOptions, Quantity, Replay, Results, Row, Value,
-    from_run,
+    from_run, with_comparison,
 };
 use recraft_history::measure::{Meter, rank};
 use recraft_protocol::types::{ClientId, NodeSet};
@@ -316,6 +316,33 @@ fn converted(recording: &str) -> String {
     let report = play(&parse(&format!("recraft scenario 1\n{recording}")).unwrap());
     assert!(report.passed(), "{:?}", report.told);
     from_run(&report.run)
+}
+
+#[test]
+fn a_run_opens_with_a_comparison_whose_first_row_is_that_run() {
+    for (recording, rows) in [
+        ("nodes 5\nat 1s\ncrash n1", &["150–300 ms", "300–600 ms", "500 ms–1 s", "1–2 s"][..]),
+        (
+            "nodes 3\nset election timeout 300ms to 600ms",
+            &["300–600 ms", "150–300 ms", "500 ms–1 s", "1–2 s"],
+        ),
+        (
+            "nodes 3\nset election timeout 200ms to 250ms",
+            &["unchanged", "150–300 ms", "300–600 ms", "500 ms–1 s", "1–2 s"],
+        ),
+        ("nodes 4\nat 1s\nsplit c1 into n1 n2 | n3 n4\nafter 1s", &["ReCraft", "a manager"]),
+    ] {
+        let text = converted(&format!("chance keyed\n{recording}"));
+        let mut compared = read(&with_comparison(text.clone()));
+        let form = Form::of(&compared);
+        assert_eq!(form.design.cases.iter().map(Case::label).collect::<Vec<_>>(), rows);
+        let (first, plain) = (compared.replay(0, 3).unwrap().run, read(&text).replay(0, 3).unwrap().run);
+        assert_eq!((first.setup, first.commands), (plain.setup, plain.commands), "{recording}");
+        let mut fields = form.story.iter().flat_map(|sentence| &sentence.fields);
+        assert!(
+            form.text.contains("chance keyed") && fields.all(|&field| !form.value(field).contains("keyed"))
+        );
+    }
 }
 
 #[test]
