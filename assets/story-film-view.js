@@ -8,6 +8,9 @@ import { colourRules, fittingTransform, iconOf, movingPicture, restingPicture, s
 
 const PRESENT_ICON = "M2.6 6V2.6H6M10 2.6h3.4V6M13.4 10v3.4H10M6 13.4H2.6V10";
 const CLOSE_ICON = "M4 4l8 8M12 4l-8 8";
+const SEARCH_ICON = "M7 2.6a4.4 4.4 0 1 0 0 8.8 4.4 4.4 0 0 0 0-8.8zM10.2 10.2l3.4 3.4";
+const HELP_ICON = "M8 1.4a6.6 6.6 0 1 0 0 13.2A6.6 6.6 0 0 0 8 1.4zM6.2 6.4a1.8 1.8 0 1 1 2.8 1.5c-.6.4-1 .7-1 1.4M8 11.4v.1";
+const SHARE_ICON = "M8 10V2.4M5 5.2 8 2.2l3 3M4.6 7.4H3v6.2h10V7.4h-1.6";
 
 /** @param {string} id @param {string} classes @param {(Node | string)[]} children */
 const pageButton = (id, classes, ...children) => Object.assign(make("button", `button ${classes}`, ...children), { id });
@@ -140,11 +143,12 @@ export class StoryView {
     const present = iconButton("present", "quiet icon", PRESENT_ICON, t("Presenter view"));
     const close = iconButton("lesson-close", "quiet icon close", CLOSE_ICON, t("Close the captions"));
     const heading = make("div", "lesson-head", make("h2", "", this.#film.title), this.#bar, this.#count, present, close);
-    const doors = [
-      pageButton("lessons-button", "quiet door", t("Learn")),
-      pageButton("sandbox-button", "quiet door", t("Sandbox")),
-      pageButton("menu-button", "quiet door", t("Tools")),
+    const doors = [pageButton("lessons-button", "quiet door", t("Learn")), pageButton("sandbox-button", "quiet door", t("Sandbox"))];
+    const icons = [
+      iconButton("search-button", "quiet icon search-button", SEARCH_ICON, t("Search")),
+      iconButton("help-button", "quiet icon", HELP_ICON, t("Help: symbols, terms and shortcuts")),
+      iconButton("share-button", "quiet icon", SHARE_ICON, t("Share")),
     ];
-    return make("header", "header", brand(), heading, make("span", "gap"), make("nav", "doors", ...doors));
+    return make("header", "header", brand(), make("nav", "doors", ...doors), heading, make("span", "gap"), make("div", "header-icons", ...icons));
   }
 }

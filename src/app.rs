@@ -8,7 +8,6 @@
 mod caption;
 mod column;
 mod dialogs;
-mod doors;
 mod embedding;
 mod english;
 mod events;
@@ -26,13 +25,15 @@ mod lessons;
 mod log;
 mod panels;
 mod refresh;
+mod sandbox;
 mod scrolling;
+
 mod search;
 mod start;
+mod tabs;
 #[cfg(test)]
 mod tests;
 mod timeline;
-mod tools;
 mod update;
 mod views;
 
@@ -227,7 +228,7 @@ impl App {
             // The timeline and the views move the cursor, too.
             self.update_grading(Source::Button);
         }
-        if self.page.is_first_screen() && doors::needs_sandbox(&msg) {
+        if self.page.is_first_screen() && sandbox::needs_sandbox(&msg) {
             self.leave_first_screen();
             self.pass_on(msg);
             return true;
@@ -314,7 +315,7 @@ impl App {
             Msg::Entry(entry) => self.go_to_entry(&entry),
             Msg::OtherTab => self.take_stored_work(),
             Msg::Leave => _ = page.store(),
-            Msg::Open(dialog) => page.places.open(dialog),
+            Msg::Open(dialog) => self.open_dialog(dialog),
             Msg::OpenAt(dialog, control) => self.open_dialog_at(dialog, control),
             Msg::Theme(theme) => page.device.choose_theme(theme),
             Msg::Language(name) => self.speak(&name),
@@ -383,6 +384,14 @@ impl App {
         }
         self.sharing.stop();
         self.page.stop_returning();
+    }
+
+    fn open_dialog(&mut self, dialog: Option<Dialog>) {
+        if dialog.is_some() {
+            self.page.places.open(dialog);
+        } else {
+            self.page.places.close_dialog();
+        }
     }
 
     fn open_dialog_at(&mut self, dialog: Dialog, control: String) {

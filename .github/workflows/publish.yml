@@ -54,6 +54,8 @@ jobs:
             exit 1
           fi
           echo "RECRAFT_LAB=$lab" >> "$GITHUB_ENV"
+          echo "RECRAFT_MANUAL=${lab%/}/book/" >> "$GITHUB_ENV"
+          echo "RECRAFT_SOURCE=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >> "$GITHUB_ENV"
       - uses: actions/checkout@v7
       - uses: ./.github/actions/rust
       - run: cargo xtask book

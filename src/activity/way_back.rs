@@ -117,6 +117,18 @@ impl Activities {
         self.runs().find(|kept| kept.is_own_run())
     }
 
+    /// Where the tab Sandbox leads: to the latest run without captions in which the user has worked. Failing that, to one that
+    /// they have only opened.
+    pub fn sandbox_run(&self) -> Option<&Kept> {
+        let worked = self.runs().find(|kept| kept.is_own_run() && !kept.run.is_guided());
+        let is_opened = |kept: &&Kept| {
+            let is_brought = matches!(kept.visit.activity, Activity::Free | Activity::Written(_));
+            // The page begins with a blank run, which has no address if nobody has seen it.
+            is_brought && !kept.run.is_guided() && kept.visit.address.is_some()
+        };
+        worked.or_else(|| self.kept.iter().rfind(is_opened))
+    }
+
     /// What was on the stage before this log, or the lesson or scenario whose caption has led here.
     pub fn came_from(&self) -> Option<&Kept> {
         self.kept(self.now.from?)

@@ -217,7 +217,7 @@ impl App {
         let controls = page.device.is_narrow().then(|| {
             div("actions")
                 .child(new_run_button(page.session.preset(), &page.on))
-                .child(share_button(&page.on))
+                .child(page.is_sandbox().then(|| share_button(&page.on)))
                 .child(speed_field(&self.panels.playback, &page.on))
                 .child(self.panels.offers.as_ref().map(|offers| members_button(offers, &page.on)))
         });

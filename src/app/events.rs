@@ -12,7 +12,7 @@ use crate::features::sharing::LinkOutcome;
 use crate::msg::{Dialog, LessonsMsg};
 use crate::page::places::DialogEvent;
 
-use super::{App, doors};
+use super::{App, sandbox};
 
 impl App {
     /// Returns whether there were any. Frames leave their events for later, so call this before anything opens.
@@ -86,14 +86,16 @@ impl App {
         self.reader.hear_dialog(event, &mut self.page);
         self.first_screen.hear_dialog(event, &mut self.page);
         let DialogEvent::Opened(dialog) = event else { return };
+        if dialog.is_page() {
+            self.page.enter_page();
+            self.page.fetch_library();
+        }
         match dialog {
             Dialog::Share | Dialog::Code | Dialog::Worksheet => self.sharing.begin(&mut self.page),
             Dialog::Course => {
                 if self.page.embedded.is_none() {
-                    doors::return_to_sandbox(false);
+                    sandbox::return_to_sandbox(false);
                 }
-                self.page.enter_map();
-                self.page.fetch_library();
                 self.course.open_map();
             }
             Dialog::Search => {
@@ -108,10 +110,7 @@ impl App {
                 self.page.fetch_library();
                 self.marks.open(&self.page, &self.practice);
             }
-            Dialog::Teachers => {
-                self.page.fetch_library();
-                self.teachers.open(&self.page);
-            }
+            Dialog::Teach => self.teachers.open(&self.page),
             Dialog::Lecture => {
                 self.page.fetch_library();
                 self.lectures.open_dialog(&mut self.page);

@@ -1,17 +1,20 @@
-//! The header: the name of the lab and the three doors. The Sandbox adds New run, Share and Details.
+//! The header: the name of the lab, the tabs, Search and Help. The Sandbox adds New run, Share and Details, and a lesson its heading.
 
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::column::details_button;
+use crate::features::help::help_button;
 use crate::features::this_run::start::new_run_menu;
 use crate::msg::{Dialog, Msg, Tab};
+use crate::page::Page;
 use crate::session::Preset;
+use crate::ui::dialog::close_button;
 use crate::ui::element::{Element, button, div, el, span};
 use crate::ui::icon::{Icon, mark};
-use crate::ui::press::{add_to_lecture_icon, press};
+use crate::ui::press::{add_to_lecture_icon, icon_button, press};
 
-use super::doors::{Room, doors};
+use super::tabs::{HeaderTab, tabs};
 
 #[derive(Clone, PartialEq)]
 pub struct Props {
@@ -22,7 +25,12 @@ pub struct Props {
     pub has_run_buttons: bool,
     /// Whether the column is kept open. `None` if the header has no button for it.
     pub is_kept_open: Option<bool>,
-    pub room: Room,
+    pub tabs: &'static [HeaderTab],
+    pub current: Option<HeaderTab>,
+    /// Whether Share is an icon, as it is beside a lesson.
+    pub has_share_icon: bool,
+    /// Whether the link of a teacher has asked for the work on the stage.
+    pub hands_in: bool,
     /// Whether a log is on the stage in place of the run.
     pub log: bool,
     /// Whether a story, a lesson or a level is on the stage.
@@ -38,21 +46,67 @@ pub struct Props {
 
 pub fn header(props: &Props) -> Html {
     let on = &props.on;
-    let name = el("h1").class("brand").child(mark()).child(span("brand-name").child("ReCraft Lab"));
     let has_verdict = (props.violations > 0 || props.has_lost) && !props.log && !props.is_harm_told;
     let run_buttons =
         || div("run-buttons").child(new_run_menu(props.preset, on)).child(share_button(on).class("quiet"));
     el("header")
         .class("header")
-        .child(name)
+        .child(brand())
+        .child(tabs(props.tabs, props.current, "", on))
         .child(props.heading.clone())
         .child(span("gap"))
         .child(has_verdict.then(|| verdict(props)))
         .child(props.collects.then(|| add_to_lecture_icon("header-add", on)))
+        .child(props.hands_in.then(|| hand_in_button(on)))
+        .child(search_and_help("", on).child(props.has_share_icon.then(|| share_icon(on))))
         .child(props.has_run_buttons.then(run_buttons))
         .child(props.is_kept_open.map(|is_kept_open| details_button(is_kept_open, on)))
-        .child(doors(props.room, on))
         .into()
+}
+
+/// The header of Learn, Examples or Teach. `is_covered` says whether a dialog is in front of that page.
+pub fn page_header(shown: Dialog, is_covered: bool, page: &Page) -> Element {
+    let on = &page.on;
+    let header = el("header").class("header");
+    // The dialog has the button with this id.
+    let close = if is_covered { span("close-room") } else { close_button(on) };
+    if page.embedded.is_some() {
+        return header.child(el("h2").child(shown.title())).child(span("gap")).child(close);
+    }
+    header
+        .child(brand())
+        .child(tabs(HeaderTab::ALL, HeaderTab::of_page(shown), "page-", on))
+        .child(span("gap"))
+        .child(search_and_help("page-", on).child(close))
+}
+
+fn brand() -> Element {
+    el("h1").class("brand").child(mark()).child(span("brand-name").child("ReCraft Lab"))
+}
+
+/// Each id begins with `prefix`, as those of the tabs do.
+fn search_and_help(prefix: &str, on: &Callback<Msg>) -> Element {
+    let search =
+        icon_button(Icon::Search, t!("Search"), t!("Search for any action, lesson or setting (Ctrl+K)"))
+            .class("search-button")
+            .id(format!("{prefix}search-button"))
+            .on_click(press(on, Msg::Open(Some(Dialog::Search))));
+    div("header-icons").child(search).child(help_button(prefix, on))
+}
+
+fn hand_in_button(on: &Callback<Msg>) -> Element {
+    button("button")
+        .id("header-hand-in")
+        .title(t!("Get a code with your answers for your teacher"))
+        .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
+        .child(Icon::Check.draw())
+        .child(span("word").child(t!("Hand in…")))
+}
+
+fn share_icon(on: &Callback<Msg>) -> Element {
+    icon_button(Icon::Share, t!("Share"), t!("Share this run as a link, picture, video or file"))
+        .id("share-button")
+        .on_click(press(on, Msg::Open(Some(Dialog::Share))))
 }
 
 pub fn share_button(on: &Callback<Msg>) -> Element {

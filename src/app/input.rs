@@ -2,11 +2,11 @@
 
 use crate::activity::Activity;
 use crate::browser::{self, Timeout};
+use crate::features::examples::is_famous;
 use crate::features::lecture::presentation::Shows;
 use crate::features::lecture::sheet::SHEET;
 use crate::features::lessons::ending::Epilogue;
 use crate::features::presenter::bar::BAR;
-use crate::features::scenarios::is_famous;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::input::{
     Cover, Destination, Effect, InputContext, Intent, REACTION_MS, SlideStep, Source, resolve,
@@ -195,11 +195,11 @@ impl App {
             Destination::Stop { name, .. } => self.update_lessons(LessonsMsg::Begin(name)),
             Destination::Path => self.update_lessons(LessonsMsg::Continue),
             Destination::Epilogue => self.course.show_epilogue(&mut self.page),
-            Destination::Sandbox => self.enter_sandbox(),
+            Destination::Sandbox => self.enter_sandbox_with_run(),
             Destination::Pins => self.enter_sandbox_with_pins(),
             Destination::Question => self.update_lessons(LessonsMsg::Practise(None)),
             Destination::Map => self.page.places.open(Some(Dialog::Course)),
-            Destination::Scenarios => self.page.places.open(Some(Dialog::Library)),
+            Destination::Scenarios => self.page.places.open(Some(Dialog::Examples)),
             Destination::HandIn => self.page.places.open(Some(Dialog::HandIn)),
             Destination::FreeRun => self.page.act(Action::Lesson(LessonStep::Close)),
             Destination::Beginning => self.page.act(Action::Lesson(LessonStep::Again)),

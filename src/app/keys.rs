@@ -72,7 +72,7 @@ impl App {
         let has_logs = matches!(cover, Cover::ImpossibleLogs { .. });
         match (page.places.dialog, key) {
             (Some(Dialog::Lecture), "undo") => self.lectures.undo(page),
-            (Some(Dialog::Code), "q") => page.places.open(None),
+            (Some(Dialog::Code), "q") => page.places.close_dialog(),
             (Some(Dialog::WhatIf), "m") | (Some(_), "escape" | "?" | "search") => self.shortcut(key),
             (None, "escape" | "p") if is_item => self.present(false),
             (None, "escape") => self.start_logs.update(StartLogsMsg::Close, page),
@@ -98,12 +98,12 @@ impl App {
             "escape" => self.escape(),
             "search" if self.page.embedded.is_none() => {
                 let closes = self.page.places.dialog == Some(Dialog::Search);
-                self.page.places.open((!closes).then_some(Dialog::Search));
+                self.open_dialog((!closes).then_some(Dialog::Search));
             }
             "v" if self.page.embedded.is_none() => self.show_details(!self.page.places.is_kept_open),
             "?" => {
-                let closes = self.page.places.dialog.is_some();
-                self.page.places.open((!closes).then_some(Dialog::Help));
+                let closes = self.page.places.dialog.is_some_and(|open| !open.is_page());
+                self.open_dialog((!closes).then_some(Dialog::Help));
             }
             "o" => {
                 let stop = first_stop(&self.panels.outline, self.page.watched().selection);
@@ -135,7 +135,7 @@ impl App {
         // Closing the notice would keep a drag, or stop a replay.
         let spares_notice = self.lanes.is_pressed() || self.page.session.progress().is_some();
         if self.page.places.dialog.is_some() {
-            self.page.places.open(None);
+            self.page.places.close_dialog();
         } else if spares_notice && self.lanes.escape(&mut self.page) {
             // The drag is cancelled, or the card is closed.
         } else if self.page.notice.is_some() {

@@ -11,7 +11,9 @@ use recraft_telling::outline::Outline;
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::activity::{Activity, Asker};
 use crate::features::first_screen::view::first_screen;
+use crate::features::introductions;
 use crate::features::lanes;
 use crate::features::lecture::sheet::{banner as lecture_banner, bar as lecture_bar};
 use crate::features::lessons::ending::{self, Ending};
@@ -36,7 +38,7 @@ use crate::ui::memo::memo;
 use crate::ui::notice::notice;
 use crate::ui::press::leave_presenter_view;
 
-use super::doors::Room;
+use super::tabs::HeaderTab;
 use super::{App, header};
 
 impl App {
@@ -149,6 +151,8 @@ impl App {
             has_run_buttons: false,
             is_kept_open: None,
             is_harm_told: true,
+            tabs: HeaderTab::ALL,
+            has_share_icon: false,
             ..self.header_props()
         };
         let page = self
@@ -280,13 +284,29 @@ impl App {
             } else {
                 None
             },
-            room: if self.page.is_sandbox() { Room::Sandbox } else { Room::Other },
+            tabs: self.header_tabs(),
+            current: page.shows_own_run().then_some(HeaderTab::Sandbox),
+            has_share_icon: page.has_run() && !page.is_first_screen() && !page.is_sandbox(),
+            hands_in: self.hand_in.is_requested() && self.hand_in.has_work_on_stage(page),
             log: !self.page.has_run(),
             story: self.guide().is_story(),
             is_harm_told: self.guide().is_story() && self.course.follows_path(self.page.activity()),
             collects: self.lectures.is_in_use() && self.page.has_run() && !self.page.is_first_screen(),
             heading: None,
             on: self.page.on.clone(),
+        }
+    }
+
+    fn header_tabs(&self) -> &'static [HeaderTab] {
+        let activity = self.page.activity();
+        if !self.page.has_run() || !self.page.has_caption_below() || self.page.is_first_screen() {
+            HeaderTab::ALL
+        } else if matches!(activity, Activity::Library(_)) && !introductions::has(activity) {
+            HeaderTab::BESIDE_EXAMPLE
+        } else if activity.asker() == Some(Asker::Author) {
+            HeaderTab::BESIDE_OWN_LESSON
+        } else {
+            HeaderTab::BESIDE_LESSON
         }
     }
 

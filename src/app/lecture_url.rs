@@ -70,8 +70,8 @@ impl App {
 
     /// Back or Forward has led to this slide. It continues at its step, if the visit that `entry` names is still there.
     pub fn return_to_slide(&mut self, url: SlideUrl, entry: &str) {
-        // The map has an entry of its own, so that Back closes it.
-        if self.page.places.dialog == Some(Dialog::Course) && self.page.is_at_slide() {
+        // A page has an entry of its own, so that Back closes it.
+        if self.page.places.page().is_some() && self.page.is_at_slide() {
             return self.page.places.open(None);
         }
         let Some(visit) = self.page.visit_of(entry) else { return self.open_slide_url(url) };

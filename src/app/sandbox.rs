@@ -1,19 +1,16 @@
-//! The three doors: Learn opens the map of the course, Sandbox shows a run without captions, and Tools lists all the rest.
+//! The ways into the Sandbox: with the user's own run, with the run of a lesson, or with a new one.
 
 use recraft_protocol::settings::Settings;
 use recraft_scene::lanes::Detail;
 use recraft_words::punctuation::signs;
 
 use recraft_words::t;
-use yew::prelude::*;
 
-use crate::activity::{Activity, Opening};
+use crate::activity::Opening;
 use crate::keep;
-use crate::msg::{Dialog, LanesMsg, Msg, RulesMsg, StageMsg, StartLogsMsg};
+use crate::msg::{LanesMsg, Msg, RulesMsg, StageMsg, StartLogsMsg};
 use crate::session::branches::protocol_changes;
 use crate::session::{Action, Preset, Travel};
-use crate::ui::element::{Element, button, el, span};
-use crate::ui::press::press;
 
 use super::App;
 
@@ -24,40 +21,6 @@ pub fn returns_to_sandbox() -> bool {
 
 pub fn return_to_sandbox(returns: bool) {
     keep::BEGINS_IN_SANDBOX.set(if returns { Some("on") } else { None });
-}
-
-/// It decides which door is marked.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Room {
-    Map,
-    Sandbox,
-    Other,
-}
-
-pub fn doors(room: Room, on: &Callback<Msg>) -> Element {
-    let door = |id: &'static str, name: &'static str, title: &'static str, msg| {
-        // The map lies over the page, which has the same doors.
-        let id = if room == Room::Map { format!("map-{id}") } else { id.to_owned() };
-        button("button quiet door").id(id).title(title).on_click(press(on, msg)).child(span("").child(name))
-    };
-    let open = |dialog| Msg::Open(Some(dialog));
-    let learn = door(
-        "lessons-button",
-        t!("Learn"),
-        t!("Stories, levels, lessons, tasks and practice"),
-        open(Dialog::Course),
-    )
-    .attr("aria-current", (room == Room::Map).then_some("page"));
-    let sandbox =
-        door("sandbox-button", t!("Sandbox"), t!("The simulator with all its controls"), Msg::Sandbox)
-            .attr("aria-current", (room == Room::Sandbox).then_some("page"));
-    let tools = door(
-        "menu-button",
-        t!("Tools"),
-        t!("For engineers, teachers and authors. Search and help"),
-        open(Dialog::Tools),
-    );
-    el("nav").class("doors").child(learn).child(sandbox).child(tools)
 }
 
 /// Whether a message needs a part of the page that the first screen does not have.
@@ -84,32 +47,33 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
 }
 
 impl App {
-    /// The visitor has pressed Sandbox. A story or a task leaves its run there, and time goes on from the same moment.
+    /// The user has pressed Sandbox. This opens their own run, or a new one. The run of a lesson has pins that they never placed.
     pub fn enter_sandbox(&mut self) {
-        return_to_sandbox(true);
-        self.waits_for_library = None;
-        self.page.places.open(None);
-        if self.page.is_sandbox() {
+        self.prepare_sandbox();
+        if self.page.shows_own_run() {
             return;
         }
-        let has_card = self.page.session.has_task() || self.page.session.has_lesson();
-        if has_card && !self.is_in_puzzle() {
-            // A scenario that delivers each message by hand would rush through its remaining steps.
-            let stays_paused = matches!(self.page.activity(), Activity::Library(_))
-                && self.page.session.world().is_held()
-                && !self.page.playback().is_playing();
-            self.page.take_run_to_sandbox();
-            if !stays_paused {
-                self.page.let_time_run();
-            }
-        } else if self.page.activities.own_run().is_some() {
-            self.go_to_own_run();
+        if let Some(kept) = self.page.activities.sandbox_run() {
+            self.go_back(kept.visit.number);
         } else if self.page.is_first_screen() {
             self.leave_first_screen();
         } else {
             self.page.start(Preset::default(), None);
             self.page.let_time_run();
         }
+    }
+
+    /// Hands the run of a lesson to the Sandbox. Time goes on from the same moment.
+    pub fn enter_sandbox_with_run(&mut self) {
+        self.prepare_sandbox();
+        self.page.take_run_to_sandbox();
+        self.page.let_time_run();
+    }
+
+    fn prepare_sandbox(&mut self) {
+        return_to_sandbox(true);
+        self.waits_for_library = None;
+        self.page.places.open(None);
     }
 
     /// Hands the run of a story to the Sandbox, paused at its first fault, so that this pin is in view.
@@ -134,7 +98,7 @@ impl App {
         if self.is_in_puzzle() {
             return self.page.complain(t!("Finish the puzzle first. The Sandbox would show its mistake."));
         }
-        self.enter_sandbox();
+        self.enter_sandbox_with_run();
         self.page.session.leave_script();
         self.page.session.act(Action::SetAutoSpeed);
         self.page.let_time_run();

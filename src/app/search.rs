@@ -15,33 +15,24 @@ use recraft_words::table::using;
 
 use crate::app::App;
 use crate::app::english::English;
+use crate::app::tabs::HeaderTab;
 use crate::features::environment::controls;
+use crate::features::examples::SHELVES;
 use crate::features::introductions::offered_scenarios;
+use crate::features::log_reader::can_play_outage;
 use crate::features::offers::model::running;
 use crate::features::search::{Entry, Index};
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::{extension_id, like_id, mistake_id};
+use crate::features::sharing::qr;
 use crate::features::this_run::earlier::about;
 use crate::msg::{
-    Column, ColumnTab, Dialog, LanesMsg, LessonsMsg, Msg, Pane, RulesMsg, Section, StageMsg, StartLogsMsg,
+    Column, ColumnTab, Dialog, LanesMsg, LessonsMsg, LogMsg, Msg, RulesMsg, Section, StageMsg, StartLogsMsg,
     Tab, WhatIfMsg,
 };
 use crate::session::acts::{Act, client};
 use crate::session::preset::title;
 use crate::session::{Action, PinAction, Preset, Selection, Travel};
-
-/// The dialogs that the search offers, in this order.
-const DIALOGS: [Dialog; 9] = [
-    Dialog::Trace,
-    Dialog::Writing,
-    Dialog::Library,
-    Dialog::Famous,
-    Dialog::Share,
-    Dialog::Code,
-    Dialog::Worksheet,
-    Dialog::Marks,
-    Dialog::Help,
-];
 
 impl App {
     pub fn search_index(&self) -> Rc<Index> {
@@ -54,7 +45,7 @@ impl App {
 
     /// All entries of the search, in the order in which they are offered. Lessons and scenarios take their words from
     /// `originals`, if they are among them.
-    fn entries(&self, originals: &[library::Entry]) -> Vec<Entry> {
+    pub(super) fn entries(&self, originals: &[library::Entry]) -> Vec<Entry> {
         let of_library = |own: &library::Entry, kind, does| {
             let is_same = |other: &&library::Entry| {
                 other.name() == own.name() && other.shelf() == own.shelf() && other.part() == own.part()
@@ -85,21 +76,14 @@ impl App {
         });
         entries.extend(Tab::ALL.iter().skip(1).map(|&tab| named(tab.name(), t!("View"), Msg::Show(tab))));
         entries.push(named(t!(in "level": "Messages"), t!("View"), Msg::Show(Tab::SpaceTime)));
-        // A log has its own link.
-        let is_of_run = |dialog| matches!(dialog, Dialog::Share | Dialog::Code | Dialog::Worksheet);
-        let dialogs = DIALOGS.into_iter().filter(|&dialog| !is_of_run(dialog) || self.page.has_run());
-        entries.extend(dialogs.map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
-        entries.push(Entry {
-            about: t!("Links for students, a quiz, the student number, an exam to print, grades and marks")
-                .into(),
-            ..named(Dialog::Teachers.title(), t!("Page"), Msg::Open(Some(Dialog::Teachers)))
-        });
+        entries
+            .extend(self.dialogs().map(|dialog| named(dialog.title(), t!("Page"), Msg::Open(Some(dialog)))));
         entries.push(Entry {
             about: t!("Collect slides, and present them with one key").into(),
             ..named(Dialog::Lecture.title(), t!("Page"), Msg::Open(Some(Dialog::Lecture)))
         });
         entries.push(named(t!("Add to lecture"), t!("Page"), Msg::AddToLecture));
-        entries.extend(experiments());
+        entries.extend(self.what_if_entry());
         entries.extend(self.doors_and_views());
         entries.extend(self.page.activities.runs().map(|kept| Entry {
             title: kept.run.title().into(),
@@ -130,6 +114,38 @@ impl App {
         );
         entries.extend(self.definitions());
         entries
+    }
+
+    /// The dialogs that can do their job now.
+    fn dialogs(&self) -> impl Iterator<Item = Dialog> {
+        // A log has its own link.
+        let has_run = self.page.has_run();
+        let has_quiz = self.practice.work().is_some() && self.page.activities.counts();
+        let dialogs = [
+            (Dialog::Trace, true),
+            (Dialog::Writing, true),
+            (Dialog::Share, has_run),
+            (Dialog::Code, has_run && qr::is_possible()),
+            (Dialog::Worksheet, has_run),
+            (Dialog::HandIn, has_quiz || self.hand_in.has_work_on_stage(&self.page)),
+            (Dialog::Marks, true),
+        ];
+        dialogs.into_iter().filter(|(_, works)| *works).map(|(dialog, _)| dialog)
+    }
+
+    /// A log needs an outage that the lab can play.
+    fn what_if_entry(&self) -> Option<Entry> {
+        if self.page.log().is_some_and(|shown| !can_play_outage(shown)) {
+            return None;
+        }
+        Some(Entry {
+            title: t!("What if?").into(),
+            about: t!("Play this run with hundreds of seeds, and compare settings, victims and moments")
+                .into(),
+            kind: t!("Page"),
+            leads_to: None,
+            does: Msg::WhatIf(WhatIfMsg::OfRun),
+        })
     }
 
     fn aids(&self) -> Vec<Entry> {
@@ -182,14 +198,13 @@ impl App {
                 open(Dialog::Course),
             ),
             entry(t!("Practice"), t!("Practise everything"), Msg::Lessons(LessonsMsg::PractiseEverything)),
-            entry(t!("Sandbox"), t!("The simulator with all its controls"), Msg::Sandbox),
-            entry(
-                t!("Tools"),
-                t!("For engineers, teachers and authors. Search and help"),
-                open(Dialog::Tools),
-            ),
-            entry(t!("Theme and language"), "", Msg::OpenAt(Dialog::Tools, "menu-theme".into())),
+            entry(t!("Help"), t!("Symbols, terms and shortcuts"), open(Dialog::Help)),
+            entry(t!("Theme and language"), "", Msg::OpenAt(Dialog::Help, "theme".into())),
+            entry(t!("Try a sample log"), "", Msg::Log(LogMsg::Sample)),
         ];
+        let tabs = [HeaderTab::Sandbox, HeaderTab::Examples, HeaderTab::Teach];
+        entries.extend(tabs.map(|tab| entry(tab.name(), tab.about(), tab.opens())));
+        entries.extend(SHELVES.map(|(topic, _)| entry(topic.title(), t!("Examples"), topic.opens())));
         if self.page.has_run() {
             entries.extend([
                 entry(
@@ -287,28 +302,6 @@ fn entry(act: Act) -> Entry {
         Err(why_not) => (why_not.clone(), Msg::Complain(why_not)),
     };
     Entry { title: act.title, about, kind: t!("Action"), leads_to: None, does }
-}
-
-fn experiments() -> [Entry; 2] {
-    let entry = |title: &str, about: &str, msg| Entry {
-        title: title.into(),
-        about: about.into(),
-        kind: t!("Page"),
-        leads_to: None,
-        does: Msg::WhatIf(msg),
-    };
-    [
-        entry(
-            t!("What if?"),
-            t!("Play this run with hundreds of seeds, and compare settings, victims and moments"),
-            WhatIfMsg::OfRun,
-        ),
-        entry(
-            t!("Ready-made experiments…"),
-            t!("Figure 16, ReCraft against a manager, a region fails, a slow disk, a partial outage"),
-            WhatIfMsg::Pane(Pane::Shelf),
-        ),
-    ]
 }
 
 /// The settings of the protocol, and the rules that the user can break. Each one opens at its own control.

@@ -29,7 +29,7 @@ use crate::session::{Action, LessonStep, Session, measure};
 use super::frame::Clock;
 use super::input::CardChanges;
 use super::panels::Panels;
-use super::{App, doors, keys};
+use super::{App, keys, sandbox};
 
 /// How long the clients of a link's load wait between requests.
 const LOAD_PAUSE_US: u64 = 30_000;
@@ -118,7 +118,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     match stored {
         Some(visit) => app.restore(visit),
         None if is_plain && let Some(place) = browser::take_place_of_film() => app.continue_film(place),
-        None if is_plain && !doors::returns_to_sandbox() => app.open_first_screen(),
+        None if is_plain && !sandbox::returns_to_sandbox() => app.open_first_screen(),
         None if is_plain => {
             app.page.let_time_run();
             app.open_address(&start);

@@ -21,6 +21,7 @@ mod moves;
 mod node_names;
 mod outline;
 mod own_lectures;
+mod pages;
 mod placement;
 mod points;
 mod protocol_on_stage;

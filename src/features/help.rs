@@ -1,4 +1,4 @@
-//! The help: what the symbols on the stage mean, and what the keys do.
+//! The help: the language and the theme, what the keys do, and what the symbols on the stage mean.
 
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::legend_mark;
@@ -10,18 +10,39 @@ use yew::prelude::*;
 
 use crate::browser::{languages, value_of};
 use crate::msg::{Dialog, Msg};
+use crate::page::Page;
 use crate::page::device::Device;
-use crate::session::acts;
+use crate::session::{acts, link};
 use crate::ui::checkbox::checkbox;
-use crate::ui::element::{Element, el, fragment, p};
+use crate::ui::element::{Element, button, div, el, fragment, p};
 use crate::ui::gloss::terms;
 use crate::ui::icon::Icon;
+use crate::ui::menu::menu;
 use crate::ui::press::{icon_button, press};
+
+/// Where the publisher of this lab has put the manual and the source code. Only the publisher knows that.
+const MANUAL: Option<&str> = option_env!("RECRAFT_MANUAL");
+const SOURCE: Option<&str> = option_env!("RECRAFT_SOURCE");
 
 #[derive(PartialEq)]
 pub struct Props {
-    pub theme: Theme,
-    pub on: Callback<Msg>,
+    theme: Theme,
+    /// `None` follows the system.
+    chosen_theme: Option<link::Theme>,
+    /// An embedded lab has no search, and takes its theme from the page around it.
+    is_embedded: bool,
+    on: Callback<Msg>,
+}
+
+impl Props {
+    pub fn of(page: &Page) -> Self {
+        Self {
+            theme: page.device.palette(),
+            chosen_theme: page.device.theme,
+            is_embedded: page.embedded.is_some(),
+            on: page.on.clone(),
+        }
+    }
 }
 
 /// The legend shows its symbols in the colour of the first cluster.
@@ -82,9 +103,10 @@ fn keys() -> [(&'static [&'static str], &'static str); 34] {
 
 pub fn help(props: &Props) -> Html {
     fragment()
+    .child((!props.is_embedded).then(|| search_button(&props.on)))
     .child(p("lead")
         .child(t!("Every node here runs the real protocol. The nodes of a cluster agree on one log: the leader appends entries, and commits a new entry when a quorum has it. With ReCraft, clusters can change members, split and merge while they keep serving clients.")))
-    .child(language_menu(&props.on))
+    .child(choices(props))
     .child(el("h3").child(t!("Keyboard shortcuts")))
     .child(
         checkbox("character-keys", Device::uses_characters(), Callback::from(|_: Event| {
@@ -110,15 +132,57 @@ pub fn help(props: &Props) -> Html {
         .children(legend().iter().map(|item| sign(item, props.theme)))).into()
 }
 
-pub fn help_button(on: &Callback<Msg>) -> Element {
+/// Its id begins with `prefix`, because a page and the run behind it both have this button.
+pub fn help_button(prefix: &str, on: &Callback<Msg>) -> Element {
     let label = t!("Help: symbols, terms and shortcuts");
     icon_button(Icon::Help, label, t!("Help: symbols, terms and shortcuts (?)"))
-        .id("help-button")
+        .id(format!("{prefix}help-button"))
         .on_click(press(on, Msg::Open(Some(Dialog::Help))))
 }
 
+/// The way to Search on a phone, whose header has no room for it.
+fn search_button(on: &Callback<Msg>) -> Element {
+    button("button wide")
+        .id("help-search")
+        .on_click(press(on, Msg::Open(Some(Dialog::Search))))
+        .child(Icon::Search.draw())
+        .child(t!("Search"))
+}
+
+fn choices(props: &Props) -> Element {
+    let link = |url: Option<&'static str>, name: &'static str| {
+        let url = url.filter(|url| !url.is_empty())?;
+        Some(
+            el("a")
+                .class("link")
+                .attr("href", url)
+                .attr("target", "_blank")
+                .attr("rel", "noopener")
+                .child(name),
+        )
+    };
+    div("row help-choices")
+        .child(language_menu(&props.on))
+        .child((!props.is_embedded).then(|| theme_menu(props)))
+        .child(link(MANUAL, t!("Manual")))
+        .child(link(SOURCE, t!("Source code")))
+}
+
+fn theme_menu(props: &Props) -> Element {
+    let themes = [
+        (None, t!("Same as the system")),
+        (Some(link::Theme::Light), t!("Light")),
+        (Some(link::Theme::Dark), t!("Dark")),
+        (Some(link::Theme::Contrast), t!("High contrast")),
+    ];
+    let choices =
+        themes.map(|(theme, name)| (name.to_owned(), theme == props.chosen_theme, Msg::Theme(theme)));
+    let menu = menu("theme", &props.on, vec![("", choices.into())]);
+    el("label").class("field").child(el("span").child(t!("Theme"))).child(menu)
+}
+
 /// The menu of languages. Each language has its own name for itself.
-pub fn language_menu(on: &Callback<Msg>) -> Html {
+fn language_menu(on: &Callback<Msg>) -> Html {
     let chosen = on.reform(|event: Event| Msg::Language(value_of(&event)));
     el("label")
         .class("field")

@@ -203,8 +203,6 @@ pub enum WhatIfMsg {
     /// Whether a table replaces the chart.
     Table(bool),
     Pane(Pane),
-    /// The file with the ready experiments has arrived. `None` if it could not be loaded.
-    Fetched(Option<String>),
     /// Save the results, or without a format the experiment itself.
     Save(Option<Format>),
     /// Copy a link that contains the text.
@@ -227,8 +225,6 @@ pub enum Pane {
     #[default]
     Sentences,
     Text,
-    /// The ready experiments.
-    Shelf,
 }
 
 #[derive(Clone, Debug)]
@@ -343,6 +339,10 @@ pub enum Sheet {
 pub enum LogMsg {
     /// The user has chosen files or pasted text.
     Open(Given),
+    /// Load the sample log.
+    Sample,
+    /// Its file has arrived. `None` if it could not be loaded.
+    SampleFetched(Option<String>),
     /// The text in the field has changed.
     Type(String),
     /// Read the text in the field.

@@ -259,7 +259,6 @@ pub enum PresenterPanel {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    Tools,
     /// The search for everything that the page can do.
     Search,
     /// The log of another cluster.
@@ -269,28 +268,31 @@ pub enum Dialog {
     Mistakes,
     /// An experiment. It covers the whole page.
     WhatIf,
-    /// The scenarios with which a run can start.
-    Library,
-    /// Only the famous failures among them.
-    Famous,
+    /// The scenarios and the ready experiments. It is a page.
+    Examples,
     Share,
     /// The QR code of this moment, on the whole screen.
     Code,
     Worksheet,
-    /// The map. It covers the whole page.
+    /// The map of the course. It is a page.
     Course,
     Writing,
     /// The student's name, and the code for the teacher.
     HandIn,
     /// The marks for what students have handed in.
     Marks,
-    /// Links for students, quizzes, exams and marks.
-    Teachers,
+    /// Lectures, homework, exams and marks. It is a page.
+    Teach,
     /// The list of the slides of a lecture.
     Lecture,
 }
 
 impl Dialog {
+    /// Whether it has a tab in the header. It then covers the whole window, and the run stays behind it.
+    pub const fn is_page(self) -> bool {
+        matches!(self, Self::Course | Self::Examples | Self::Teach)
+    }
+
     /// Whether it changes or shares the run on the stage.
     pub const fn is_about_run(self) -> bool {
         matches!(self, Self::Mistakes | Self::Share | Self::Code | Self::Worksheet)
@@ -298,14 +300,12 @@ impl Dialog {
 
     pub fn title(self) -> &'static str {
         match self {
-            Self::Tools => t!("Tools"),
             Self::Search => t!("Search"),
             Self::Trace => t!("Open a Raft log"),
-            Self::Help => t!("Symbols, terms and shortcuts"),
+            Self::Help => t!("Help"),
             Self::Mistakes => t!("Break a rule"),
             Self::WhatIf => t!("What if?"),
-            Self::Library => t!("Example scenarios"),
-            Self::Famous => t!("Famous failures"),
+            Self::Examples => t!("Examples"),
             Self::Share => t!("Share this run"),
             Self::Code => t!("QR code of this moment"),
             Self::Worksheet => t!("Print a worksheet"),
@@ -313,7 +313,7 @@ impl Dialog {
             Self::Writing => t!("Write a lesson"),
             Self::HandIn => t!("Hand in your work"),
             Self::Marks => t!("Mark hand-ins"),
-            Self::Teachers => t!("For teachers"),
+            Self::Teach => t!("Teach"),
             Self::Lecture => t!("Lecture"),
         }
     }

@@ -15,8 +15,8 @@ use crate::msg::Msg;
 
 use super::Page;
 
-/// How the entry of the map ends. Before this, it names the visit behind the map.
-const MAP: &str = " map";
+/// How the entry of Learn, Examples or Teach ends. Before this, it names the visit behind that page.
+const COVERED: &str = " map";
 /// The options of an address that stay when another activity opens.
 const LASTING: [&str; 3] = ["lang=", "theme=", "ask="];
 
@@ -53,7 +53,7 @@ impl SlideEntry {
 impl BrowserTab {
     /// The visit that an entry of the history names, if it is one of this page.
     fn visit_of(&self, entry: &str) -> Option<u32> {
-        entry.strip_prefix(&self.key)?.strip_prefix(' ')?.trim_end_matches(MAP).parse().ok()
+        entry.strip_prefix(&self.key)?.strip_prefix(' ')?.trim_end_matches(COVERED).parse().ok()
     }
 }
 
@@ -226,14 +226,14 @@ impl Page {
         }
     }
 
-    /// The map looks like a page, so the Back button must close it. Whatever opens next takes its entry.
-    pub fn enter_map(&self) {
+    /// Gives Learn, Examples or Teach an entry, so that the Back button closes it. Whatever opens next takes this entry.
+    pub fn enter_page(&self) {
         if let Some(entry) = browser::entry()
             && self.knows_address()
-            && !entry.ends_with(MAP)
+            && !entry.ends_with(COVERED)
             && !browser::is_framed()
         {
-            browser::push_entry(&format!("{entry}{MAP}"), &browser::place());
+            browser::push_entry(&format!("{entry}{COVERED}"), &browser::place());
         }
     }
 
@@ -265,7 +265,7 @@ impl Page {
         // In a frame, the Back button belongs to the page around it, such as a learning platform.
         if replaces
             || tab.slide.as_ref().is_some_and(|slide| slide.awaits_visit)
-            || before.is_none_or(|before| before == entry || before.ends_with(MAP))
+            || before.is_none_or(|before| before == entry || before.ends_with(COVERED))
             || browser::is_framed()
         {
             browser::replace_entry(Some(&entry), &url);

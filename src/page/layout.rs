@@ -28,6 +28,13 @@ impl Page {
         self.has_run() && !self.is_first_screen() && !self.session.has_lesson() && !self.session.has_task()
     }
 
+    /// The same, but not for a scenario that the user has only watched.
+    pub fn shows_own_run(&self) -> bool {
+        let is_untouched_example =
+            matches!(self.activity(), Activity::Library(_)) && !self.session.is_changed();
+        self.is_sandbox() && !is_untouched_example
+    }
+
     /// Whether the stage shows all terms and the names of messages. Embedded labs and lectures keep the picture that their
     /// authors have seen.
     pub fn shows_protocol(&self) -> bool {

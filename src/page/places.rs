@@ -42,6 +42,8 @@ pub struct Places {
     pub presenting: bool,
     pub presenter_panel: Option<PresenterPanel>,
     pub dialog: Option<Dialog>,
+    /// The page from which the open dialog was opened, and the id of the element that had the keyboard focus there.
+    behind_dialog: Option<(Dialog, Option<String>)>,
     /// Whether the reader wants the board. `None` leaves this to the lesson or scenario.
     pub logs: Option<bool>,
     /// The id of the element that gets the keyboard focus after the next rendering.
@@ -222,14 +224,19 @@ impl Places {
         self.lanes.take_if(|detail| *detail == Detail::Clusters);
     }
 
-    /// Opens a dialog, or closes the open one. The keyboard focus moves into the dialog, and back after it is
-    /// closed.
+    /// Opens a dialog or a page. `None` closes both. The keyboard focus moves into the dialog, and back after it is closed.
     pub fn open(&mut self, dialog: Option<Dialog>) {
         if self.dialog == dialog {
             return;
         }
         if dialog.is_some() && self.dialog.is_none() {
-            self.came_from = browser::focused_id();
+            // The focus can still be on its way to an activity that has just opened.
+            self.came_from = self.focus_next.take().map(|id| id.to_string()).or_else(browser::focused_id);
+        }
+        if dialog.is_none_or(Dialog::is_page) {
+            self.behind_dialog = None;
+        } else if let Some(page) = self.dialog.filter(|open| open.is_page()) {
+            self.behind_dialog = Some((page, browser::focused_id()));
         }
         self.dialog = dialog;
         self.event = Some(dialog.map_or(DialogEvent::Closed, DialogEvent::Opened));
@@ -239,9 +246,24 @@ impl Places {
             Some(_) => Some(CLOSE.into()),
             None => {
                 let before = self.came_from.take().filter(|id| !id.is_empty());
-                Some(before.map_or_else(|| "menu-button".into(), AttrValue::from))
+                Some(before.map_or_else(|| "help-button".into(), AttrValue::from))
             }
         };
+    }
+
+    /// The user closes the open dialog. This leads back to the page from which it was opened, or else to the run.
+    pub fn close_dialog(&mut self) {
+        let Some((page, came_from)) = self.behind_dialog.take() else { return self.open(None) };
+        self.open(Some(page));
+        if let Some(id) = came_from.filter(|id| !id.is_empty()) {
+            self.focus(id);
+        }
+    }
+
+    /// The page that covers the run. A dialog can be in front of it.
+    pub fn page(&self) -> Option<Dialog> {
+        let behind = self.behind_dialog.as_ref().map(|(page, _)| *page);
+        behind.or(self.dialog.filter(|open| open.is_page()))
     }
 
     pub const fn take_event(&mut self) -> Option<DialogEvent> {

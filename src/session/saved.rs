@@ -82,6 +82,11 @@ codec_of_record!(Saved {
 });
 
 impl Saved {
+    /// Whether it has captions or a task.
+    pub const fn is_guided(&self) -> bool {
+        self.lesson.is_some() || self.task.is_some()
+    }
+
     /// Reads what the first version of the storage has: everything but the role and its answer.
     pub fn read_without_role(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(Self {

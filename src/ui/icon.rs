@@ -19,9 +19,6 @@ pub enum Icon {
     Redo,
     Pen,
     Compare,
-    Sun,
-    Moon,
-    System,
     Help,
     Close,
     Check,
@@ -42,7 +39,6 @@ pub enum Icon {
     Link,
     Save,
     Share,
-    NodeLog,
     Rows,
     Ring,
     /// A QR code.
@@ -53,13 +49,15 @@ pub enum Icon {
     Legend,
     /// A page with a side column.
     Column,
-    Contrast,
     Search,
+    /// Source code.
+    Source,
 }
 
 impl Icon {
     const fn path(self) -> &'static str {
         match self {
+            Self::Source => "M4.6 4.8 1.6 8l3 3.2M11.4 4.8l3 3.2-3 3.2M9.2 3.2 6.8 12.8",
             Self::Save => "M8 2.4v7M5 6.6l3 3 3-3M2.8 10.8v2.6h10.4v-2.6",
             Self::Share => "M8 10V2.4M5 5.2 8 2.2l3 3M4.6 7.4H3v6.2h10V7.4h-1.6",
             Self::Play => icons::PLAY,
@@ -73,14 +71,9 @@ impl Icon {
             Self::Redo => icons::REDO,
             Self::Pen => "M3 13l.7-2.9 7-7 2.2 2.2-7 7zM9.6 4.2l2.2 2.2",
             Self::Compare => "M3 5h8.6M9.2 2.4 11.8 5 9.2 7.6M13 11H4.4M6.8 8.4 4.2 11l2.6 2.6",
-            Self::Sun => {
-                "M8 5.2a2.8 2.8 0 1 0 0 5.6 2.8 2.8 0 0 0 0-5.6M8 1.4v1.2M8 13.4v1.2M1.4 8h1.2M13.4 8h1.2M3.3 3.3l.9.9M11.8 11.8l.9.9M3.3 12.7l.9-.9M11.8 4.2l.9-.9"
+            Self::Help => {
+                "M8 1.4a6.6 6.6 0 1 0 0 13.2A6.6 6.6 0 0 0 8 1.4zM6.2 6.4a1.8 1.8 0 1 1 2.8 1.5c-.6.4-1 .7-1 1.4M8 11.4v.1"
             }
-            Self::Moon => "M13.2 9.6A5.6 5.6 0 0 1 6.4 2.8a5.6 5.6 0 1 0 6.8 6.8z",
-            Self::System => {
-                "M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 0 0 8 2.2zM8 2.2v11.6M8 4.6h4.7M8 7h5.7M8 9.4h5.6M8 11.8h4.3"
-            }
-            Self::Help => "M5.9 6.1a2.1 2.1 0 1 1 3.2 1.8c-.7.4-1.1.9-1.1 1.7M8 11.9v.1",
             Self::Close => icons::CLOSE,
             Self::Check => "M3.4 8.4l3 3 6.2-6.6",
             Self::Alarm => "M8 2.4 14.4 13.4H1.6zM8 6.6v3M8 11.4v.1",
@@ -98,9 +91,6 @@ impl Icon {
             Self::Clock => "M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 0 0 8 2.2zM8 4.8V8l2.4 1.6",
             Self::Twice => "M5.6 5.6h7.6v7.6H5.6zM10.4 5.4V2.8H2.8v7.6h2.6",
             Self::Whole => "M2.6 6V2.6H6M10 2.6h3.4V6M13.4 10v3.4H10M6 13.4H2.6V10",
-            Self::NodeLog => {
-                "M8 4.4C6.4 3.2 4.4 3 2.4 3.4v8.8c2-.4 4-.2 5.6 1 1.6-1.2 3.6-1.4 5.6-1V3.4C11.6 3 9.6 3.2 8 4.4zM8 4.4v8.8"
-            }
             Self::Zigzag => "M2 3.5h12M2 12.5h12M4 3.5l3.5 9 4.5-9",
             Self::Rows => "M2.4 2.8h11.2v3.8H2.4zM6.1 2.8v3.8M9.9 2.8v3.8M2.4 9.4h7.5v3.8H2.4zM6.1 9.4v3.8",
             Self::Ring => {
@@ -111,9 +101,6 @@ impl Icon {
             }
             Self::Print => "M4.6 6V2.4h6.8V6M4.6 11.4H2.4V6h11.2v5.4h-2.2M4.6 9.4h6.8v4.2H4.6z",
             Self::Shrink => "M6 2.6V6H2.6M10 2.6V6h3.4M10 13.4V10h3.4M6 13.4V10H2.6",
-            Self::Contrast => {
-                "M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 0 0 8 2.2zM8 2.2v11.6M8 5.2 4 11M8 8.6 5.4 12.6M8 2.2 2.6 9"
-            }
             Self::Link => icons::LINK,
             Self::Search => "M7 2.6a4.4 4.4 0 1 0 0 8.8 4.4 4.4 0 0 0 0-8.8zM10.2 10.2l3.4 3.4",
             Self::Column => "M2.2 3h11.6v10H2.2zM9.8 3v10",

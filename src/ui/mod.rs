@@ -21,6 +21,7 @@ pub mod place;
 pub mod press;
 pub mod rows;
 pub mod slider;
+pub mod thumbnail;
 pub mod typed_time;
 pub mod whole_lab;
 pub mod words;

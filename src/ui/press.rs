@@ -124,6 +124,14 @@ pub fn presenter_button(presenting: bool, on: &Callback<Msg>) -> Element {
         .on_click(press(on, Msg::Present(!presenting)))
 }
 
+/// The button that hands the run of a lesson to the Sandbox.
+pub fn change_in_sandbox(on: &Callback<Msg>) -> Element {
+    button("button")
+        .id("to-sandbox")
+        .on_click(press(on, Msg::PlayInSandbox))
+        .child(t!("Change it in the Sandbox"))
+}
+
 /// The button that adds what the user sees to their lecture.
 pub fn add_to_lecture(id: &'static str, on: &Callback<Msg>) -> Element {
     button("button").id(id).on_click(press(on, Msg::AddToLecture)).child(t!("Add to lecture"))

@@ -2,6 +2,7 @@
 //!
 //! - the tables of texts, one for each language;
 //! - the script of the element, which is joined from modules;
+//! - the sample log;
 //! - smaller scripts and styles;
 //! - `embed.html`, the page for embedded labs, and the pictures that it shows before it starts;
 //! - the films of the first screen and of the first stories, and the essay;
@@ -21,7 +22,7 @@ use crate::failure::{Failure, OrFail, Outcome};
 use crate::page::Form;
 use crate::process::{cargo_natively, command, output, run_aside};
 use crate::setup::{minified, minify, minify_scripts};
-use crate::{element, essay, offline, preview, project, words};
+use crate::{element, essay, offline, preview, project, sample_log, words};
 
 /// The tag with the content security policy of the page.
 pub const POLICY: &str = "meta[http-equiv=Content-Security-Policy]";
@@ -56,6 +57,7 @@ pub fn complete(form: Form, folder: &Path) -> Outcome {
         fs::write(folder.join("embed.html"), embedded(page)?).or_fail("embed.html cannot be written")
     };
     element::add(folder)?;
+    sample_log::add(folder)?;
     if form == Form::Quick {
         essay::add_with_pictures(folder)?;
         add_embedded(&page)?;

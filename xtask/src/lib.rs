@@ -46,6 +46,7 @@ pub mod process;
 pub mod programs;
 pub mod progress;
 pub mod project;
+mod sample_log;
 pub mod scripts;
 pub mod serve;
 pub mod setup;

@@ -149,7 +149,14 @@ fn is_current(form: Form, stamp: &Path, sources: &Sources) -> bool {
 fn built_with(form: Form) -> String {
     match form {
         Form::Release => {
-            format!("{:?}, npm: {}, for {:?}", setup::optimiser(), setup::has_npm(), preview::lab())
+            // The help of the page links to these two.
+            let links = ["RECRAFT_MANUAL", "RECRAFT_SOURCE"].map(std::env::var_os);
+            format!(
+                "{:?}, npm: {}, for {:?}, {links:?}",
+                setup::optimiser(),
+                setup::has_npm(),
+                preview::lab()
+            )
         }
         Form::Quick => "nothing else".to_owned(),
     }

@@ -10,10 +10,10 @@ use serde_json::Value;
 use crate::compile::PACKAGE;
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::process::{cargo, output};
-use crate::project;
+use crate::{project, sample_log};
 
 /// The sources that Cargo does not name as crates.
-const OTHERS: [&str; 23] = [
+const OTHERS: [&str; 24] = [
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -37,6 +37,7 @@ const OTHERS: [&str; 23] = [
     "tasks",
     "words",
     "xtask/src",
+    sample_log::SOURCE,
 ];
 
 pub struct Sources(Vec<PathBuf>);

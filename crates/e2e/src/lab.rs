@@ -7,10 +7,28 @@ use crate::key;
 use crate::page::Page;
 
 impl Page {
-    /// Opens Tools, and presses an entry.
-    pub fn open_tool(&self, entry: &str) -> Outcome {
-        self.find("#menu-button")?.click()?;
-        self.find(entry)?.click()
+    /// Opens the entry of Search that has this English title. Unlike the tabs, Search is on every screen.
+    pub fn open_tool(&self, title: &str) -> Outcome {
+        let prefix = if self.all(".curtain.page")?.is_empty() { "" } else { "page-" };
+        let search = self.find(&format!("#{prefix}search-button"))?;
+        if search.is_shown()? {
+            search.click()?;
+        } else {
+            self.find("#help-button")?.click()?;
+            self.find("#help-search")?.click()?;
+        }
+        self.find("#search-field")?.type_text(title)?;
+        self.find(".search .entry[aria-selected=true]")?;
+        self.press(key::ENTER)
+    }
+
+    /// Opens Share with all its sections.
+    pub fn open_share(&self) -> Outcome {
+        self.open_tool("Share this run")?;
+        for section in ["share-picture", "share-video", "share-class", "share-files"] {
+            self.unfold(section)?;
+        }
+        if self.all("#share-students")?.is_empty() { Ok(()) } else { self.unfold("share-students") }
     }
 
     /// Opens a view of the run by its name in captions, or `nodes`, `state`, `settings`, or a section of the side column, such as
@@ -60,9 +78,7 @@ impl Page {
 
     /// Only Search, captions and links lead to it.
     fn show_lineage(&self) -> Outcome {
-        self.open_tool("#menu-search")?;
-        self.find(".search input")?.type_text("Lineage")?;
-        self.press(key::ENTER)?;
+        self.open_tool("Lineage")?;
         self.find(".run-lanes.open").map(drop)
     }
 

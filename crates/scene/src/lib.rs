@@ -30,6 +30,7 @@
 //! - A lesson gives each step a [`Cue`](recraft_history::lesson::Cue). The kinds of marks that it does not show are never made.
 //!   [`Light`](scene::Light) says what its caption names, and all else is painted faintly.
 //! - [`staging`] turns a step of a lesson into its picture, for the page and for all exports.
+//! - [`thumbnail`] draws such a step with so few marks that it can be small.
 //! - The presenter view draws the picture with a [`magnification`].
 //! - The [`board`] is a second layout: the logs as rows below each other.
 //! - A [`thing`] is the look of a key with its value, and a [`face`] is what a cell says about its entry.
@@ -88,5 +89,6 @@ mod subject;
 pub mod svg;
 pub mod text;
 pub mod thing;
+pub mod thumbnail;
 pub mod travel;
 pub mod view;

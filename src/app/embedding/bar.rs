@@ -20,7 +20,7 @@ pub fn embed_bar(title: &str, violations: usize, whole: &AttrValue, on: &Callbac
                 .child(Icon::Alarm.draw())
                 .child(el("span").child(t!("Violations: {count}", count = violations)))
         }))
-        .child(help_button(on))
+        .child(help_button("", on))
         .child(open_in_lab(whole, on))
         .into()
 }

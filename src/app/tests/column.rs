@@ -61,7 +61,7 @@ fn a_story_has_its_own_choice_and_a_kept_column_makes_presses_select() {
         lab.run("Enter");
     }
     assert!(lab.app.page.takes_presses());
-    lab.run("#menu-button #menu-details");
+    lab.run("v");
     assert!(lab.has("tab-state") && !lab.app.hides_timeline() && !lab.app.page.takes_presses());
     lab.run("v #sandbox-button");
     assert!(lab.has("side"), "the choice for the Sandbox is back");

@@ -49,7 +49,7 @@ fn each_failure_ends_in_the_sandbox_with_its_faults_as_pins() {
     for entry in scenarios().iter().filter(|entry| entry.shelf() == Some(Shelf::Famous)) {
         let name = entry.name();
         let mut lab = Lab::open("?preset=three");
-        lab.run(&format!("#menu-button #menu-famous #story-{name}"));
+        lab.run(&format!("#examples-button #story-{name}"));
         for _ in 0..2 * entry.beats() {
             if !lab.app.page.is_sandbox() {
                 lab.run("#lesson-next");

@@ -7,7 +7,7 @@ fn time_runs_unless_the_reader_has_paused_it_or_asks_for_reduced_motion() {
     for (url, inputs, plays) in [
         ("", "#sandbox-button", true),
         ("", "wait #sandbox-button", true),
-        ("", "#lessons-button #map-sandbox-button", true),
+        ("", "#lessons-button #page-sandbox-button", true),
         ("", "#play #sandbox-button", false),
         ("", "reduce-motion #sandbox-button", false),
         ("?scenario=chapter-1", "#sandbox-button", true),
@@ -59,7 +59,7 @@ fn a_reload_says_that_the_run_is_back_and_offers_a_new_one_without_losing_it() {
 fn a_scenario_with_held_messages_stays_at_its_moment_in_the_sandbox() {
     let mut lab = Lab::open("?scenario=figure-8&step=5");
     let now_us = lab.session().world().now_us();
-    lab.run("#sandbox-button");
+    lab.run("#lesson-close");
     assert!(lab.session().has_pins() && !lab.session().playback().is_moving());
     assert_eq!(lab.session().world().now_us(), now_us);
 }

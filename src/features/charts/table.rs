@@ -6,7 +6,8 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;
-use crate::msg::{Msg, Pane, WhatIfMsg};
+use crate::features::examples::Topic;
+use crate::msg::{Msg, WhatIfMsg};
 use crate::session::{Action, Travel};
 use crate::ui::element::{Element, SLOT, button, div, el, fragment, p};
 use crate::ui::figures::{names, values};
@@ -59,11 +60,11 @@ pub fn figures(charts: &Charts, on: &Callback<Msg>) -> Element {
 /// The way from one run to many.
 pub fn more(on: &Callback<Msg>) -> Element {
     let open = |id: &'static str, msg, name: &'static str| {
-        button("button").id(id).on_click(press(on, Msg::WhatIf(msg))).child(name)
+        button("button").id(id).on_click(press(on, msg)).child(name)
     };
     div("row many-runs")
-        .child(open("charts-what-if", WhatIfMsg::OfRun, t!("Measure hundreds of runs")))
-        .child(open("charts-shelf", WhatIfMsg::Pane(Pane::Shelf), t!("Ready-made experiments…")))
+        .child(open("charts-what-if", Msg::WhatIf(WhatIfMsg::OfRun), t!("Measure hundreds of runs")))
+        .child(open("charts-shelf", Topic::Experiments.opens(), t!("Ready-made experiments…")))
 }
 
 fn range(figures: &Figures, on: &Callback<Msg>) -> Element {

@@ -40,7 +40,11 @@ fn ways_in(has_begun: bool, on: &Callback<Msg>) -> Element {
         .id("start-split")
         .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(course::story(Chapter::Split).into()))))
         .child(t!("Split a cluster"));
-    div("first-ways").child(begin).child(el("p").child(t!("Know Raft?")).child(signs().space).child(split))
+    let recraft = span("")
+        .id("first-recraft")
+        .child(t!("ReCraft extends Raft, so that a running cluster can split and merge."));
+    let shortcut = span("").child(t!("Know Raft?")).child(signs().space).child(split);
+    div("first-ways").child(begin).child(el("p").child(recraft).child(signs().space).child(shortcut))
 }
 
 fn status(page: &Page) -> Element {

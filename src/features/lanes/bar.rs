@@ -138,7 +138,7 @@ fn faults_button(page: &Page) -> Element {
     }
 }
 
-/// While two runs are compared, it repeats this comparison with many seeds.
+/// While two runs are compared, it plays the present one with many seeds, including its later pins.
 fn what_if_button(page: &Page) -> Element {
     let session = &page.session;
     if session.before_branch().is_some() && session.compared_branch().is_some() {

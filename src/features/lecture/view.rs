@@ -14,7 +14,7 @@ use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::styled;
-use crate::ui::press::{add_to_lecture, grey, icon_button, press};
+use crate::ui::press::{add_to_lecture, icon_button, press};
 
 use super::editing::Removal;
 use super::formatting::summary;
@@ -83,8 +83,8 @@ pub(super) fn just_removed(row: Element, title: &str, on: &Callback<Msg>) -> Ele
 }
 
 fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
-    let why_not = if lectures.items().is_empty() { Some(t!("Add a slide first.")) } else { None };
-    let mut present = grey(button("button primary").id(PRESENT), why_not).child(Icon::Play.draw());
+    let has_slides = !lectures.items().is_empty();
+    let mut present = button("button primary").id(PRESENT).child(Icon::Play.draw());
     present = match &lectures.presentation {
         Some(_) => {
             present.on_click(press(on, Msg::Choose(Box::new(Msg::Present(true))))).child(t!("Continue"))
@@ -93,11 +93,12 @@ fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
     };
     let shows_text = lectures.shows_text;
     div("row")
-        .child(present)
-        .child(add_to_lecture("lecture-add", on))
-        .child(action("lecture-heading", t!("Add a heading"), LectureMsg::AddHeading, on))
+        .child(has_slides.then_some(present))
+        .child(add_to_lecture("lecture-add", on).class(if has_slides { "quiet" } else { "primary" }))
+        .child(action("lecture-heading", t!("Add a heading"), LectureMsg::AddHeading, on).class("quiet"))
         .child(
             action("lecture-as-text", t!("Edit as text"), LectureMsg::ShowText(!shows_text), on)
+                .class("quiet")
                 .truth("aria-pressed", shows_text),
         )
 }

@@ -83,7 +83,9 @@ pub fn heading(card: &LessonCard, page: &Page) -> Heading {
     } else {
         (t!("Close the lesson"), t!("Close the lesson; its run stays open"))
     };
-    let close = if card.hides_mistake() && page.embedded.is_none() {
+    // The run of a lesson has pins that the reader never placed, and that of a puzzle would show its mistake.
+    let is_of_course = activity.name_in_course().is_some() || introductions::has(activity);
+    let close = if (is_of_course || card.hides_mistake()) && page.embedded.is_none() {
         Close { id: "lesson-close", label, title: label, sends: Msg::Sandbox }
     } else {
         Close { id: "lesson-close", label, title, sends: Msg::Act(Action::Lesson(LessonStep::Close)) }

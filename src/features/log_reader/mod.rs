@@ -5,6 +5,7 @@ mod ask;
 mod node;
 mod outage;
 mod phrases;
+mod sample;
 mod timeline;
 mod verdict;
 pub mod view;
@@ -28,7 +29,9 @@ use crate::session::{Action, LogSession, Travel};
 use crate::work::{Job, News, WorkFailure};
 
 pub use ask::asking;
+pub use outage::can_play_outage;
 use phrases::Writing;
+pub use sample::sample_button;
 pub use timeline::TIMELINE;
 
 /// The largest file that is read, in bytes.
@@ -44,6 +47,8 @@ const CURRENT: &str = "trace-current";
 pub struct LogReader {
     /// The text in the field for lines.
     typed: String,
+    /// Whether the file of the sample log is on its way.
+    awaits_sample: bool,
     /// The files that the worker reads.
     reading: Vec<LogFile>,
     job: Option<Job>,
@@ -85,6 +90,8 @@ impl LogReader {
     pub fn update(&mut self, msg: LogMsg, page: &mut Page, stage: &Stage) {
         match msg {
             LogMsg::Open(files) => self.open(files, page),
+            LogMsg::Sample => self.fetch_sample(page),
+            LogMsg::SampleFetched(file) => self.open_sample(file.as_deref(), page),
             LogMsg::Type(text) => {
                 if text.len() <= keep::TEXTS_MAX {
                     keep::PASTED_LOG.set_text(&text);
@@ -149,6 +156,7 @@ impl LogReader {
         (self.reading, self.job, self.refused) = (Vec::new(), None, None);
         (self.refused_files, self.writing) = (Vec::new(), None);
         self.is_reading_here = false;
+        self.awaits_sample = false;
     }
 
     fn refuse(&mut self, why: String) {

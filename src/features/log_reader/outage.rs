@@ -16,10 +16,10 @@ use yew::prelude::*;
 
 use crate::browser::value_of;
 use crate::keep;
-use crate::msg::{LogMsg, Msg, OutageMsg, Pane, WhatIfMsg};
+use crate::msg::{LogMsg, Msg, OutageMsg, WhatIfMsg};
 use crate::page::Page;
 use crate::session::log::Log;
-use crate::session::{Action, Travel};
+use crate::session::{Action, LogSession, Travel};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::press::{press, send};
 
@@ -82,7 +82,7 @@ impl Asking {
         let Some(shown) = page.log() else { return };
         let log = &shown.log;
         if log.incidents.is_empty() {
-            return page.on.emit(Msg::WhatIf(WhatIfMsg::Pane(Pane::Shelf)));
+            return;
         }
         let chosen = log.incident_at(shown.event());
         let timers = if self.is_open { self.typed_timers() } else { None };
@@ -93,7 +93,6 @@ impl Asking {
         }
         match made {
             Ok(text) => page.on.emit(Msg::WhatIf(WhatIfMsg::OfOutage(text))),
-            // Only Tools leads here.
             Err(Refusal::Unplayable(why)) => {
                 page.places.open(None);
                 page.complain(why.words());
@@ -134,6 +133,13 @@ pub fn offer(log: &Log, chosen: usize, asking: &Asking, on: &Callback<Msg>) -> O
         Ok(_) => play_button(on),
     };
     Some(div("trace-outage").child(outages(log, chosen, on)).child(next))
+}
+
+/// Whether the lab can play the outage that is chosen.
+pub fn can_play_outage(shown: &LogSession) -> bool {
+    let log = &shown.log;
+    let chosen = log.incidents.get(log.incident_at(shown.event()));
+    is_offered(log) && chosen.is_some_and(|incident| incident.failover().is_ok())
 }
 
 /// A log opens at its longest outage, which matters most, even if the lab can play only another one.

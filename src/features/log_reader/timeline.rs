@@ -183,7 +183,7 @@ fn present(shown: &LogSession, view: Span) -> String {
 
 fn tools(shown: &LogSession, view: TimelineView, handling: &Handling, on: &Callback<Msg>) -> Element {
     let tool = |id: &'static str, name: &'static str, msg| {
-        button("button").id(id).on_click(press(on, message(msg))).child(name)
+        button("button quiet").id(id).on_click(press(on, message(msg))).child(name)
     };
     let whole = shown.log.trace.timelines[view.timeline].span;
     let zoom = if view.span != whole {
@@ -261,7 +261,7 @@ fn proof(log: &Log, view: TimelineView, piece: &Piece, on: &Callback<Msg>) -> El
 
 /// The button that shows the stage, the lines and the space-time diagram, and hides them again.
 pub fn door_to_events(shows: bool, on: &Callback<Msg>) -> Element {
-    let door = button("button")
+    let door = button("button quiet")
         .id("trace-show-events")
         .truth("aria-expanded", shows)
         .on_click(press(on, message(TimelineMsg::ShowEvents(!shows))));

@@ -43,6 +43,15 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
         );
     let is_busy = state.unpacks || state.job.is_some();
     let done = if is_busy { None } else { state.marked.as_ref() };
+    // The main action follows the teacher: first the hand-ins, then the marks.
+    let files = choose(t!("Choose files…"), field("marks-files", hand_ins.clone()).attr("multiple", true));
+    let folder =
+        choose(t!("Choose a folder…"), field("marks-folder", hand_ins).attr("webkitdirectory", true));
+    let class = choose(list, field("marks-class", unpacked(MarksMsg::Class)).attr("data-table", true));
+    let own =
+        choose(t!("Add your own tasks…"), field("marks-own", unpacked(MarksMsg::Own)).attr("multiple", true));
+    let points =
+        el("label").class("row").child(t!("Points for a solved task or a right answer")).child(points);
     div("marks stack")
         .id("marks")
         .child(p("dim").child(t!(
@@ -50,15 +59,15 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
         )))
         .child(
             div("row")
-                .child(choose(t!("Choose files…"), field("marks-files", hand_ins.clone()).attr("multiple", true)))
-                .child(choose(t!("Choose a folder…"), field("marks-folder", hand_ins).attr("webkitdirectory", true)))
-                .child(choose(list, field("marks-class", unpacked(MarksMsg::Class)).attr("data-table", true)))
-                .child(choose(t!("Add your own tasks…"), field("marks-own", unpacked(MarksMsg::Own)).attr("multiple", true))),
+                .child(files.class_if("primary", state.marked.is_none()))
+                .child(folder.class("quiet"))
+                .child(class.class("quiet"))
+                .child(own.class("quiet")),
         )
         .child(state.class.as_ref().and_then(|class| encoding(class, on)))
         .child(state.asks_what_counts.then(|| question(state)))
         .child((!state.assignments.is_empty()).then(|| what_counts(state, on)))
-        .child(el("label").class("row").child(t!("Points for a solved task or a right answer")).child(points))
+        .child(state.has_files().then_some(points))
         .child(state.problem.as_ref().map(|why| p("note bad").role("alert").child(why)))
         .child(state.marked.as_ref().filter(|marked| !marked.unclear.is_empty()).map(|marked| cases(marked, &state.chosen, on)))
         .child(
@@ -180,8 +189,17 @@ fn result(state: &Marks, marked: &Marked, is_old: bool, on: &Callback<Msg>) -> E
                     .attr("disabled", is_old || gradebook.text.is_none())
                     .class("primary")
                 }))
-                .child(save("marks-csv", t!("Save as CSV"), Sheet::Csv))
-                .child(save("marks-excel", t!("Save for Excel with decimal commas"), Sheet::Excel)),
+                .child(
+                    save("marks-csv", t!("Save as CSV"), Sheet::Csv).class(if marked.gradebook.is_some() {
+                        "quiet"
+                    } else {
+                        "primary"
+                    }),
+                )
+                .child(
+                    save("marks-excel", t!("Save for Excel with decimal commas"), Sheet::Excel)
+                        .class("quiet"),
+                ),
         )
         .child((!marked.tallies.is_empty()).then(|| tallies(&marked.tallies)))
         .child(div("sheet").attr("tabindex", "0").child(table))

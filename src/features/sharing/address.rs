@@ -6,6 +6,7 @@
 use recraft_history::Moment;
 use recraft_history::lesson::{Layout, Lesson, Says};
 use recraft_protocol::edition::Edition;
+use recraft_script::write::time;
 use recraft_words::t;
 
 use super::model::text_to_share;
@@ -104,6 +105,28 @@ impl<'a> OnStage<'a> {
             address.needs_fragment = true;
         }
         address
+    }
+
+    /// The code block that shows the built-in scenario on the stage as a figure. `None` for any other run, and after a change.
+    pub fn code_block(self, from_the_beginning: bool) -> Option<String> {
+        let Activity::Library(name) = self.activity else { return None };
+        let mut options = format!("scenario={name}");
+        if self.session.has_lesson() {
+            // The name opens neither a side road nor an earlier version of the scenario.
+            self.name()?;
+            let card = self.card()?;
+            if !from_the_beginning {
+                options += &format!(" step={}", step(&card.lesson, card.place));
+            }
+        } else if self.session.is_changed() || self.session.edition() != Edition::LATEST {
+            return None;
+        } else if !from_the_beginning && self.session.world().now_us() > 0 {
+            options += &format!(" at={}", time(self.session.world().now_us()));
+        }
+        if let Some(logs) = self.layout_to_name(true) {
+            options += if logs { " layout=logs" } else { " layout=ring" };
+        }
+        Some(format!("```recraft {options}\n```\n"))
     }
 
     /// Says what is on the stage, but not in the file that **Save scenario** writes.

@@ -297,8 +297,12 @@ impl Sharing {
         students::make_link(page, number);
         self.captioning = None;
         if self.form.has_captions {
+            self.form_mut().code_block = "".into();
             return self.begin_link_with_notes(page);
         }
+        // A link can take a moment, but Examples moves the keyboard focus to this block at once.
+        self.form_mut().code_block =
+            OnStage::of(page).code_block(from_the_beginning).unwrap_or_default().into();
         let Ok(sent) = NewLink::of(&page.session, from_the_beginning, page.places.open_view()) else {
             self.form_mut().link = Link::TooLong;
             self.form_mut().fragment = Link::TooLong;

@@ -4,7 +4,7 @@ use recraft_history::lesson::Layout;
 use recraft_script::write::quoted;
 use recraft_words::{t, tn};
 use recraft_worker::{Answer, Request};
-use yew::{Callback, Event, Html};
+use yew::{Callback, Event};
 
 use super::Sharing;
 use super::model::NewLink;
@@ -13,8 +13,7 @@ use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
 use crate::session::Session;
 use crate::ui::checkbox::checkbox;
-use crate::ui::copy_field::{self, CopyField};
-use crate::ui::element::{Element, component};
+use crate::ui::element::Element;
 use crate::work::News;
 
 /// The request for the whole run as a scenario.
@@ -75,18 +74,4 @@ pub(super) fn switch(form: &Form, on: &Callback<Msg>) -> Option<Element> {
         "Show {count} note as a caption",
         "Show {count} notes as captions"
     )))
-}
-
-pub(super) fn code_block(form: &Form) -> Option<Html> {
-    if !form.has_captions || form.code_block.is_empty() {
-        return None;
-    }
-    Some(component::<CopyField>(copy_field::Props {
-        id: "code-block",
-        label: t!("The code block of a figure, for Markdown"),
-        text: form.code_block.clone(),
-        verb: t!("Copy block"),
-        is_primary: false,
-        next: Some(t!("Paste it into a Markdown page of a site that has the lab's plugin.")),
-    }))
 }

@@ -5,6 +5,7 @@ use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::browser;
 use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p};
@@ -60,6 +61,11 @@ pub(super) fn or_file(why: &'static str, form: &Form, page: &Page) -> Element {
         .child(OnStage::of(page).omission_of_file().map(|note| p("").child(note)))
         .child(save.child(t!("Save scenario")))
         .child(p("said").role("status").child(&form.said))
+}
+
+/// Whether this lab has a URL that a phone could open.
+pub fn is_possible() -> bool {
+    others_can_open(&browser::address())
 }
 
 /// What a teacher must know after copying a link for students.

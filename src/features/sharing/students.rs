@@ -6,10 +6,11 @@ use yew::prelude::*;
 
 use crate::activity::Handout;
 use crate::browser::{self, Home};
+use crate::features::inspector::view::parts::folded;
 use crate::msg::{Dialog, Msg, SharingMsg};
 use crate::page::Page;
 use crate::ui::copy_field::{self, CopyField};
-use crate::ui::element::{self, Element, button, component, div, el, p};
+use crate::ui::element::{Element, button, component, div, el, p};
 use crate::ui::press::press;
 
 use super::address::OnStage;
@@ -59,13 +60,11 @@ pub(super) fn section(link: &AttrValue, they_get: &'static str, on: &Callback<Ms
         is_primary: false,
         next: qr::warning_for_copy(link),
     };
-    let code = match qr::code(&Link::Made(link.clone())) {
-        Ok(code) => el("details").child(el("summary").id("show-qr").child(t!("Show a QR code"))).child(code),
-        Err(why) => p("note").child(why),
-    };
-    element::section("wide")
+    let code = qr::code(&Link::Made(link.clone()))
+        .ok()
+        .map(|code| el("details").child(el("summary").id("show-qr").child(t!("Show a QR code"))).child(code));
+    let content = div("")
         .id("for-students")
-        .child(el("h3").child(t!("For your students")))
         .child(p("dim").child(they_get))
         .child((browser::home() != Home::Package).then(|| component::<CopyField>(copied)))
         .child(code)
@@ -76,5 +75,6 @@ pub(super) fn section(link: &AttrValue, they_get: &'static str, on: &Callback<Ms
                     .on_click(press(on, Msg::Open(Some(Dialog::Marks))))
                     .child(t!("Mark hand-ins…")),
             ),
-        )
+        );
+    folded("share-students", t!("For your students"), None).child(content)
 }

@@ -1,4 +1,4 @@
-//! The dialog for sharing a run: as a link, a picture, a recording or a file.
+//! The dialog for sharing a run. The link comes first, then the figure. Pictures, recordings and files are folded away.
 
 use recraft_telling::words::lists::duration;
 use recraft_words::t;
@@ -6,13 +6,19 @@ use yew::prelude::*;
 
 use super::address::Address;
 use super::span::{SPANS_US, Span};
-use super::{FILE_MAX, notes, students};
+use super::{FILE_MAX, notes, qr, students};
 use crate::browser::{self, Home, take_files, value_of};
-use crate::msg::{Msg, SharingMsg};
+use crate::features::inspector::view::parts::folded;
+use crate::msg::{Dialog, Msg, SharingMsg};
 use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section};
 use crate::ui::press::press;
 use crate::ui::words::milliseconds;
+
+/// The id of the part about figures.
+pub const FIGURE: &str = "share-figure";
+/// The id of the button that copies the code block.
+pub const COPY_BLOCK: &str = "copy-code-block";
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Form {
@@ -23,7 +29,7 @@ pub struct Form {
     /// How many notes the run has, and whether the link shows them as captions.
     pub notes: usize,
     pub has_captions: bool,
-    /// The run with these captions as a figure in Markdown.
+    /// The run with these captions, or the built-in scenario, as a figure in Markdown. Other runs have none.
     pub code_block: AttrValue,
     pub link: Link,
     /// The part of a link after its `#`, which carries the run.
@@ -102,27 +108,80 @@ impl Form {
 }
 
 pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
-    div("share")
-    .child(sharing.for_students.as_ref().map(|link| students::section(link, sharing.students_get, on)))
-    .child(section("wide")
+    let link = section("")
         .child(el("h3").child(t!("Link")))
-        .child(p("dim")
-            .child(t!("The link contains the run itself: the seed, the setup and all commands. Nothing is stored on a server.")))
+        .child(p("dim").child(t!("The link contains the whole run. Nothing is stored on a server.")))
         .child(notes::switch(sharing, on))
-            .child(scope(sharing, on))
-            .child(link(sharing))
-            .child(notes::code_block(sharing)))
-    .child(el("section")
-        .child(el("h3").child(t!("Picture of this moment")))
-        .child(p("dim").child(t!("Light colours are best for printing. SVG stays sharp at any size.")))
-        .child(picture(sharing, on)))
-    .child(el("section").child(el("h3").child(t!("Video and animation"))).child(record(sharing, on)))
-    .child(section("wide")
-        .child(el("h3").child(t!("Files")))
-        .child(p("dim")
-            .child(t!("A scenario is the whole run as text. You can read it, edit it, and run it on the command line. To open a scenario, choose it here or drop it anywhere on the page.")))
-        .child(files(on)))
-    .child(p("said wide").id("share-said").role("status").child(&sharing.said)).into()
+        .child(scope(sharing, on))
+        .child(link(sharing));
+    let fold = |id, title: &'static str, content: Html| folded(id, title, None).child(div("").child(content));
+    let folds = div("")
+        .child(sharing.for_students.as_ref().map(|link| students::section(link, sharing.students_get, on)))
+        .child(fold("share-picture", t!("Picture of this moment"), picture(sharing, on)))
+        .child(fold("share-video", t!("Video and animation"), record(sharing, on)))
+        .child(fold("share-class", t!("In class"), in_class(on)))
+        .child(fold("share-files", t!("Files"), files(on)));
+    div("share")
+        .child(link)
+        .child(figure(sharing))
+        .child(folds)
+        .child(p("said").id("share-said").role("status").child(&sharing.said))
+        .into()
+}
+
+/// The code block and the HTML. A run that is too long for a link has neither.
+fn figure(sharing: &Form) -> Option<Element> {
+    if sharing.link == Link::TooLong {
+        return None;
+    }
+    let copied = |id, label, text: &AttrValue, verb, next| {
+        component::<CopyField>(copy_field::Props {
+            id,
+            label,
+            text: text.clone(),
+            verb,
+            is_primary: false,
+            next,
+        })
+    };
+    let block = (!sharing.code_block.is_empty()).then(|| {
+        let next = t!("Paste it into a Markdown page of a site that has the lab's plugin.");
+        let label = t!("The code block of a figure, for Markdown");
+        copied("code-block", label, &sharing.code_block, t!("Copy block"), Some(next))
+    });
+    let html = (sharing.link != Link::Coming).then(|| {
+        copied(
+            "frame",
+            t!("HTML code to embed this run in another page"),
+            &sharing.html,
+            t!("Copy HTML"),
+            None,
+        )
+    });
+    let about = if block.is_some() {
+        t!("The code block is for Markdown, and the HTML for any other page.")
+    } else {
+        t!("The HTML works in any page. A run with notes also gets a code block for Markdown.")
+    };
+    Some(
+        section("")
+            .id(FIGURE)
+            .attr("tabindex", "-1")
+            .child(el("h3").child(t!("A figure for your site")))
+            .child(p("dim").child(about))
+            .child(block)
+            .child(html),
+    )
+}
+
+fn in_class(on: &Callback<Msg>) -> Html {
+    let opens = |id, words: &'static str, dialog| {
+        button("button").id(id).on_click(press(on, Msg::Open(Some(dialog)))).child(words)
+    };
+    div("row")
+        .child(qr::is_possible().then(|| opens("share-code", t!("QR code of this moment"), Dialog::Code)))
+        .child(opens("share-worksheet", t!("Print a worksheet…"), Dialog::Worksheet))
+        .into()
 }
 
 /// What the link contains, and where it starts.
@@ -175,6 +234,7 @@ fn picture(sharing: &Form, on: &Callback<Msg>) -> Html {
     let scale = on.reform(|event: Event| Msg::Sharing(SharingMsg::Scale(chosen(&event) as u8)));
     let scales = (1..=4).map(|scale| (scale, format!("{scale} ×"))).collect();
     fragment()
+        .child(p("dim").child(t!("Light colours are best for printing. SVG stays sharp at any size.")))
         .child(
             div("pair")
                 .child(menu(
@@ -186,17 +246,16 @@ fn picture(sharing: &Form, on: &Callback<Msg>) -> Html {
                 ))
                 .child(menu("picture-scale", t!("PNG size"), scales, sharing.scale.into(), scale)),
         )
-        .child(div("pair").child(action("save-svg", t!("Save SVG"), SharingMsg::Svg, on)).child(action(
-            "save-png",
-            t!("Save PNG"),
-            SharingMsg::Png,
-            on,
-        )))
         .child(
-            button("button")
-                .id("save-lanes")
-                .on_click(press(on, Msg::SaveLanes))
-                .child(t!("Save the lanes as SVG")),
+            div("row")
+                .child(action("save-svg", t!("Save SVG"), SharingMsg::Svg, on))
+                .child(action("save-png", t!("Save PNG"), SharingMsg::Png, on))
+                .child(
+                    button("button")
+                        .id("save-lanes")
+                        .on_click(press(on, Msg::SaveLanes))
+                        .child(t!("Save the lanes as SVG")),
+                ),
         )
         .into()
 }
@@ -230,7 +289,7 @@ fn record(sharing: &Form, on: &Callback<Msg>) -> Html {
             film_seconds = (pictures * picture_ms).div_ceil(1000)
         )))
         .child(
-            div("pair")
+            div("row")
                 .child(
                     button("button")
                         .id("record-video")
@@ -257,18 +316,19 @@ fn files(on: &Callback<Msg>) -> Html {
             take_files(&event, FILE_MAX, move |given| on.emit(Msg::Sharing(SharingMsg::Given(given))));
         }
     };
-    div("row")
-        .child(action("save-scenario", t!("Save scenario"), SharingMsg::File, on))
-        .child(
-            el("label").class("button file").child(t!("Open a file…")).child(
-                el("input")
-                    .attr("type", "file")
-                    .id("open-file")
-                    .attr("accept", ".scenario,.txt,text/plain")
-                    .on_change(onchange),
-            ),
-        )
-        .into()
+    let about = t!(
+        "A scenario is the whole run as text. You can read it, edit it, and run it on the command line. To open a scenario, choose it here or drop it anywhere on the page."
+    );
+    let buttons = div("row").child(action("save-scenario", t!("Save scenario"), SharingMsg::File, on)).child(
+        el("label").class("button file").child(t!("Open a file…")).child(
+            el("input")
+                .attr("type", "file")
+                .id("open-file")
+                .attr("accept", ".scenario,.txt,text/plain")
+                .on_change(onchange),
+        ),
+    );
+    fragment().child(p("dim").child(about)).child(buttons).into()
 }
 
 fn origin(sharing: &Form, on: &Callback<Msg>, is: bool, words: String) -> Html {
@@ -287,20 +347,13 @@ fn origin(sharing: &Form, on: &Callback<Msg>, is: bool, words: String) -> Html {
 }
 
 fn link(sharing: &Form) -> Html {
-    let copied = |id, label, text, verb, is_primary| {
-        component::<CopyField>(copy_field::Props { id, label, text, verb, is_primary, next: None })
-    };
-    let html = || {
-        let label = t!("HTML code to embed this run in another page");
-        copied("frame", label, sharing.html.clone(), t!("Copy HTML"), false)
-    };
     let address = match &sharing.link {
         Link::Made(address) => address,
         Link::Nowhere => {
             let why = t!(
                 "This lab is inside another page and has no URL of its own. Copy the HTML, or save a file."
             );
-            return fragment().child(p("note").child(why)).child(html()).into();
+            return p("note").child(why).into();
         }
         Link::Coming => return p("note").child(t!("Creating the link…")).into(),
         Link::TooLong => {
@@ -310,13 +363,19 @@ fn link(sharing: &Form) -> Html {
         }
     };
     fragment()
-        .child(copied("run-link", t!("The link"), address.clone(), t!("Copy link"), true))
+        .child(component::<CopyField>(copy_field::Props {
+            id: "run-link",
+            label: t!("The link"),
+            text: address.clone(),
+            verb: t!("Copy link"),
+            is_primary: true,
+            next: None,
+        }))
         .child((address.len() > recraft_share::GOOD_TEXT_MAX).then(|| {
             p("note warn").child(t!(
                 "This link has {count} characters. Some programs cut off long links, so a file is safer.",
                 count = address.len()
             ))
         }))
-        .child(html())
         .into()
 }

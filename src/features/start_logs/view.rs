@@ -28,7 +28,7 @@ pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Eleme
     );
     let show = button("button primary").id("logs-play").child(t!("Show logs"));
     let history =
-        button("button").id("logs-history").child(Icon::Play.draw()).child(t!("How did we get here?"));
+        button("button quiet").id("logs-history").child(Icon::Play.draw()).child(t!("How did we get here?"));
     // The readings of an earlier text say nothing about this one.
     let readings = if draft.is_unreadable() { &[][..] } else { &draft.slide.readings };
     section("side start-logs")
@@ -61,16 +61,14 @@ pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Eleme
                 .children(readings.iter().enumerate().map(|(place, one)| reading(one, place, on)))
                 .child(draft.is_example.then(|| p("note").child(example))),
         )
-        .child(grey(history, draft.history.as_ref().err().map(String::as_str)).on_click(tell(StartLogsMsg::History)))
         .child(div("pair").child(leader(draft, on)).child(term(draft, on)))
+        .child(grey(show, draft.why_not_shown()).on_click(tell(StartLogsMsg::Show)))
         .child(
-            div("pair")
-                .child(button("button").id("logs-cancel").on_click(tell(StartLogsMsg::Close)).child(t!("Cancel")))
-                .child(
-                    grey(show, draft.why_not_shown()).on_click(tell(StartLogsMsg::Show)),
-                ),
+            div("row")
+                .child(draft.history.is_ok().then(|| history.on_click(tell(StartLogsMsg::History))))
+                .child(draft.why_not_shown().is_none().then(|| add_to_lecture("logs-add", on).class("quiet")))
+                .child(button("button quiet").id("logs-cancel").on_click(tell(StartLogsMsg::Close)).child(t!("Cancel"))),
         )
-        .child(grey(add_to_lecture("logs-add", on), draft.why_not_shown()))
         .child(has_earlier_text.then(|| earlier_text("logs-back", Msg::StartLogs(StartLogsMsg::BringBack), on)))
 }
 

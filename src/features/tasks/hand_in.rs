@@ -146,6 +146,18 @@ impl HandIn {
         on_stage(page.activity(), &page.session).map(|work| self.works.with_earlier(work))
     }
 
+    /// Whether the link of a teacher has asked for a hand-in.
+    pub const fn is_requested(&self) -> bool {
+        self.asks.is_some()
+    }
+
+    /// Whether the stage has a task, or questions whose answers count.
+    pub fn has_work_on_stage(&self, page: &Page) -> bool {
+        let has_questions = page.session.lesson().is_some_and(|card| card.questions() > 0);
+        let has_name = page.activity().counts_as(&page.session).is_some();
+        page.activities.counts() && has_name && (page.session.has_task() || has_questions)
+    }
+
     /// Gives the dialog the work of the lesson or task on the stage, or else that of the quiz. What a lecture has opened is no work.
     pub fn prepare(&mut self, page: &mut Page, quiz: Option<&Work>) {
         self.is_in_lecture = !page.activities.counts();

@@ -1,4 +1,4 @@
-//! The dialog “For teachers”.
+//! The form that makes the link for students, and an exam.
 
 use recraft_history::lesson::Part;
 use recraft_script::practice::quiz::QUESTIONS_MAX;
@@ -7,23 +7,20 @@ use recraft_worker::Exam;
 use yew::prelude::*;
 
 use crate::browser::{self, Home, value_of};
+use crate::features::inspector::view::parts::folded;
 use crate::features::sharing::qr;
-use crate::msg::{Dialog, Msg, TeachersMsg};
+use crate::msg::{Msg, TeachersMsg};
 use crate::page::library::Library;
 use crate::ui::checkbox::checkbox;
 use crate::ui::copy_field::{self, CopyField};
-use crate::ui::element::{Element, button, component, div, el, p, section, span};
+use crate::ui::element::{Element, button, component, div, el, p, span};
 use crate::ui::press::press;
 
 use super::{OWN, QUIZ, Teachers};
 
-pub fn teachers(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Html {
-    let part = |title: &'static str| section("stack").child(el("h3").child(title));
-    let opens = |id, words: &'static str, dialog| {
-        button("button").id(id).on_click(press(on, Msg::Open(Some(dialog)))).child(words)
-    };
+/// The kinds and the number of the questions.
+fn questions(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
     let kinds = library.templates();
-    let has_kinds = state.left_out.len() < kinds.len();
     let asked = kinds.iter().enumerate().map(|(place, kind)| {
         let change = on.reform(move |_: Event| Msg::Teachers(TeachersMsg::Kind(place)));
         checkbox(format!("teachers-kind-{place}"), !state.left_out.contains(&place), change)
@@ -42,43 +39,36 @@ pub fn teachers(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Html
         most: QUESTIONS_MAX,
         msg: TeachersMsg::Questions,
     };
+    let kinds = div("kinds").child(only_raft).children(asked);
+    let how = p("dim small")
+        .child(t!("Each student or variant gets the same kinds of questions, about other runs."));
+    div("stack questions-form")
+        .child(questions.field(t!(in "how many": "Questions"), on))
+        .child(folded("teachers-kinds", summary, None).child(how).child(kinds))
+}
+
+/// An exam has the questions of the quiz. While students get something else, the form for these questions is here.
+pub(super) fn exam(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
     let variants = Number {
         id: "teachers-variants",
         value: state.variants,
         most: Exam::VARIANTS_MAX,
         msg: TeachersMsg::Variants,
     };
-    let exam = button("button")
+    let save = button("button")
         .id("teachers-exam")
-        .attr("disabled", !has_kinds)
+        .attr("disabled", state.left_out.len() >= library.templates().len())
         .on_click(press(on, Msg::Teachers(TeachersMsg::MakeExam)))
         .child(t!("Save an exam"));
-    div("teachers stack")
-        .id("teachers")
-        .child(part(t!("Give out work")).child(work(state, library, on)))
-        .child(
-            part(t!("Questions of a quiz or an exam"))
-                .child(p("dim").child(t!("Each student or variant gets the same kinds of questions, about other runs.")))
-                .child(el("details").child(el("summary").id("teachers-kinds").child(summary)).child(div("kinds").children(asked)))
-                .child(div("row").child(questions.field(t!(in "how many": "Questions"), on)).child(variants.field(t!("Variants of the exam"), on)).child(only_raft).child(exam))
-                .child(p("dim").role("status").child(if state.job.is_some() { t!("Making the exam…") } else { state.said })),
-        )
-        .child(
-            part(t!("Marks"))
-                .child(p("dim").child(t!(
-                    "Mark one or several tasks, lessons and quizzes, fill in your class list, and see which answers your class chose."
-                )))
-                .child(
-                    div("row")
-                        .child(opens("teachers-marks", t!("Mark hand-ins…"), Dialog::Marks))
-                        .child(opens("teachers-write", t!("Write a lesson"), Dialog::Writing)),
-                ),
-        )
-        .into()
+    let said = if state.job.is_some() { t!("Making the exam…") } else { state.said };
+    div("stack")
+        .child((state.work != QUIZ).then(|| questions(state, library, on)))
+        .child(div("row").child(variants.field(t!("Variants of the exam"), on)).child(save))
+        .child(p("dim").id("teachers-said").role("status").child(said))
 }
 
 /// What the students get, and its link.
-fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
+pub(super) fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
     let select =
         |id: &'static str, chosen: &str, options: &[(&str, &str)], msg: fn(String) -> TeachersMsg| {
             let option = |&(value, words): &(&str, &str)| {
@@ -87,7 +77,7 @@ fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
             let change = on.reform(move |event: Event| Msg::Teachers(msg(value_of(&event))));
             el("select").class("select").id(id).on_change(change).children(options.iter().map(option))
         };
-    let mut works = vec![(QUIZ, t!("A quiz with the questions below"))];
+    let mut works = vec![(QUIZ, t!("A quiz"))];
     works.extend(state.own.iter().map(|own| (OWN, &*own.title)));
     works.extend(library.lessons().iter().map(|entry| (entry.name(), entry.title())));
     let asks = [
@@ -112,15 +102,13 @@ fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
         .lessons()
         .iter()
         .any(|entry| entry.name() == state.work && entry.part() == Some(Part::Levels));
-    div("stack")
-        .child(
-            div("row")
-                .child(field(t!("Your students get"), select("teachers-work", &state.work, &works, TeachersMsg::Work)))
-                .child(field(t!("They hand in with"), select("teachers-ask", &state.ask, &asks, TeachersMsg::Ask))),
-        )
+    div("stack homework")
+        .child(field(t!("Your students get"), select("teachers-work", &state.work, &works, TeachersMsg::Work)))
+        .child(field(t!("They hand in with"), select("teachers-ask", &state.ask, &asks, TeachersMsg::Ask)))
+        .child((state.work == QUIZ).then(|| questions(state, library, on)))
         .child(link)
         .child(is_level.then(|| p("dim").child(t!("With this link, each student plays another game of this level, from its start."))))
-        .child(p("dim").child(t!(
+        .child(p("dim small").child(t!(
             "Students can read the answers and hints in a link, but not the solution of your own task. So use links for homework, not for exams."
         )))
 }

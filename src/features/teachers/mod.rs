@@ -1,6 +1,7 @@
-//! One place for teachers: the link that students get, an exam to print, and the way to the marks.
+//! The page Teach: the ready lectures, the link that students get, an exam to print, and the ways to the other tools of teachers.
 
-pub mod view;
+mod homework;
+pub mod page;
 
 use recraft_script::library::Entry;
 use recraft_script::practice::quiz::QUESTIONS_MAX;
@@ -56,7 +57,7 @@ impl Default for Teachers {
 }
 
 impl Teachers {
-    /// The dialog has opened. It begins with what is on the stage.
+    /// The page has opened. It begins with what is on the stage.
     pub fn open(&mut self, page: &Page) {
         self.own = None;
         if let Some(Handout::Scenario { text, edition }) = page.activity().handout(&page.session) {

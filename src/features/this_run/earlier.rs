@@ -12,7 +12,7 @@ use crate::ui::icon::Icon;
 use crate::ui::press::press;
 
 /// `None` if there are no such runs.
-pub fn list(activities: &Activities, on: &Callback<Msg>) -> Option<Element> {
+pub(super) fn section(activities: &Activities, on: &Callback<Msg>) -> Option<Element> {
     let one = |kept: &Kept| {
         let words = span("word")
             .child(kept.run.title().to_owned())
@@ -24,11 +24,7 @@ pub fn list(activities: &Activities, on: &Callback<Msg>) -> Option<Element> {
             .child(words)
     };
     activities.runs().next()?;
-    Some(div("earlier-runs").children(activities.runs().map(one)))
-}
-
-pub(super) fn section(activities: &Activities, on: &Callback<Msg>) -> Option<Element> {
-    let list = list(activities, on)?;
+    let list = div("earlier-runs").children(activities.runs().map(one));
     let count = activities.runs().count().to_string();
     Some(folded("earlier-section", t!("Your earlier runs"), Some(count)).child(list))
 }

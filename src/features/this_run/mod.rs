@@ -14,7 +14,7 @@ use crate::page::Page;
 use crate::session::Action;
 use crate::ui::element::{Element, button, component, div, el};
 use crate::ui::memo::memo;
-use crate::ui::press::act;
+use crate::ui::press::{act, change_in_sandbox};
 
 /// The parts that other features draw.
 pub struct Parts {
@@ -36,9 +36,11 @@ pub fn this_run(card: &StartCard, parts: Parts, page: &Page) -> Element {
             on: on.clone(),
         })
     };
+    let can_take_run = page.session.lesson().is_some_and(|card| !card.hides_mistake());
     div("card start")
         .key("start")
         .child(el("h2").id(TITLE).attr("tabindex", "-1").child(t!("This run")))
+        .child(can_take_run.then(|| change_in_sandbox(on)))
         // While the run plays, the column is rendered often. The field must keep what the user types.
         .child(memo(start::start, start::Props::of(page)))
         .child(parts.controls)

@@ -69,7 +69,7 @@ fn presets(props: &Props) -> Element {
         None => {
             // The user has not chosen a scenario yet, so the menu shows the old choice again.
             show_choice(&event, index);
-            on.emit(Msg::Open(Some(Dialog::Library)));
+            on.emit(Msg::Open(Some(Dialog::Examples)));
         }
     };
     el("select")

@@ -16,7 +16,6 @@ use std::rc::Rc;
 use recraft_experiment::export::Format;
 use recraft_experiment::{Form, Replay};
 use recraft_protocol::edition::Edition;
-use recraft_script::library::{Entry, experiments};
 use recraft_script::with_edition;
 use recraft_search::explore::Shard;
 use recraft_sim::code::write_run;
@@ -57,8 +56,6 @@ pub struct WhatIf {
     said: &'static str,
     pane: Pane,
     as_table: bool,
-    /// `None` until the ready experiments have been loaded.
-    shelf: Option<Vec<Entry>>,
     /// The hash of the run or the outage that the experiment was made from.
     /// If the user asks about the same one again, the changed experiment stays.
     source: Option<u64>,
@@ -170,10 +167,6 @@ impl WhatIf {
             WhatIfMsg::Back => self.go_back(page),
             WhatIfMsg::Table(as_table) => self.as_table = as_table,
             WhatIfMsg::Pane(pane) => self.open_pane(pane, page),
-            WhatIfMsg::Fetched(file) => match file {
-                Some(file) => self.shelf = Some(experiments(Entry::read(&file))),
-                None => self.problems = vec![browser::WorkFailure::NotLoaded.words().into()],
-            },
             // The fields can show changes that the text does not have, such as a replaced name of a machine.
             WhatIfMsg::Link | WhatIfMsg::Save(None) if self.pane == Pane::Sentences && self.is_refused() => {
                 self.said = t!("Correct the error first.");
@@ -373,10 +366,6 @@ impl WhatIf {
             show(page);
         }
         page.places.focus(view::SIDE);
-        if pane == Pane::Shelf && self.shelf.is_none() {
-            let on = page.on.clone();
-            browser::fetch(&browser::lessons(), move |file| on.emit(message(WhatIfMsg::Fetched(file))));
-        }
     }
 
     /// Without a format, this saves the text of the experiment.

@@ -150,6 +150,14 @@ pub fn beside(chart: &Chart, case: usize, selected: Option<RunOfCase>, steps: is
     Some(RunOfCase { case, nth: dots[from.unwrap_or(last / 2).saturating_add_signed(steps).min(last)].nth })
 }
 
+/// The run with the worst value of all rows.
+pub fn worst(chart: &Chart) -> Option<RunOfCase> {
+    let dots =
+        chart.rows.iter().enumerate().flat_map(|(case, row)| row.dots.iter().map(move |dot| (case, dot)));
+    let (case, dot) = dots.filter(|(_, dot)| dot.value != Value::Missing).max_by_key(|(_, dot)| dot.value)?;
+    Some(RunOfCase { case, nth: dot.nth })
+}
+
 /// The run of a row whose dot is nearest to this part of the axis.
 pub fn nearest(chart: &Chart, case: usize, share: f32) -> Option<RunOfCase> {
     let dots = chart.rows[case].dots.iter().filter(|dot| dot.value != Value::Never);

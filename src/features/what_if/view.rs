@@ -1,9 +1,8 @@
-//! The sheet of an experiment: its chart with the verdict, and beside it the sentences, the text or the ready experiments.
+//! The sheet of an experiment: its chart with the verdict, and beside it the sentences or the text.
 
 use recraft_experiment::Quantity;
 use recraft_experiment::export::{Format, cells, heading};
-use recraft_script::library::Entry;
-use recraft_words::punctuation::{signs, split_sentences};
+use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -15,7 +14,7 @@ use crate::ui::icon::Icon;
 use crate::ui::memo::memo;
 use crate::ui::press::{add_to_lecture_icon, icon_button, press, send};
 
-use super::model::{OpenExperiment, beside};
+use super::model::{OpenExperiment, beside, worst};
 use super::{WhatIf, chart, form, message};
 
 /// The id of the part beside the chart.
@@ -136,7 +135,12 @@ fn table(played: &OpenExperiment) -> Element {
 /// The selected run, with buttons for a finger.
 pub(super) fn selection(played: &OpenExperiment, on: &Callback<Msg>) -> Element {
     let Some(run) = played.selected else {
-        return div("selection dim").child(t!("Choose a dot to see its run."));
+        let open_worst = worst(&played.chart).map(|run| {
+            action("what-if-watch", t!("Open the worst run"), WhatIfMsg::Watch(run), on).class("primary")
+        });
+        return div("selection")
+            .child(span("grow dim").child(t!("Choose a dot to see its run.")))
+            .child(open_worst);
     };
     let step = |icon, title: &'static str, steps| {
         let next = beside(&played.chart, run.case, Some(run), steps).unwrap_or(run);
@@ -199,9 +203,11 @@ fn controls(state: &WhatIf, played: &OpenExperiment, on: &Callback<Msg>) -> Elem
                 .children(options),
         )
         .child(if state.job.is_some() {
-            action("what-if-play", t!("Stop"), WhatIfMsg::Stop, on).attr("data-as-wide-as", t!("Play again"))
+            action("what-if-play", t!("Stop"), WhatIfMsg::Stop, on)
+                .class("quiet")
+                .attr("data-as-wide-as", t!("Play again"))
         } else {
-            action("what-if-play", t!("Play again"), WhatIfMsg::Play, on)
+            action("what-if-play", t!("Play again"), WhatIfMsg::Play, on).class("quiet")
         });
     status.child(buttons)
 }
@@ -218,14 +224,12 @@ fn side(state: &WhatIf, on: &Callback<Msg>) -> Element {
         ),
         (Pane::Sentences, None) => Html::default(),
         (Pane::Text, _) => memo(text, TextProps { text: state.texts.present().to_owned(), on: on.clone() }),
-        (Pane::Shelf, _) => shelf(state.shelf.as_deref(), on).into(),
     };
     div("questions")
         .child(
             div("row")
                 .child(pane("what-if-sentences", t!("Change"), Pane::Sentences))
                 .child(pane("what-if-edit", t!("As text"), Pane::Text))
-                .child(pane("what-if-shelf", t!("Examples"), Pane::Shelf))
                 .child(span("grow"))
                 .child(
                     undo.id("what-if-undo")
@@ -255,25 +259,10 @@ fn text(props: &TextProps) -> Html {
     fragment()
         .child(area.value(props.text.clone()).on_change(send(&props.on, move |_: Event| typed())))
         .child(
-            button("button primary")
+            button("button")
                 .id("what-if-apply")
                 .on_click(send(&props.on, move |_: MouseEvent| typed()))
                 .child(t!("Play this")),
         )
         .into()
-}
-
-fn shelf(entries: Option<&[Entry]>, on: &Callback<Msg>) -> Element {
-    let Some(entries) = entries else { return p("empty").child(t!("Opening…")) };
-    el("ul").class("suggestions").children(entries.iter().map(|entry| {
-        let about = entry.about();
-        el("li").child(
-            el("button")
-                .id(format!("experiment-{}", entry.name()))
-                .on_click(press(on, message(WhatIfMsg::Open(entry.source().into()))))
-                .child(el("strong").child(entry.title().to_owned()))
-                .child(el("span").child(split_sentences(&about).next().unwrap_or_default().to_owned()))
-                .child(Icon::Forward.draw()),
-        )
-    }))
 }

@@ -36,8 +36,8 @@ fn the_focus_moves_on_when_its_button_disappears() {
         page.press(key::ESCAPE)?;
         page.select("n1")?;
         assert_eq!(heir_of(page, "column-close")?, "stage-picture");
-        page.find("#menu-button")?.click()?;
-        heir_of(page, "menu-present").map(drop)
+        page.find("#teach-button")?.click()?;
+        heir_of(page, "present-run").map(drop)
     });
 }
 

@@ -50,7 +50,7 @@ fn all_aids_work_by_keyboard_in_the_single_file() {
         page.wait_for_text("Five seconds of chaos")?;
         page.press(key::ENTER)?;
         page.find("#pin-2")?;
-        page.open_tool("#menu-share")?;
+        page.open_share()?;
         assert!(page.find("#code-block")?.value()?.contains("say \"Look\""));
         page.expect_no_trouble()
     });

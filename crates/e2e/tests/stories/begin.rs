@@ -95,6 +95,6 @@ fn a_grey_button_says_why_it_does_not_work() {
         page.wait_for_text("This works again when there is a leader.")?;
         // The page still reacts.
         page.find("#lessons-button")?.click()?;
-        page.find("#sheet-title").map(drop)
+        page.find(".map").map(drop)
     });
 }

@@ -27,8 +27,7 @@ fn a_change_in_the_past_keeps_the_later_commands_and_a_link_opens_the_comparison
         page.by_role("button", "Compare with Original")?.click()?;
         page.find("#pin-1[aria-label*='n2 is down']")?;
         let compared = page.find(".lanes-bar.unfolded")?.text()?;
-        page.find("#menu-button")?.click()?;
-        page.find("#menu-share")?.click()?;
+        page.open_share()?;
         page.wait_for_text("The link contains both compared branches")?;
         let link = page.wait_for("the link", || {
             Ok(Some(page.find("#run-link")?.value()?).filter(|it| it.contains("#r=")))

@@ -151,7 +151,7 @@ fn the_column_waits_during_a_lesson_and_comes_back() {
         page.find_on_map("02-leader-election")?.click()?;
         page.find("#lesson")?;
         assert!(page.all("#side, #offers")?.is_empty() && !page.find("#transport")?.is_shown()?);
-        page.open_tool("#menu-details")?;
+        page.open_tool("Details")?;
         page.find("#side")?;
         assert!(page.find("#transport")?.is_shown()?);
         page.find("#details")?.click()?;
@@ -167,8 +167,7 @@ fn the_column_waits_during_a_lesson_and_comes_back() {
 fn the_card_of_a_node_in_a_lesson_leads_to_the_sandbox_where_time_runs() {
     in_each_browser_as(&Look { size: Size::PHONE, ..Look::default() }, |page| {
         open_at(page, MERGE, 4)?;
-        page.find("#menu-button")?.click()?;
-        page.find("#menu-legend")?.click()?;
+        page.open_tool("Legend")?;
         page.find("#column-close")?.click()?;
         page.select("n1")?;
         page.find("#to-sandbox")?;

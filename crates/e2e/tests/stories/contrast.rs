@@ -31,7 +31,7 @@ fn texts_have_high_contrast_in_light_and_dark_colours() {
             page.expect_high_contrast("the board")?;
             page.press("1")?;
             page.expect_high_contrast("a node")?;
-            page.open_tool("#menu-help")?;
+            page.find("#help-button")?.click()?;
             page.expect_high_contrast("help")?;
             page.find("#sheet-close")?.click()?;
             for sheet in ["lessons-button", "share-button"] {
@@ -50,19 +50,15 @@ fn high_contrast_can_be_chosen_and_is_remembered() {
         page.open("preset=five&seed=7")?;
         let theme =
             || page.script::<Option<String>>("return document.documentElement.dataset.theme ?? null;");
-        page.open_tool("#menu-theme")?;
-        assert_eq!(
-            theme()?.as_deref(),
-            Some("dark"),
-            "the first press changes what one sees: the system is light"
-        );
-        for _ in 0..2 {
-            page.find("#menu-theme")?.click()?;
-        }
+        page.find("#help-button")?.click()?;
+        page.find("#theme")?.choose("Dark")?;
+        assert_eq!(theme()?.as_deref(), Some("dark"));
+        page.find("#theme")?.choose("High contrast")?;
         assert_eq!(theme()?.as_deref(), Some("contrast"));
         page.open("preset=five&seed=7")?;
         assert_eq!(theme()?.as_deref(), Some("contrast"));
-        page.open_tool("#menu-theme")?;
+        page.find("#help-button")?.click()?;
+        page.find("#theme")?.choose("Same as the system")?;
         assert_eq!(theme()?, None);
         Ok(())
     });

@@ -45,7 +45,7 @@ fn network_and_timing_settings_and_a_partition_can_be_set() {
         page.wait_for_event("Command: cut n1 and n2 off from the other nodes")?;
         page.find("#heal")?.click()?;
         page.wait_for_event("Command: heal the network")?;
-        page.open_tool("#menu-library")?;
+        page.open_tool("Examples")?;
         page.find("[role=dialog] #story-figure-8")?;
         page.press(key::ESCAPE)?;
         page.show("settings")?;

@@ -12,7 +12,7 @@ use crate::what_if::verdict;
 
 /// A task must be on the stage.
 fn hand_in_four_works(page: &Page) -> Outcome<HandIn> {
-    page.open_tool("#menu-hand-in")?;
+    page.open_tool("Hand in your work")?;
     page.find("#hand-in-everything")?.click()?;
     page.wait_for("all work", || {
         let code = page.find("#hand-in-code")?.value()?;
@@ -50,7 +50,7 @@ fn what_an_earlier_release_has_stored_opens_whole() {
         page.show("rules")?;
         page.wait_until("the own rule", || Ok(page.find("#rule-code")?.value()?.contains("My own words")))?;
         assert!(page.find_on_map("stop-a-cluster")?.label()?.ends_with("Solved"));
-        page.find("#map-menu-button")?.click()?;
+        page.find("#page-teach-button")?.click()?;
         page.find("#write-lesson")?.click()?;
         assert!(page.find("#writing")?.value()?.ends_with("crash n2\n"));
         page.find("#writing-back")?.click()?;
@@ -107,7 +107,7 @@ fn expect_all_work(page: &Page, file: &str, edition: Edition) -> Outcome {
     expect_clock(0)?;
     page.show("rules")?;
     page.wait_until("the own rule", || Ok(page.find("#rule-code")?.value()?.contains("My own words")))?;
-    page.open_tool("#write-lesson")?;
+    page.open_tool("Write a lesson")?;
     assert!(page.find("#writing")?.value()?.ends_with("crash n2\n"));
     page.find("#writing-back")?.click()?;
     wait_until(page, "document.querySelector('#writing').value.endsWith('crash n1\\n')")?;
@@ -118,7 +118,7 @@ fn expect_all_work(page: &Page, file: &str, edition: Edition) -> Outcome {
 fn a_tab_of_ecf027c4_comes_back_whole() {
     in_each_browser(|page| {
         expect_all_work(page, include_str!("storage-ecf027c4.json"), Edition::RECOVERY)?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         page.find("#what-if-undo:enabled")?.click()?;
         page.wait_for_text("20 of 20 runs")?;
         page.find("#what-if-edit")?.click()?;
@@ -133,7 +133,7 @@ fn a_tab_of_e0a9fdd6_comes_back_whole() {
     let file = include_str!("storage-e0a9fdd6.json");
     in_each_browser(|page| {
         expect_all_work(page, file, Edition::PATIENCE)?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         verdict(page, 1)?;
         page.find("#what-if-undo")?.click()?;
         assert!(
@@ -148,7 +148,7 @@ fn a_tab_of_e0a9fdd6_comes_back_whole() {
         reload(page)?;
         verdict(page, 1)?;
         page.press(key::ESCAPE)?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         assert!(verdict(page, 1)?.starts_with(of_outage));
         Ok(())
     });

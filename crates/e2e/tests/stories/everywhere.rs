@@ -32,20 +32,18 @@ fn audit_while_open(page: &Page, opens: &str, there: &str, closes: &str, what: &
 
 fn check_sheets(page: &Page) -> Outcome {
     for (opens, there, what) in [
-        ("#menu-button", "#menu-search", "the tools"),
+        ("#help-button", "#language", "help"),
+        ("#examples-button", "#story-merge", "Examples"),
+        ("#teach-button", "#teachers-link", "Teach"),
         ("#share-button", "#run-link", "sharing"),
         ("#lessons-button", "#continue", "the map"),
     ] {
         audit_while_open(page, opens, there, "#sheet-close", what)?;
     }
-    for (opens, there, what) in [
-        ("#write-lesson", "#writing", "the desk"),
-        ("#menu-help", "#language", "help"),
-        ("#menu-library", "#story-merge", "the stories"),
-    ] {
-        click(page, "#menu-button")?;
-        audit_while_open(page, opens, there, "#sheet-close", what)?;
-    }
+    click(page, "#teach-button")?;
+    audit_while_open(page, "#write-lesson", "#writing", "#sheet-close", "the desk")?;
+    page.find(".page:not([inert])")?;
+    click(page, "#sheet-close")?;
     page.press("k")?;
     page.find("#legend")?;
     audit(page, "the legend")?;

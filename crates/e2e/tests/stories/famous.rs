@@ -7,7 +7,7 @@ fn a_famous_failure_leads_to_the_sandbox_and_its_cluster_can_be_recovered() {
     let look = Look { size: Size::PHONE, reduced_motion: true, ..Look::default() };
     in_each_browser_as(&look, |page| {
         page.open_as_is("preset=three")?;
-        page.open_tool("#menu-famous")?;
+        page.find("#examples-button")?.click()?;
         page.find("#story-nats-2025")?.click()?;
         let source = page.find(".see a[href='https://jepsen.io/analyses/nats-2.12.1']")?;
         assert_eq!(source.text()?, "Source: Jepsen (jepsen.io)");

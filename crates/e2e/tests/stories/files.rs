@@ -62,7 +62,7 @@ fn open_share_sheet(page: &Page) -> Outcome {
     page.wait_until("some time to pass", || Ok(now_us(page)? > 600_000))?;
     page.press("2")?;
     page.press("c")?;
-    page.open_tool("#menu-share")?;
+    page.open_share()?;
     page.find("#run-link").map(drop)
 }
 
@@ -74,7 +74,7 @@ fn file(name: &str, text: &str) -> PathBuf {
 }
 
 fn choose_file(page: &Page, path: &std::path::Path) -> Outcome {
-    page.open_tool("#menu-share")?;
+    page.open_share()?;
     page.find("#open-file")?.choose_file(path)
 }
 
@@ -145,7 +145,7 @@ fn a_video_is_saved_if_the_browser_can_record_it() {
         // This recording would take 100 seconds.
         page.open("preset=three&seed=4&speed=1/10")?;
         page.script::<()>(KEEP_SAVED_FILES)?;
-        page.open_tool("#menu-share")?;
+        page.open_share()?;
         page.find("#record-span")?.choose("10.00 s")?;
         page.find("#record-video")?.click()?;
         page.find("#record-progress")?;
@@ -248,7 +248,7 @@ fn a_task_has_a_link_for_students_but_no_qr_code_on_the_own_computer() {
     in_each_browser(|page| {
         page.open("lesson=stop-a-cluster&ask=mail&seed=3")?;
         page.find("#task")?;
-        page.open_tool("#menu-share")?;
+        page.open_share()?;
         assert!(page.find("#students-link")?.value()?.ends_with("?lesson=stop-a-cluster&ask=mail"));
         page.wait_for_text("There is no QR code, because others cannot open")
     });

@@ -7,7 +7,17 @@ const CONTROLS: &str = "
     return [...document.querySelectorAll('.app :is(a, button, select, input)')]
         .filter((it) => !it.closest('.outline, .targets') && it.checkVisibility())
         .map((it) => it.id);";
-const SIX: [&str; 6] = ["lessons-button", "sandbox-button", "menu-button", "start", "start-split", "play"];
+const FIRST: [&str; 9] = [
+    "lessons-button",
+    "sandbox-button",
+    "examples-button",
+    "teach-button",
+    "search-button",
+    "help-button",
+    "start",
+    "start-split",
+    "play",
+];
 
 /// The controls that reach beyond the window. The strip of tabs and the panes scroll by themselves.
 const TOO_WIDE: &str = "
@@ -36,7 +46,7 @@ fn the_first_screen_has_six_controls_also_after_the_column() {
         for size in Size::ALL {
             page.resize(size)?;
             page.open("")?;
-            assert_eq!(page.script::<Vec<String>>(CONTROLS)?, SIX, "on a {}", size.name);
+            assert_eq!(page.script::<Vec<String>>(CONTROLS)?, FIRST, "on a {}", size.name);
             page.expect_accessible(&format!("the first screen on a {}", size.name))?;
         }
         Ok(())
@@ -120,7 +130,7 @@ fn nothing_is_wider_than_a_window_of_320_pixels() {
         for (press, appears) in [
             ("#lessons-button", ".chapters"),
             ("#continue", "#lesson"),
-            ("#menu-button", "#menu-help"),
+            ("#help-button", "#help-search"),
             ("#sheet-close", ".app:not([inert])"),
             ("#lesson-close", "#sandbox-button[aria-current]"),
             ("#details", "#new-run"),

@@ -43,7 +43,7 @@ fn everything_on_hold_can_be_released_with_the_keyboard() {
         page.open("story=split-vote&speed=5")?;
         page.find("#lesson-close")?.click()?;
         page.find("#release-all")?;
-        page.find("#menu-button")?.focus()?;
+        page.find("#help-button")?.focus()?;
         page.wait_until("the way to the button by Tab", || {
             page.press(key::TAB)?;
             Ok(page.focused()?.attribute("id")?.as_deref() == Some("release-all"))

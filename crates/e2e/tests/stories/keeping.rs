@@ -85,7 +85,7 @@ fn a_run_outlasts_a_reload_another_page_and_another_language() {
         page.find("#outline-n5")?;
         expect_work(page, &time)?;
         for language in ["Español", "English"] {
-            page.open_tool("#menu-help")?;
+            page.find("#help-button")?.click()?;
             load_again(page, || page.find("#language")?.choose(language))?;
             page.wait_for_text(if language == "English" { "Details" } else { "Detalles" })?;
         }
@@ -127,10 +127,10 @@ fn the_menu_lists_all_earlier_runs() {
         page.find("#lessons-button")?.click()?;
         page.find("#practise")?.click()?;
         page.find("#lesson")?;
-        page.find("#menu-button")?.click()?;
-        page.find("#earlier-runs")?;
+        page.press("v")?;
+        page.unfold("earlier-section")?;
         page.expect_accessible("the earlier runs")?;
-        let runs = page.all("#earlier-runs button")?;
+        let runs = page.all(".earlier-runs button")?;
         assert!(runs.len() == 2 && runs[1].text()?.contains("Five nodes Seed 7, 1 command"));
         runs[1].click()?;
         expect_run(page, &time)
@@ -227,7 +227,7 @@ fn the_language_changes_and_the_run_stays_if_the_storage_is_full() {
             page.open("preset=three&seed=1")?;
             crash(page, 1)?;
             for (language, down) in [("Español", "caído"), ("English", "down")] {
-                page.open_tool("#menu-help")?;
+                page.find("#help-button")?.click()?;
                 load_again(page, || page.find("#language")?.choose(language))?;
                 let crashed = format!("#outline-n1[data-role={down}]");
                 page.find(&crashed)?;
@@ -260,11 +260,11 @@ fn students_get_the_link_to_what_is_on_the_stage() {
     in_each_browser(|page| {
         page.open(&format!("lesson={LESSON}&ask=number"))?;
         page.find("#lesson")?;
-        page.open_tool("#write-lesson")?;
+        page.open_tool("Write a lesson")?;
         page.wait_for_text("No errors")?;
         page.find("#writing-play")?.click()?;
         page.find("#lesson-edit")?;
-        page.open_tool("#menu-share")?;
+        page.open_share()?;
         let link = page.find("#students-link")?.value()?;
         assert!(link.starts_with(&format!("{}?ask=number#scenario=", page.url())), "{link}");
         Ok(())
@@ -277,7 +277,7 @@ fn the_next_student_gets_no_run_of_the_one_before() {
         page.open("lesson=stop-a-cluster")?;
         page.find("#task")?;
         crash(page, 1)?;
-        page.open_tool("#menu-hand-in")?;
+        page.open_tool("Hand in your work")?;
         page.find("#hand-in-not-you")?.click()?;
         load_again(page, || page.find("#hand-in-afresh")?.click())?;
         page.find("#task[data-used='0']").map(drop)
@@ -303,7 +303,7 @@ fn solve_task(page: &Page) -> Outcome {
 
 fn begin_as_next_student(page: &Page) -> Outcome {
     page.open("lesson=two-leaders")?;
-    page.open_tool("#menu-hand-in")?;
+    page.open_tool("Hand in your work")?;
     page.find("#hand-in-not-you")?.click()?;
     load_again(page, || page.find("#hand-in-afresh")?.click())
 }
@@ -342,12 +342,12 @@ fn an_older_tab_does_not_replace_a_solution_or_a_name() {
     in_each_browser(|page| {
         page.before_documents(SLEEPS)?;
         page.open("lesson=stop-a-cluster")?;
-        page.open_tool("#menu-hand-in")?;
+        page.open_tool("Hand in your work")?;
         page.find("#hand-in-name")?.fill("Zo")?;
         page.press(key::ESCAPE)?;
         page.in_other_tab(|other| {
             solve_task(other)?;
-            other.open_tool("#menu-hand-in")?;
+            other.open_tool("Hand in your work")?;
             other.find("#hand-in-name")?.fill("Zoë")?;
             wait_until(other, "document.querySelector('#hand-in-name').value === 'Zoë'")
         })?;
@@ -365,7 +365,7 @@ fn an_older_tab_does_not_replace_a_solution_or_a_name() {
 fn an_open_hand_in_gets_the_solution_of_another_tab() {
     in_each_browser(|page| {
         page.open("lesson=stop-a-cluster")?;
-        page.open_tool("#menu-hand-in")?;
+        page.open_tool("Hand in your work")?;
         page.wait_for_text("You have not reached the goal yet.")?;
         page.in_other_tab(solve_task)?;
         assert!(page.find("#hand-in-actions")?.text()?.contains("n3"));
@@ -408,7 +408,7 @@ fn a_figure_stays_when_the_next_student_begins_and_stores_nothing_more() {
 fn undo_leads_to_the_experiment_of_another_tab_and_loses_none() {
     let type_into_experiment = |page: &Page, comment: &str| {
         page.open("preset=three&seed=3")?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         page.find("#what-if-seeds")?;
         page.find("#what-if-edit")?.click()?;
         let field = page.find("#what-if-text")?;
@@ -438,10 +438,10 @@ fn undo_leads_to_the_experiment_of_another_tab_and_loses_none() {
 fn the_lesson_of_a_closed_tab_can_be_brought_back_in_an_older_one() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
-        page.open_tool("#write-lesson")?;
+        page.open_tool("Write a lesson")?;
         page.in_other_tab(|other| {
             other.open("preset=three&seed=1")?;
-            other.open_tool("#write-lesson")?;
+            other.open_tool("Write a lesson")?;
             other.find("#writing")?.fill("A whole lesson")
         })?;
         page.find("#writing")?.type_text("xyz")?;

@@ -231,25 +231,25 @@ fn expect_verdict(page: &Page, _: u32) -> Outcome {
 
 fn type_name(page: &Page, _: u32) -> Outcome {
     page.open("lesson=stop-a-cluster")?;
-    page.open_tool("#menu-hand-in")?;
+    page.open_tool("Hand in your work")?;
     page.find("#hand-in-name")?.fill("Zoë")
 }
 
 fn expect_name(page: &Page, _: u32) -> Outcome {
-    page.open_tool("#menu-hand-in")?;
+    page.open_tool("Hand in your work")?;
     wait_for_value(page, "#hand-in-name", "Zoë")?;
     close_all(page)
 }
 
 fn write_lesson(page: &Page, tab: u32) -> Outcome {
     page.open("preset=three&seed=1")?;
-    page.open_tool("#write-lesson")?;
+    page.open_tool("Write a lesson")?;
     page.find("#writing")?.fill(&format!("recraft scenario 1\nnodes 3\nsay \"Tab {tab}.\"\n"))
 }
 
 fn expect_lesson(page: &Page, tab: u32) -> Outcome {
     close_all(page)?;
-    page.open_tool("#write-lesson")?;
+    page.open_tool("Write a lesson")?;
     wait_for_value(page, "#writing", &format!("Tab {tab}."))
 }
 
@@ -288,7 +288,7 @@ fn write_lecture(page: &Page, tab: u32) -> Outcome {
 
 fn expect_lecture(page: &Page, tab: u32) -> Outcome {
     close_all(page)?;
-    page.open_tool("#menu-lecture")?;
+    page.open_tool("Lecture")?;
     page.wait_until("the lecture of this tab", || {
         Ok(page.find("#lecture-title")?.text()? == format!("Tab {tab} has lecture {tab}"))
     })
@@ -315,7 +315,7 @@ fn expect_logs(page: &Page, tab: u32) -> Outcome {
 
 fn type_experiment(page: &Page, tab: u32) -> Outcome {
     page.open("preset=three&seed=3")?;
-    page.open_tool("#menu-what-if")?;
+    page.open_tool("What if?")?;
     page.find("#what-if-seeds")?.choose("20 runs")?;
     page.wait_for_text("20 of 20 runs")?;
     page.find("#what-if-edit")?.click()?;
@@ -325,7 +325,7 @@ fn type_experiment(page: &Page, tab: u32) -> Outcome {
 
 fn expect_experiment(page: &Page, tab: u32) -> Outcome {
     close_all(page)?;
-    page.open_tool("#menu-what-if")?;
+    page.open_tool("What if?")?;
     page.find("#what-if-edit")?.click()?;
     wait_for_value(page, "#what-if-text", &format!("Tab {tab}."))?;
     page.find("#what-if-undo:enabled").map(drop)
@@ -343,7 +343,7 @@ fn change_outage(page: &Page, tab: u32) -> Outcome {
 
 fn expect_outage(page: &Page, tab: u32) -> Outcome {
     close_all(page)?;
-    page.open_tool("#menu-what-if")?;
+    page.open_tool("What if?")?;
     page.wait_for_text("your outage: 7,046 ms")?;
     wait_for_value(page, "input[aria-label='n1 is']", &format!("tab-{tab}"))
 }
@@ -367,7 +367,7 @@ fn expect_timers(page: &Page, tab: u32) -> Outcome {
 
 fn type_phrases(page: &Page, tab: u32) -> Outcome {
     page.open_as_is("preset=five&panels=0")?;
-    page.open_tool("#menu-trace")?;
+    page.open_tool("Open a Raft log")?;
     page.find("#trace-text")?.fill(&format!("11:42:24 [broker-{tab}] INFO took the crown of term 2"))?;
     page.find("#trace-read")?.click()?;
     page.find("#trace-phrases")?.fill(&format!("crown {tab} = leader"))
@@ -375,7 +375,7 @@ fn type_phrases(page: &Page, tab: u32) -> Outcome {
 
 fn expect_phrases(page: &Page, tab: u32) -> Outcome {
     close_all(page)?;
-    page.open_tool("#menu-trace")?;
+    page.open_tool("Open a Raft log")?;
     wait_for_value(page, "#trace-text", &format!("broker-{tab}"))?;
     page.find("#trace-read")?.click()?;
     wait_for_value(page, "#trace-phrases", &format!("crown {tab}"))

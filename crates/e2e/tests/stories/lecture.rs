@@ -25,7 +25,7 @@ fn at_beat(page: &Page, beat: usize) -> Outcome {
 }
 
 pub(crate) fn write(page: &Page, text: &str) -> Outcome {
-    page.open_tool("#menu-lecture")?;
+    page.open_tool("Lecture")?;
     page.find("#lecture-as-text")?.click()?;
     page.find("#lecture-text")?.script(
         "element.focus(); element.select(); document.execCommand('insertText', false, argument);",
@@ -40,7 +40,7 @@ fn present(page: &Page, text: &str) -> Outcome {
 }
 
 pub(crate) fn text_of_lecture(page: &Page) -> Outcome<String> {
-    page.open_tool("#menu-lecture")?;
+    page.open_tool("Lecture")?;
     page.find("#lecture-as-text")?.click()?;
     let text = page.find("#lecture-text")?.value()?;
     page.find("#lecture-as-text")?.click()?;

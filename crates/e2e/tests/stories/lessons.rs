@@ -237,7 +237,7 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         let said = page.find("#narration")?.text()?;
         assert!(said.contains("Your own run is back"), "{said}");
         // After a scenario, the inspector has the way back.
-        page.open_tool("#menu-library")?;
+        page.open_tool("Examples")?;
         page.find("#story-figure-8")?.click()?;
         page.find("#outline-n5")?;
         let first = page.find("#own-run")?;

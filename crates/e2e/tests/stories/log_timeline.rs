@@ -11,7 +11,7 @@ fn open_etcd(page: &Page) -> Outcome {
 
 pub(super) fn paste(page: &Page, log: &str) -> Outcome {
     page.open_as_is("preset=three&panels=0")?;
-    page.open_tool("#menu-trace")?;
+    page.open_tool("Open a Raft log")?;
     page.find("#trace-text")?.script::<()>(
         "element.focus(); element.select(); document.execCommand('insertText', false, argument);",
         &log.into(),

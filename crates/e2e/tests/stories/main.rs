@@ -45,6 +45,7 @@ mod moves;
 mod node_names;
 mod offline;
 mod outage;
+mod pages;
 mod paths;
 mod pictures;
 mod practice;

@@ -99,7 +99,7 @@ fn the_page_gives_the_same_marks_as_the_command_line() {
             .and_then(|()| fs::write(&class, CLASS))
             .or_fail("a file cannot be written")?;
         page.find("#task")?;
-        page.open_tool("#menu-share")?;
+        page.open_share()?;
         page.find("#share-marks")?.click()?;
         page.find("#marks-files")?.choose_file(&work)?;
         page.wait_for_text("6 students: “Stop a cluster” solved by 3")?;
@@ -140,8 +140,7 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
             .and_then(|()| fs::write(&class, CLASS))
             .or_fail("a file cannot be written")?;
         page.open("seed=1")?;
-        page.find("#menu-button")?.click()?;
-        page.find("#menu-teachers")?.click()?;
+        page.open_tool("Teach")?;
         page.find("#teachers-kinds")?.click()?;
         page.find("#teachers-kind-0")?.click()?;
         page.wait_for_text("Kinds of questions: 17 of 18")?;
@@ -187,8 +186,7 @@ fn a_teacher_chooses_the_encoding_and_the_pass_mark_of_a_worksheet() {
             .and_then(|()| fs::write(&class, worksheet))
             .or_fail("a file cannot be written")?;
         page.open("seed=1")?;
-        page.find("#menu-button")?.click()?;
-        page.find("#menu-teachers")?.click()?;
+        page.open_tool("Teach")?;
         page.wait_for_text("Kinds of questions: 18 of 18")?;
         page.find("#teachers-marks")?.click()?;
         page.find("#marks-files")?.choose_file(&work)?;
@@ -218,8 +216,7 @@ fn a_teacher_chooses_the_encoding_and_the_pass_mark_of_a_worksheet() {
 fn a_teacher_saves_an_exam() {
     in_each_browser(|page| {
         page.open("seed=1")?;
-        page.find("#menu-button")?.click()?;
-        page.find("#menu-teachers")?.click()?;
+        page.open_tool("Teach")?;
         page.wait_for_text("Kinds of questions: 18 of 18")?;
         page.script::<()>(
             "const address = URL.createObjectURL; URL.createObjectURL = (blob) => address(window.saved = blob);

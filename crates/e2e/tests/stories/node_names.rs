@@ -24,7 +24,7 @@ fn each_run_has_the_names_of_its_own_scenario_or_experiment() {
         open(page, "names n1 \"etcd-0\"\nlet boss be n1\nsay \"{boss} waits, like n2.\"")?;
         page.wait_for_text("etcd-0 waits, like n2.")?;
         wait_for_name_of_n1(page, "etcd-0,")?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         assert_eq!(page.find("input[aria-label='n1 is']")?.value()?, "etcd-0");
         page.press(key::ESCAPE)?;
 

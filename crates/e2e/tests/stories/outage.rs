@@ -8,7 +8,7 @@ use crate::what_if::verdict;
 
 pub(crate) fn open_logs(page: &Page, folder: &str, servers: [&str; 3]) -> Outcome {
     page.open_as_is("preset=three&panels=0")?;
-    page.open_tool("#menu-trace")?;
+    page.open_tool("Open a Raft log")?;
     choose_logs(page, folder, servers)
 }
 
@@ -34,7 +34,7 @@ fn an_outage_becomes_an_experiment_that_keeps_its_changes() {
         page.find("#what-if-vary")?.choose("Number of nodes")?;
         assert!(verdict(page, 3)?.starts_with("“3 nodes”: Your outage of 3,572 ms"));
         page.press(key::ESCAPE)?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         verdict(page, 3)?;
 
         page.find("[data-worst='0']")?.click()?;
@@ -93,7 +93,7 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         page.expect_accessible("the question for a log after a reload")?;
         page.press(key::ESCAPE)?;
         assert!(page.find("#notice")?.text()?.contains("does not keep logs"));
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         assert!(verdict(page, 1)?.contains("NATS"), "the experiment outlasts its log");
         page.wait_for_text("your outage: 2,002 to 8,177 ms")
     });
@@ -117,7 +117,7 @@ fn no_link_is_copied_while_a_new_name_has_an_error() {
 fn an_outage_that_cannot_be_played_leads_to_one_that_can() {
     in_each_browser(|page| {
         page.open_as_is("preset=three&panels=0")?;
-        page.open_tool("#menu-trace")?;
+        page.open_tool("Open a Raft log")?;
         // The log of m3, which wins after the second outage, is missing.
         let folder = project::root().join("crates/trace/tests/real/logs/etcd-3-frozen-follower");
         page.find("#trace-file")?.choose_files(&["m1.log.gz", "m2.log.gz"].map(|name| folder.join(name)))?;

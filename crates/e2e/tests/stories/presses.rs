@@ -33,7 +33,7 @@ fn a_double_click_takes_one_step() {
 fn a_double_click_does_not_undo_itself() {
     in_each_browser(|page| {
         page.open_as_is("preset=three&seed=1&panels=0")?;
-        double_click(page, "#menu-button")?;
+        double_click(page, "#help-button")?;
         page.find("#sheet-close")?.click()?;
         write(page, "# One\n\n# Two\n\n# Three\n")?;
         page.find("#lecture-as-text")?.click()?;

@@ -118,11 +118,10 @@ fn the_search_finds_actions_views_scenarios_and_lessons() {
         page.press(key::ESCAPE)?;
         choose("figure 8")?;
         page.find("#lesson")?;
-        // When the user chooses something in the menu, the menu closes.
-        page.find("#menu-button")?.click()?;
-        page.find("#menu-present")?.click()?;
+        page.open_tool("Teach")?;
+        page.find("#present-run")?.click()?;
         page.find(".presenting")?;
-        assert!(page.all("#menu-present")?.is_empty(), "the menu lies over what is presented");
+        assert!(page.all("#present-run")?.is_empty(), "Teach lies over what is presented");
         Ok(())
     });
 }

@@ -14,8 +14,7 @@ fn outline(page: &Page) -> Outcome<String> {
 
 /// Opens the sheet for sharing, and returns the link.
 pub(crate) fn link(page: &Page) -> Outcome<String> {
-    page.find("#menu-button")?.click()?;
-    page.find("#menu-share")?.click()?;
+    page.open_share()?;
     page.wait_for("the link", || {
         let link = page.find("#run-link")?.value()?;
         Ok(link.contains("#r=").then_some(link))
@@ -77,7 +76,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
         // hash of the state.
         assert_eq!(link(page)?, first_link);
         page.press(key::ESCAPE)?;
-        assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("menu-button"));
+        assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("search-button"));
         Ok(())
     });
 }
@@ -191,8 +190,7 @@ fn a_link_to_a_text_keeps_its_edition_and_an_older_one_has_edition_3() {
         for (option, edition) in [("", 3), ("&edition=4", 4)] {
             open(&format!("{lesson}{option}"))?;
             page.wait_for_text("All are up.")?;
-            page.find("#menu-button")?.click()?;
-            page.find("#menu-share")?.click()?;
+            page.open_share()?;
             for field in ["#run-link", "#students-link"] {
                 let link = page.find(field)?.value()?;
                 assert!(link.contains(&format!("&edition={edition}")), "{link}");

@@ -5,16 +5,16 @@ use recraft_e2e::{Look, Outcome, Page, Scheme, Size, in_each_browser, in_each_br
 use crate::cards::{expect_in_sight, play_to_the_split};
 use crate::lanes::{LAPTOP, middle};
 
-const PHONE: Size = Size { name: "phone with its bars", width: 390, height: 664 };
+pub(crate) const PHONE: Size = Size { name: "phone with its bars", width: 390, height: 664 };
 
 /// Runs a test in English with light colours, and in Spanish with dark ones.
-fn in_two_looks(size: Size, test: impl Fn(&Page, &str) -> Outcome) {
+pub(crate) fn in_two_looks(size: Size, test: impl Fn(&Page, &str) -> Outcome) {
     for (language, scheme) in [("en", Scheme::Light), ("es", Scheme::Dark)] {
         in_each_browser_as(&Look { size, scheme, ..Look::default() }, |page| test(page, language));
     }
 }
 
-fn click_in_sight(page: &Page, css: &str) -> Outcome {
+pub(crate) fn click_in_sight(page: &Page, css: &str) -> Outcome {
     expect_in_sight(page, css)?;
     page.find(css)?.click()?;
     page.wait_for_rest()

@@ -64,7 +64,7 @@ fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
         page.expect_accessible("a task without actions left")?;
 
         // The first hand-in is wrong.
-        page.open_tool("#menu-hand-in")?;
+        page.open_tool("Hand in your work")?;
         page.find("#hand-in-name")?.fill("Zoë")?;
         page.wait_for_text("You have not reached the goal yet.")?;
         let wrong = code(page)?;
@@ -92,7 +92,7 @@ fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
         page.open("preset=three&seed=1")?;
         assert!(page.find_on_map(TASK)?.label()?.ends_with("Solved"));
         page.find(&format!("#lesson-{TASK}"))?.click()?;
-        page.open_tool("#menu-hand-in")?;
+        page.open_tool("Hand in your work")?;
         assert_eq!(code(page)?, right);
 
         page.go_to(&link)?;
@@ -137,7 +137,7 @@ fn a_lesson_leads_to_its_task_and_scripts_hear_of_both() {
 fn an_author_writes_a_task_and_shares_it_without_its_solution() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
-        page.open_tool("#write-lesson")?;
+        page.open_tool("Write a lesson")?;
         page.find("#writing-begin")?.choose("Simple task")?;
         let says =
             |what: &str| page.wait_until(what, || Ok(page.find("#writing-verdict")?.text()?.contains(what)));

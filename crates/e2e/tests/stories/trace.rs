@@ -15,7 +15,7 @@ const LOG: &str = r#"{"raft-trace":1,"nodes":["n1","n2","n3"],"unit":"us"}
 fn a_log_shows_its_first_broken_rule() {
     in_each_browser(|page| {
         page.open_as_is("preset=five&panels=0")?;
-        page.open_tool("#menu-trace")?;
+        page.open_tool("Open a Raft log")?;
         page.find("#trace-text")?.fill("meow")?;
         page.find("#trace-read")?.click()?;
         assert!(page.find("#trace-refused")?.text()?.contains("No known format fits"));
@@ -26,7 +26,7 @@ fn a_log_shows_its_first_broken_rule() {
         assert_eq!(page.find("#trace-verdict")?.text()?, "n1 and n3 were both leader in term 2.");
         page.find("#trace-close")?.click()?;
         page.find("#outline-n1")?;
-        page.open_tool("#menu-trace")?;
+        page.open_tool("Open a Raft log")?;
         page.find("#trace-reopen")?.click()?;
         assert!(page.find("#trace-verdict")?.text()?.starts_with("n1 and n3"), "the log is still there");
         page.expect_accessible("the log of another cluster")?;
@@ -61,7 +61,7 @@ fn a_log_shows_its_first_broken_rule() {
 fn a_log_can_be_played_and_shared_as_a_link() {
     in_each_browser(|page| {
         page.open_as_is("preset=five&panels=0")?;
-        page.open_tool("#menu-trace")?;
+        page.open_tool("Open a Raft log")?;
         page.find("#trace-text")?.fill(LOG)?;
         page.find("#trace-read")?.click()?;
         let link = page.find("#trace-link")?.value()?;
@@ -91,7 +91,7 @@ fn a_log_can_be_played_and_shared_as_a_link() {
 fn users_can_say_what_their_words_mean() {
     in_each_browser(|page| {
         page.open_as_is("preset=five&panels=0")?;
-        page.open_tool("#menu-trace")?;
+        page.open_tool("Open a Raft log")?;
         page.find("#trace-text")?.fill("11:42:24 [broker-1] INFO took the crown of term 2")?;
         page.find("#trace-read")?.click()?;
         page.find("#trace-refused")?;
@@ -114,7 +114,7 @@ const SERVER_LOG: &str = "2026-01-01T10:00:00.1Z a1 became leader at term 2
 fn a_server_log_shows_its_leaders_first() {
     in_each_browser(|page| {
         page.open_as_is("preset=five&panels=0")?;
-        page.open_tool("#menu-trace")?;
+        page.open_tool("Open a Raft log")?;
         page.find("#trace-text")?.fill(SERVER_LOG)?;
         page.find("#trace-read")?.click()?;
         assert_eq!(
@@ -134,7 +134,7 @@ fn a_log_is_read_on_a_page_without_workers() {
     in_each_browser(|page| {
         page.before_documents("() => { window.Worker = undefined; }")?;
         page.open_as_is("preset=five&panels=0")?;
-        page.open_tool("#menu-trace")?;
+        page.open_tool("Open a Raft log")?;
         page.find("#trace-text")?.fill(LOG)?;
         page.find("#trace-read")?.click()?;
         assert_eq!(page.find("#trace-verdict")?.text()?, "n1 and n3 were both leader in term 2.");

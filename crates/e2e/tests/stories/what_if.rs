@@ -32,10 +32,9 @@ fn a_region_fails_in_hundreds_of_runs_and_the_worst_one_opens() {
         page.by_role("button", "Restart the region east")?;
         page.expect_accessible("regions, links and disks")?;
         page.press(key::ESCAPE)?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         page.find("#what-if-seeds")?.choose("20 runs")?;
         page.wait_for_text("20 of 20 runs")?;
-        page.find("#what-if-vary")?.choose("Election timeout")?;
         verdict(page, 4)?;
         page.wait_for_text("30–40 ms between regions, a write to disk takes 1–2 ms")?;
         page.expect_accessible("an experiment")?;
@@ -62,7 +61,7 @@ fn a_region_fails_in_hundreds_of_runs_and_the_worst_one_opens() {
 fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
     in_each_browser(|page| {
         page.open("preset=three&seed=1")?;
-        search(page, "ready experiments")?;
+        search(page, "experiments")?;
         page.find("#experiment-8-three-to-five")?.click()?;
         let said = verdict(page, 2)?;
         assert!(said.starts_with("“ReCraft”: "), "{said}");
@@ -95,9 +94,11 @@ fn a_ready_experiment_can_be_stopped_changed_and_brought_back() {
 fn a_reload_keeps_the_experiment_and_the_way_back_to_it() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         page.find("#what-if-seeds")?.choose("20 runs")?;
         page.wait_for_text("20 of 20 runs")?;
+        page.by_role("button", "Stop varying this")?.click()?;
+        verdict(page, 1)?;
         page.find("#what-if-vary")?.choose("Number of nodes")?;
         let of_gap = verdict(page, 3)?;
         assert!(of_gap.contains("comes from the patience of the clients"), "{of_gap}");
@@ -121,7 +122,7 @@ fn a_reload_keeps_the_experiment_and_the_way_back_to_it() {
         reload(page)?;
         page.wait_for_rest()?;
         assert!(page.all(".what-if")?.is_empty(), "a closed sheet stays closed");
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         assert_eq!(verdict(page, 3)?, said);
         Ok(())
     });

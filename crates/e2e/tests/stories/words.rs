@@ -130,12 +130,15 @@ fn all_texts_of_the_views_come_from_message_files() {
             page.select("n1")?;
             page.select("c1")?;
         }
-        page.open_tool("#menu-help")?;
+        page.find("#help-button")?.click()?;
         expect_no_plain_word(page, "help")?;
         page.press(key::ESCAPE)?;
-        for (button, sheet) in
-            [("menu-button", "the tools"), ("share-button", "sharing"), ("lessons-button", "the lessons")]
-        {
+        for (button, sheet) in [
+            ("examples-button", "Examples"),
+            ("teach-button", "Teach"),
+            ("share-button", "sharing"),
+            ("lessons-button", "the lessons"),
+        ] {
             page.find(&format!("#{button}"))?.click()?;
             page.find("[role=dialog] h2")?;
             if sheet == "the lessons" {
@@ -159,7 +162,7 @@ fn wait_for(page: &Page, css: &str) -> Outcome {
 /// Opens the scenario editor in the artificial language.
 fn open_desk(page: &Page) -> Outcome {
     page.open("lang=en-XA&preset=three&seed=1")?;
-    page.open_tool("#write-lesson")
+    page.open_tool("Write a lesson")
 }
 
 #[test]
@@ -278,7 +281,7 @@ fn time_runs_to_the_right_in_right_to_left_languages() {
             let of = |css: &str| page.find(css)?.place();
             let (start, play) = (of("#previous-step")?, of("#play")?);
             assert!(start[0] < play[0], "what moves time is ordered as time is");
-            assert!(of(".brand")?[0] > of("#menu-button")?[0], "the header begins at the right");
+            assert!(of(".brand")?[0] > of("#help-button")?[0], "the header begins at the right");
             let thumb: String =
                 page.script("return getComputedStyle(document.querySelector('#lanes')).direction;")?;
             assert_eq!(thumb, "ltr");
@@ -337,14 +340,14 @@ fn changing_the_language_keeps_the_run() {
     in_each_browser(|page| {
         page.open("preset=three&seed=5&speed=1&lang=en")?;
         let leader = play_until_leader(page)?;
-        page.open_tool("#menu-help")?;
+        page.find("#help-button")?.click()?;
         page.find("#language")?.choose("Español")?;
         page.wait_for_text("Semilla")?;
         let kept = page.find("#outline section[data-cluster='c1']")?.attribute("data-leader")?;
         assert_eq!(kept, Some(leader), "it is the same moment of the same run");
         page.open("preset=three")?;
         page.wait_for_text("Semilla")?;
-        page.open_tool("#menu-help")?;
+        page.find("#help-button")?.click()?;
         page.find("#language")?.choose("English")?;
         page.wait_for_text("Seed")
     });
@@ -430,8 +433,9 @@ fn all_first_and_embedded_texts_come_from_message_files() {
         page.show("state")?;
         expect_no_plain_word(page, "This run")?;
         page.press(key::ESCAPE)?;
-        page.find("#menu-button")?.click()?;
-        expect_no_plain_word(page, "the tools")?;
+        page.find("#teach-button")?.click()?;
+        page.find("#teachers-link")?;
+        expect_no_plain_word(page, "Teach")?;
         page.press(key::ESCAPE)?;
         page.go_to(&format!("{}embed.html?lang=en-XA&preset=three&seed=3", page.url()))?;
         page.find("#open-in-lab")?;

@@ -117,7 +117,7 @@ fn the_answer_to_an_earlier_request_does_not_cancel_the_next_one() {
             }",
         )?;
         page.open("preset=three&seed=3")?;
-        page.open_tool("#write-lesson")?;
+        page.open_tool("Write a lesson")?;
         page.wait_until("the first answer", || page.script::<bool>("return Boolean(window.giveAnswer);"))?;
         page.script::<()>("document.querySelector('#record').click(); giveAnswer();")?;
         page.wait_until("the recorded run", || Ok(page.find("#writing")?.value()?.contains("seed 3")))

@@ -3,7 +3,7 @@
 use recraft_e2e::{Look, OrFail, Outcome, Page, Scheme, Size, in_each_browser, in_each_browser_as, key};
 
 fn open_desk(page: &Page) -> Outcome {
-    page.open_tool("#write-lesson")?;
+    page.open_tool("Write a lesson")?;
     page.find("#writing").map(drop)
 }
 

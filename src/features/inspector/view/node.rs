@@ -14,9 +14,9 @@ use crate::features::inspector::cards::NodeCard;
 use crate::msg::Msg;
 use crate::session::{Part, time_fact};
 use crate::ui::colour::css;
-use crate::ui::element::{Element, SLOT, button, component, div, el, fragment, p, span, text};
+use crate::ui::element::{Element, SLOT, component, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
-use crate::ui::press::{cluster_link, node_link, press};
+use crate::ui::press::{change_in_sandbox, cluster_link, node_link};
 
 pub fn node_card(card: &NodeCard, props: &super::Props) -> Html {
     let super::Props { theme, ref on, ref names, .. } = *props;
@@ -85,11 +85,10 @@ pub fn node_of_story(card: &NodeCard, theme: Theme, on: &Callback<Msg>, names: &
         Some(cluster) if !card.plain => role_in(card.title, card.is_leader, cluster),
         _ => card.title.into(),
     };
-    let to_sandbox = button("button to-sandbox").id("to-sandbox").on_click(press(on, Msg::PlayInSandbox));
     let card = div("card node of-story")
         .attr("data-inspecting", card.id.to_string())
         .child(heading(&names.of(card.id), &role, swatch(card, theme), on))
-        .child(to_sandbox.child(t!("Change it in the Sandbox")))
+        .child(change_in_sandbox(on).class("to-sandbox"))
         .child(p("dim").child(card.meaning))
         .child(waiting(None, &card.waits, names))
         .child(facts(card, on, names))

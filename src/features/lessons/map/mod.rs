@@ -23,22 +23,25 @@ pub use emblem::apple;
 pub fn map(course: &Course, practice: &Practice, page: &Page) -> Html {
     let on = &page.on;
     let theme = page.device.palette();
-    let map = div("map");
-    match page.library.loading() {
-        Loading::NotBegun | Loading::Begun => {
-            map.child(p("empty").role("status").child(t!("Loading the lessons…")))
-        }
-        Loading::Failed => map.child(missing(on)),
-        Loading::Done => {
-            let chapters = Chapter::ALL.map(|chapter| chapter_button(chapter, course, theme, on));
-            map.child(head(course, page))
-                .child(el("ol").class("chapters").label(t!("Chapters")).children(chapters))
-                .children(Chapter::ALL.map(|chapter| path::path(chapter, course, page)))
-                .child(practice::view::start(practice, page))
-                .child(p("dim small").child(t!("Your progress is saved only in this browser.")))
-        }
+    let map = div("map").child(el("h2").class("hidden-visually").child(t!("Learn")));
+    if page.library.loading() != Loading::Done {
+        return map.child(until_loaded(page)).into();
     }
-    .into()
+    let chapters = Chapter::ALL.map(|chapter| chapter_button(chapter, course, theme, on));
+    map.child(head(course, page))
+        .child(el("ol").class("chapters").label(t!("Chapters")).children(chapters))
+        .children(Chapter::ALL.map(|chapter| path::path(chapter, course, page)))
+        .child(practice::view::start(practice, page))
+        .child(p("dim small").child(t!("Your progress is saved only in this browser.")))
+        .into()
+}
+
+/// What stands in the place of anything that needs the library, until that has loaded.
+pub fn until_loaded(page: &Page) -> Element {
+    if page.library.loading() == Loading::Failed {
+        return missing(&page.on);
+    }
+    p("empty").role("status").child(t!("Loading the lessons…"))
 }
 
 fn missing(on: &Callback<Msg>) -> Element {

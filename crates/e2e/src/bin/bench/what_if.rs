@@ -25,7 +25,7 @@ pub fn measure(page: &Page, table: &mut Table) -> Outcome {
     let (mut first, mut last) = (Vec::new(), Vec::new());
     for _ in 0..ROUNDS {
         page.open("preset=three&seed=1")?;
-        page.open_tool("#menu-what-if")?;
+        page.open_tool("What if?")?;
         page.find("#what-if-verdict")?;
         page.find("#what-if-edit")?.click()?;
         let text = serde_json::Value::from(EXPERIMENT);

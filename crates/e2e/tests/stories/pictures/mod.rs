@@ -135,7 +135,7 @@ fn a_teacher_shows_who_can_win_an_election() {
         board::paste_logs(page, "S1: 1 1 2 2\nS2: 1 1 2\nS3: 1 1")?;
         page.wait_for_text("These logs can exist, from term 2 on.")?;
         click(page, "#logs-add")?;
-        page.open_tool("#menu-lecture")?;
+        page.open_tool("Lecture")?;
         click(page, "#lecture-present:not([aria-disabled])")?;
         lecture::at(page, 0, "stage")?;
         lecture::press(page, key::PAGE_DOWN)?;

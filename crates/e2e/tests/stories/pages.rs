@@ -1,0 +1,73 @@
+//! Examples and Teach: how few clicks lead to what people come for, without scrolling.
+
+use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser_as};
+
+use crate::cards::expect_in_sight;
+use crate::lanes::LAPTOP;
+use crate::shell::{PHONE, click_in_sight, in_two_looks};
+
+fn click_all(page: &Page, controls: &str) -> Outcome {
+    controls.split(' ').try_for_each(|control| click_in_sight(page, control))
+}
+
+#[test]
+fn figure_8_and_a_quiz_link_are_two_clicks_from_the_sandbox_and_the_own_run_is_one_click_back() {
+    in_two_looks(LAPTOP, |page, language| {
+        page.open_as_is(&format!("preset=three&seed=7&panels=0&lang={language}"))?;
+        click_all(page, "#next-step #next-step #next-step")?;
+        let own = page.find("#now-why")?.text()?;
+        click_all(page, "#examples-button #story-figure-8")?;
+        page.find("#lesson")?;
+        click_in_sight(page, "#sandbox-button")?;
+        assert_eq!(page.find("#now-why")?.text()?, own);
+        click_all(page, "#teach-button #copy-teachers-link")?;
+        assert!(page.find("#teachers-link")?.value()?.contains("?practice=10:"));
+        page.expect_accessible("Teach")?;
+        page.expect_contrast("Teach")?;
+        click_in_sight(page, "#page-sandbox-button")?;
+        assert_eq!(page.find("#now-why")?.text()?, own);
+        Ok(())
+    });
+}
+
+#[test]
+fn an_outage_a_sample_log_a_lecture_and_a_code_block_are_near_the_first_screen() {
+    let size = Size { name: "laptop with its bars", width: 1366, height: 680 };
+    in_each_browser_as(&Look { size, ..Look::default() }, |page| {
+        page.open_as_is("")?;
+        page.find("#examples-button")?.click()?;
+        expect_in_sight(page, "#shelf-famous .picture-card")?;
+        page.wait_until("all thumbnails", || {
+            page.script("return [...document.images].filter((it) => it.naturalWidth > 0).length === 36;")
+        })?;
+        page.expect_accessible("Examples")?;
+        page.expect_contrast("Examples")?;
+        click_in_sight(page, "#story-raft-liveness-2020")?;
+        page.wait_for_text("Cloudflare's etcd")?;
+
+        click_all(page, "#examples-button #to-shelf-merges #figure-merge")?;
+        expect_in_sight(page, "#copy-code-block")?;
+        assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("copy-code-block"));
+        assert_eq!(page.find("#code-block")?.value()?, "```recraft scenario=merge step=1\n```\n");
+
+        click_all(page, "#sheet-close #examples-button #sample-log")?;
+        page.wait_for_text("The longest time without a leader lasted 7.0 s")?;
+
+        click_all(page, "#teach-button #present-recraft")?;
+        page.wait_for_text("How can a cluster reorganise itself")
+    });
+}
+
+#[test]
+fn a_phone_has_all_tabs_and_finds_search_in_help() {
+    in_two_looks(PHONE, |page, language| {
+        page.open_as_is(&format!("preset=five&seed=3&panels=0&lang={language}"))?;
+        expect_in_sight(page, ".door, #help-button")?;
+        click_all(page, "#help-button #help-search")?;
+        page.find("#search-field")?;
+        click_all(page, "#sheet-close #examples-button")?;
+        expect_in_sight(page, ".page .door, #sheet-close, #sample-log")?;
+        click_in_sight(page, "#story-election")?;
+        expect_in_sight(page, "#lesson-close, #examples-button, #help-button, #share-button")
+    });
+}

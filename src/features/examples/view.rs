@@ -1,0 +1,113 @@
+//! Draws the shelves, and the ways to the log reader above them.
+
+use std::rc::Rc;
+
+use recraft_script::library::Entry;
+use recraft_words::punctuation::split_sentences;
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::features::lessons::map::until_loaded;
+use crate::features::log_reader::sample_button;
+use crate::features::sharing::view::COPY_BLOCK;
+use crate::msg::{Dialog, Msg, WhatIfMsg};
+use crate::page::Page;
+use crate::ui::dialog::page_title;
+use crate::ui::element::{Element, button, div, el, section};
+use crate::ui::icon::Icon;
+use crate::ui::press::{icon_button, press, press_all};
+use crate::ui::thumbnail::{Thumbnail, picture_card};
+
+use super::{Lead, SHELVES, Topic};
+
+pub fn examples(page: &Page) -> Html {
+    let on = &page.on;
+    let title =
+        page_title(t!("Examples"), t!("Play a run, step through it, or change something in the middle."));
+    let link = |(topic, _): (Topic, _)| {
+        button("entry")
+            .id(format!("to-{}", topic.id()))
+            .on_click(press(on, topic.opens()))
+            .child(topic.title())
+    };
+    let index = el("nav").class("shelf-index").label(t!("Topics")).children(SHELVES.map(link));
+    let shelves = div("shelves").children(SHELVES.map(|(topic, leads)| shelf(topic, leads, page)));
+    let head = div("page-head").child(title).child(page.embedded.is_none().then(|| logs(on)));
+    div("examples").child(head).child(index).child(shelves).into()
+}
+
+fn logs(on: &Callback<Msg>) -> Element {
+    let own = button("button")
+        .id("open-log")
+        .on_click(press(on, Msg::Open(Some(Dialog::Trace))))
+        .child(t!("Open your own Raft log…"));
+    div("row").child(sample_button("sample-log", on)).child(own)
+}
+
+fn shelf(topic: Topic, leads: [Lead; 4], page: &Page) -> Element {
+    let shelf = section("shelf").id(topic.id()).attr("tabindex", "-1").label(topic.title());
+    let shelf = shelf.child(el("h3").child(topic.title()));
+    let mut others = topic.entries(&page.library);
+    if others.is_empty() {
+        return shelf.child(until_loaded(page));
+    }
+    let count = others.len();
+    let mut cards = el("ul").class("picture-cards");
+    for (name, step) in leads {
+        if let Some(index) = others.iter().position(|entry| entry.name() == name) {
+            cards = cards.child(leading_card(topic, &others.remove(index), step, page));
+        }
+    }
+    let all = (!others.is_empty()).then(|| {
+        let summary = el("summary").id(format!("all-of-{}", topic.id())).child(t!("Show all {count}", count));
+        let list = el("ul")
+            .class("suggestions")
+            .children(others.iter().map(|entry| text_card(topic, entry, &page.on)));
+        el("details").child(summary).child(list)
+    });
+    shelf.child(cards).child(all)
+}
+
+fn leading_card(topic: Topic, entry: &Rc<Entry>, step: usize, page: &Page) -> Element {
+    let thumbnail = Thumbnail { scenario: entry.clone(), step, theme: page.device.palette() };
+    let card = picture_card(thumbnail, entry.title().to_owned(), first_sentence(entry));
+    let has_block = topic != Topic::Experiments && page.embedded.is_none();
+    el("li")
+        .child(opening(card, topic, entry, &page.on))
+        .child(has_block.then(|| figure_button(entry, &page.on)))
+}
+
+fn text_card(topic: Topic, entry: &Entry, on: &Callback<Msg>) -> Element {
+    // An experiment goes on to explain its method.
+    let about = if topic == Topic::Experiments { first_sentence(entry) } else { entry.about() };
+    let card =
+        el("button").child(el("strong").child(entry.title().to_owned())).child(el("span").child(about));
+    el("li").child(opening(card, topic, entry, on))
+}
+
+fn first_sentence(entry: &Entry) -> String {
+    let about = entry.about();
+    split_sentences(&about).next().unwrap_or_default().to_owned()
+}
+
+/// Lets a card open its run.
+fn opening(card: Element, topic: Topic, entry: &Entry, on: &Callback<Msg>) -> Element {
+    let name = entry.name();
+    let (id, msg) = match topic {
+        Topic::Scenarios(_) => (format!("story-{name}"), Msg::OpenScenario(name.into())),
+        Topic::Experiments => {
+            (format!("experiment-{name}"), Msg::WhatIf(WhatIfMsg::Open(entry.source().into())))
+        }
+    };
+    card.id(id).on_click(press(on, msg))
+}
+
+/// Opens the scenario, and Share at its code block.
+fn figure_button(entry: &Entry, on: &Callback<Msg>) -> Element {
+    let label = t!("Get the code block of this figure: {title}", title = entry.title());
+    let messages =
+        vec![Msg::OpenScenario(entry.name().into()), Msg::OpenAt(Dialog::Share, COPY_BLOCK.into())];
+    icon_button(Icon::Source, label.clone(), label)
+        .id(format!("figure-{}", entry.name()))
+        .on_click(press_all(on, messages))
+}
