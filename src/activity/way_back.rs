@@ -60,6 +60,12 @@ impl Kept {
     fn is_own_run(&self) -> bool {
         self.has_work && !self.visit.activity.needs_course()
     }
+
+    fn is_opened_by_user(&self) -> bool {
+        // The page begins with a blank run, which has no address if nobody has seen it. Another one can stand in for a log.
+        let is_seen = self.visit.address.is_some() && self.visit.lost_log.is_none();
+        is_seen && matches!(self.visit.activity, Activity::Free | Activity::Written(_))
+    }
 }
 
 impl Activity {
@@ -117,16 +123,11 @@ impl Activities {
         self.runs().find(|kept| kept.is_own_run())
     }
 
-    /// Where the tab Sandbox leads: to the latest run without captions in which the user has worked. Failing that, to one that
-    /// they have only opened.
+    /// Where the tab Sandbox leads: to the latest run without captions that the user has begun, opened or changed.
     pub fn sandbox_run(&self) -> Option<&Kept> {
-        let worked = self.runs().find(|kept| kept.is_own_run() && !kept.run.is_guided());
-        let is_opened = |kept: &&Kept| {
-            let is_brought = matches!(kept.visit.activity, Activity::Free | Activity::Written(_));
-            // The page begins with a blank run, which has no address if nobody has seen it.
-            is_brought && !kept.run.is_guided() && kept.visit.address.is_some()
-        };
-        worked.or_else(|| self.kept.iter().rfind(is_opened))
+        self.kept
+            .iter()
+            .rfind(|kept| !kept.run.is_guided() && (kept.is_own_run() || kept.is_opened_by_user()))
     }
 
     /// What was on the stage before this log, or the lesson or scenario whose caption has led here.

@@ -99,8 +99,7 @@ fn hand_in_button(on: &Callback<Msg>) -> Element {
         .id("header-hand-in")
         .title(t!("Get a code with your answers for your teacher"))
         .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
-        .child(Icon::Check.draw())
-        .child(span("word").child(t!("Hand in…")))
+        .child(t!("Hand in…"))
 }
 
 fn share_icon(on: &Callback<Msg>) -> Element {

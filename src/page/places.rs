@@ -58,6 +58,8 @@ pub struct Places {
 pub enum DialogEvent {
     /// It may have taken the place of another dialog.
     Opened(Dialog),
+    /// A dialog has closed, and the page behind it is in front again.
+    BackAtPage,
     Closed,
 }
 
@@ -255,6 +257,7 @@ impl Places {
     pub fn close_dialog(&mut self) {
         let Some((page, came_from)) = self.behind_dialog.take() else { return self.open(None) };
         self.open(Some(page));
+        self.event = Some(DialogEvent::BackAtPage);
         if let Some(id) = came_from.filter(|id| !id.is_empty()) {
             self.focus(id);
         }

@@ -6,7 +6,7 @@ use recraft_sim::command::Command;
 use super::lab::Lab;
 use crate::activity::Activity;
 use crate::features::lecture::list::Lecture;
-use crate::msg::{Dialog, LogMsg, Msg};
+use crate::msg::{Dialog, LogMsg, Msg, TeachersMsg};
 use crate::session::Action;
 
 fn is_found(lab: &Lab, title: &str) -> bool {
@@ -50,10 +50,37 @@ fn a_changed_example_is_not_the_own_run_until_it_is_taken_to_the_sandbox() {
     lab.send(Msg::Act(Action::Do(Command::Crash { node: NodeId(2) })));
     lab.run("#examples-button #story-merge #sandbox-button");
     assert_eq!(lab.session().run(), own);
-    lab.run("#examples-button #story-merge v #to-sandbox");
+    lab.run("#examples-button #story-figure-8 #lesson-close #sandbox-button");
+    assert_eq!(lab.session().run(), own);
+    lab.run("#examples-button #story-merge v #to-sandbox 1 c");
     let taken = lab.session().run().setup;
     lab.run("#teach-button #page-sandbox-button");
     assert!(taken != own.setup && lab.session().run().setup == taken);
+}
+
+#[test]
+fn sandbox_returns_to_the_latest_run_even_if_only_an_earlier_one_has_commands() {
+    let mut lab = Lab::open("?preset=three&seed=7");
+    lab.run("1 c #new-seven #examples-button #story-figure-8 #sandbox-button");
+    assert_eq!(lab.session().world().servers().count(), 7);
+}
+
+#[test]
+fn teach_keeps_the_chosen_work_behind_a_dialog() {
+    let mut lab = Lab::open("?lesson=02-leader-election");
+    lab.open_dialog(Dialog::Teach);
+    lab.send(Msg::Teachers(TeachersMsg::Work("level-1-one-vote".into())));
+    lab.run("#page-help-button Escape");
+    lab.assert_says("each student plays another game of this level");
+}
+
+#[test]
+fn an_open_question_cannot_be_tried_in_the_sandbox() {
+    for (url, is_offered) in [("?practice=10:1-18", false), ("?scenario=merge", true)] {
+        let mut lab = Lab::open(url);
+        lab.run("v");
+        assert_eq!(lab.has("to-sandbox"), is_offered, "{url}");
+    }
 }
 
 #[test]
@@ -92,6 +119,10 @@ fn share_has_the_code_block_of_a_built_in_scenario_until_it_is_changed() {
     assert_eq!(lab.app.sharing.form.code_block, "```recraft scenario=merge step=2 layout=logs\n```\n");
     lab.run("Escape #examples-button #story-vote-for-stale-log #share-button");
     assert_eq!(lab.app.sharing.form.code_block, "```recraft scenario=vote-for-stale-log\n```\n");
+    let mut lab = Lab::open("?scenario=election&step=10");
+    lab.run("Enter #share-button");
+    assert!(lab.session().lesson().is_some_and(|card| card.is_over()));
+    assert_eq!(lab.app.sharing.form.code_block, "```recraft scenario=election step=10\n```\n");
     for name in ["vote-for-stale-log", "merge"] {
         let mut lab = Lab::open(&format!("?scenario={name}"));
         lab.send(Msg::Act(Action::Do(Command::Crash { node: NodeId(2) })));

@@ -29,7 +29,7 @@ pub const SHELVES: [(Topic, [Lead; 4]); 9] = [
     ),
     (
         Topic::Scenarios(Shelf::Famous),
-        [("raft-liveness-2020", 3), ("redis-raft-2020", 5), ("etcd-stale-read-2014", 3), ("nats-2025", 4)],
+        [("raft-liveness-2020", 5), ("redis-raft-2020", 5), ("etcd-stale-read-2014", 3), ("nats-2025", 4)],
     ),
     (
         Topic::Scenarios(Shelf::Splits),
@@ -43,8 +43,8 @@ pub const SHELVES: [(Topic, [Lead; 4]); 9] = [
     (
         Topic::Scenarios(Shelf::Merges),
         [
-            ("merge", 4),
-            ("why-a-merge-needs-promises", 2),
+            ("merge", 1),
+            ("why-a-merge-needs-promises", 5),
             ("merge-coordinator-dies-after-decision", 2),
             ("why-no-manager", 3),
         ],
@@ -78,7 +78,7 @@ pub const SHELVES: [(Topic, [Lead; 4]); 9] = [
     ),
     (
         Topic::Experiments,
-        [("2-split-or-manager", 1), ("5-half-dead-switch", 1), ("6-region-fails", 1), ("8-three-to-five", 1)],
+        [("1-figure-16", 1), ("5-half-dead-switch", 1), ("6-region-fails", 1), ("8-three-to-five", 1)],
     ),
     (
         Topic::Scenarios(Shelf::Lectures),

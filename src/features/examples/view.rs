@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use recraft_script::library::Entry;
-use recraft_words::punctuation::split_sentences;
+use recraft_words::punctuation::{paragraph, split_sentences};
 use recraft_words::t;
+use recraft_words::wide::columns;
 use yew::prelude::*;
 
 use crate::features::lessons::map::until_loaded;
@@ -15,7 +16,7 @@ use crate::page::Page;
 use crate::ui::dialog::page_title;
 use crate::ui::element::{Element, button, div, el, section};
 use crate::ui::icon::Icon;
-use crate::ui::press::{icon_button, press, press_all};
+use crate::ui::press::{press, press_all};
 use crate::ui::thumbnail::{Thumbnail, picture_card};
 
 use super::{Lead, SHELVES, Topic};
@@ -37,7 +38,7 @@ pub fn examples(page: &Page) -> Html {
 }
 
 fn logs(on: &Callback<Msg>) -> Element {
-    let own = button("button")
+    let own = button("button quiet")
         .id("open-log")
         .on_click(press(on, Msg::Open(Some(Dialog::Trace))))
         .child(t!("Open your own Raft log…"));
@@ -70,7 +71,7 @@ fn shelf(topic: Topic, leads: [Lead; 4], page: &Page) -> Element {
 
 fn leading_card(topic: Topic, entry: &Rc<Entry>, step: usize, page: &Page) -> Element {
     let thumbnail = Thumbnail { scenario: entry.clone(), step, theme: page.device.palette() };
-    let card = picture_card(thumbnail, entry.title().to_owned(), first_sentence(entry));
+    let card = picture_card(thumbnail, entry.title().to_owned(), summary(entry));
     let has_block = topic != Topic::Experiments && page.embedded.is_none();
     el("li")
         .child(opening(card, topic, entry, &page.on))
@@ -79,15 +80,22 @@ fn leading_card(topic: Topic, entry: &Rc<Entry>, step: usize, page: &Page) -> El
 
 fn text_card(topic: Topic, entry: &Entry, on: &Callback<Msg>) -> Element {
     // An experiment goes on to explain its method.
-    let about = if topic == Topic::Experiments { first_sentence(entry) } else { entry.about() };
+    let about = if topic == Topic::Experiments { summary(entry) } else { entry.about() };
     let card =
         el("button").child(el("strong").child(entry.title().to_owned())).child(el("span").child(about));
     el("li").child(opening(card, topic, entry, on))
 }
 
-fn first_sentence(entry: &Entry) -> String {
+/// The first sentences of its description. A very short one, such as “Remove the dead server first”, says little alone.
+fn summary(entry: &Entry) -> String {
+    const COLUMNS_MIN: usize = 40;
     let about = entry.about();
-    split_sentences(&about).next().unwrap_or_default().to_owned()
+    let mut sentences: Vec<String> =
+        split_sentences(&about).take(2).map(|own| own.trim().to_owned()).collect();
+    if sentences.first().is_some_and(|first| columns(first) >= COLUMNS_MIN) {
+        sentences.truncate(1);
+    }
+    paragraph(&sentences)
 }
 
 /// Lets a card open its run.
@@ -104,10 +112,14 @@ fn opening(card: Element, topic: Topic, entry: &Entry, on: &Callback<Msg>) -> El
 
 /// Opens the scenario, and Share at its code block.
 fn figure_button(entry: &Entry, on: &Callback<Msg>) -> Element {
-    let label = t!("Get the code block of this figure: {title}", title = entry.title());
+    let label = t!("Embed “{title}” as a figure", title = entry.title());
     let messages =
         vec![Msg::OpenScenario(entry.name().into()), Msg::OpenAt(Dialog::Share, COPY_BLOCK.into())];
-    icon_button(Icon::Source, label.clone(), label)
+    button("button quiet embed-button")
+        .label(label.clone())
+        .title(label)
+        .child(Icon::Source.draw())
+        .child(t!("Embed"))
         .id(format!("figure-{}", entry.name()))
         .on_click(press_all(on, messages))
 }

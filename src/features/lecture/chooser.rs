@@ -44,7 +44,7 @@ pub(super) fn name_of(item: &RemovedItem) -> String {
 }
 
 fn choice(title: String, is_open: bool) -> Element {
-    button("button quiet").truth("aria-pressed", is_open).child(span("").child(title))
+    button("button").truth("aria-pressed", is_open).child(span("").child(title))
 }
 
 fn group(label: &'static str, buttons: Element) -> Element {

@@ -52,7 +52,7 @@ pub fn lecture(lectures: &Lectures, page: &Page) -> Html {
         )))
         .child(chooser::chooser(lectures, page))
         .child(chooser::heading(lectures, on))
-        .child(buttons(lectures, on))
+        .child(buttons(lectures, page))
         .children(problems(lectures).into_iter().map(problem))
         .child(content)
         .child(chooser::removed(lectures, on))
@@ -82,7 +82,9 @@ pub(super) fn just_removed(row: Element, title: &str, on: &Callback<Msg>) -> Ele
         .child(action(PUT_BACK, t!("Put it back"), LectureMsg::Undo, on).once())
 }
 
-fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
+fn buttons(lectures: &Lectures, page: &Page) -> Element {
+    let on = &page.on;
+    let has_run = page.has_run() && !page.is_first_screen();
     let has_slides = !lectures.items().is_empty();
     let mut present = button("button primary").id(PRESENT).child(Icon::Play.draw());
     present = match &lectures.presentation {
@@ -94,8 +96,15 @@ fn buttons(lectures: &Lectures, on: &Callback<Msg>) -> Element {
     let shows_text = lectures.shows_text;
     div("row")
         .child(has_slides.then_some(present))
-        .child(add_to_lecture("lecture-add", on).class(if has_slides { "quiet" } else { "primary" }))
-        .child(action("lecture-heading", t!("Add a heading"), LectureMsg::AddHeading, on).class("quiet"))
+        .child(
+            has_run.then(|| {
+                add_to_lecture("lecture-add", on).class(if has_slides { "quiet" } else { "primary" })
+            }),
+        )
+        .child(
+            action("lecture-heading", t!("Add a heading"), LectureMsg::AddHeading, on)
+                .class(if has_slides || has_run { "quiet" } else { "primary" }),
+        )
         .child(
             action("lecture-as-text", t!("Edit as text"), LectureMsg::ShowText(!shows_text), on)
                 .class("quiet")

@@ -16,7 +16,7 @@ const FILE: &str = "./sample-log.txt";
 const ENDS: char = '\u{c}';
 
 pub fn sample_button(id: &'static str, on: &Callback<Msg>) -> Element {
-    button("button quiet")
+    button("button")
         .id(id)
         .title(t!("Three members of a real etcd lose their leader several times"))
         .on_click(press(on, Msg::Log(LogMsg::Sample)))

@@ -116,7 +116,9 @@ impl<'a> OnStage<'a> {
             self.name()?;
             let card = self.card()?;
             if !from_the_beginning {
-                options += &format!(" step={}", step(&card.lesson, card.place));
+                // The end of a scenario is no step that a figure could begin at.
+                let last = card.lesson.script.beats.len().saturating_sub(1);
+                options += &format!(" step={}", step(&card.lesson, card.place.min(last)));
             }
         } else if self.session.is_changed() || self.session.edition() != Edition::LATEST {
             return None;

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::activity::Handout;
 use crate::browser::{self, Home};
-use crate::features::inspector::view::parts::folded;
 use crate::msg::{Dialog, Msg, SharingMsg};
 use crate::page::Page;
 use crate::ui::copy_field::{self, CopyField};
@@ -16,7 +15,7 @@ use crate::ui::press::press;
 use super::address::OnStage;
 use super::model::NewLink;
 use super::qr;
-use super::view::Link;
+use super::view::{Form, Link};
 
 /// Makes the link, if there is something for students on the stage. `number` is that of the link to the run.
 pub(super) fn make_link(page: &Page, number: u32) {
@@ -51,30 +50,29 @@ pub fn what_they_get(stage: OnStage<'_>) -> &'static str {
     }
 }
 
-pub(super) fn section(link: &AttrValue, they_get: &'static str, on: &Callback<Msg>) -> Element {
+pub(super) fn link(link: &AttrValue, form: &Form, on: &Callback<Msg>) -> Element {
     let copied = copy_field::Props {
         id: "students-link",
         label: t!("The link for your students"),
         text: link.clone(),
         verb: t!("Copy link"),
-        is_primary: false,
+        is_primary: form.is_for_students(),
         next: qr::warning_for_copy(link),
     };
     let code = qr::code(&Link::Made(link.clone()))
         .ok()
         .map(|code| el("details").child(el("summary").id("show-qr").child(t!("Show a QR code"))).child(code));
-    let content = div("")
+    div("")
         .id("for-students")
-        .child(p("dim").child(they_get))
+        .child(p("dim").child(form.students_get))
         .child((browser::home() != Home::Package).then(|| component::<CopyField>(copied)))
         .child(code)
         .child(
             div("row").child(
-                button("button")
+                button("button quiet")
                     .id("share-marks")
                     .on_click(press(on, Msg::Open(Some(Dialog::Marks))))
                     .child(t!("Mark hand-ins…")),
             ),
-        );
-    folded("share-students", t!("For your students"), None).child(content)
+        )
 }

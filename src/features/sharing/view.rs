@@ -101,6 +101,11 @@ impl Form {
         Link::Made((browser::address() + &address.place(fragment)).into())
     }
 
+    /// Whether the link for students is the main one, because that of the run would leave out the task or the captions.
+    pub const fn is_for_students(&self) -> bool {
+        self.for_students.is_some() && self.omission.is_some()
+    }
+
     /// Shows the result of an action.
     pub fn say(&mut self, text: &'static str) {
         self.said = AttrValue::Static(text);
@@ -115,13 +120,21 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
         .child(scope(sharing, on))
         .child(link(sharing));
     let fold = |id, title: &'static str, content: Html| folded(id, title, None).child(div("").child(content));
+    let students = sharing.for_students.as_ref().map(|link| students::link(link, sharing, on));
+    let (students_first, students_folded) =
+        if sharing.is_for_students() { (students, None) } else { (None, students) };
+    let for_room = if qr::is_possible() { t!("QR code and worksheet") } else { t!("Worksheet") };
     let folds = div("")
-        .child(sharing.for_students.as_ref().map(|link| students::section(link, sharing.students_get, on)))
+        .child(students_folded.map(|content| fold("share-students", t!("For your students"), content.into())))
         .child(fold("share-picture", t!("Picture of this moment"), picture(sharing, on)))
         .child(fold("share-video", t!("Video and animation"), record(sharing, on)))
-        .child(fold("share-class", t!("In class"), in_class(on)))
+        .child(fold("share-class", for_room, in_class(on)))
         .child(fold("share-files", t!("Files"), files(on)));
     div("share")
+        .child(
+            students_first
+                .map(|content| section("").child(el("h3").child(t!("For your students"))).child(content)),
+        )
         .child(link)
         .child(figure(sharing))
         .child(folds)
@@ -161,7 +174,7 @@ fn figure(sharing: &Form) -> Option<Element> {
     let about = if block.is_some() {
         t!("The code block is for Markdown, and the HTML for any other page.")
     } else {
-        t!("The HTML works in any page. A run with notes also gets a code block for Markdown.")
+        t!("The HTML works in any page. Examples and runs with notes also have a code block for Markdown.")
     };
     Some(
         section("")
@@ -368,7 +381,7 @@ fn link(sharing: &Form) -> Html {
             label: t!("The link"),
             text: address.clone(),
             verb: t!("Copy link"),
-            is_primary: true,
+            is_primary: !sharing.is_for_students(),
             next: None,
         }))
         .child((address.len() > recraft_share::GOOD_TEXT_MAX).then(|| {

@@ -64,12 +64,13 @@ fn in_class(page: &Page) -> Vec<Element> {
             .id("open-lectures")
             .on_click(opens(Dialog::Lecture, on)),
     ];
-    // These two need a run, and would only refuse a log.
-    if page.has_run() {
+    let leaves = |msg| press(on, Msg::Choose(Box::new(msg)));
+    if has_run_to_show(page) {
         let present = tool(Icon::Whole, t!("Present your run"), t!("A large picture for the projector"));
-        let logs = tool(Icon::Rows, t!("Start from logs"), t!("Simulate the logs on your slide"));
-        let leaves = |msg| press(on, Msg::Choose(Box::new(msg)));
         tools.push(present.id("present-run").on_click(leaves(Msg::Present(true))));
+    }
+    if page.has_run() {
+        let logs = tool(Icon::Rows, t!("Start from logs"), t!("Simulate the logs on your slide"));
         tools.push(logs.id("open-start-logs").on_click(leaves(Msg::StartLogs(StartLogsMsg::Open))));
     }
     tools
@@ -91,14 +92,21 @@ fn own_material(page: &Page) -> Vec<Element> {
     let on = &page.on;
     let write = tool(Icon::Pen, t!("Write a lesson"), t!("Your own run, captions and questions"));
     let mut tools = vec![write.id("write-lesson").on_click(opens(Dialog::Writing, on))];
-    if page.has_run() {
+    let figure = |purpose| tool(Icon::Source, t!("Put a figure on your site"), purpose).id("open-figure");
+    if has_run_to_show(page) {
         let worksheet = tool(Icon::Print, t!("Print a worksheet"), t!("Your run as an exercise on paper"));
-        let about = t!("A live figure, a picture or a film of your run");
-        let figure = tool(Icon::Source, t!("Put a figure on your site"), about);
         tools.push(worksheet.id("open-worksheet").on_click(opens(Dialog::Worksheet, on)));
-        tools.push(figure.id("open-figure").on_click(press(on, Msg::OpenAt(Dialog::Share, FIGURE.into()))));
+        let share = press(on, Msg::OpenAt(Dialog::Share, FIGURE.into()));
+        tools.push(figure(t!("A live figure, a picture or a film of your run")).on_click(share));
+    } else {
+        tools.push(figure(t!("Choose an example, and press Embed")).on_click(opens(Dialog::Examples, on)));
     }
     tools
+}
+
+/// A log is no run, and that of the first screen is not the teacher's.
+const fn has_run_to_show(page: &Page) -> bool {
+    page.has_run() && !page.is_first_screen()
 }
 
 fn opens(dialog: Dialog, on: &Callback<Msg>) -> Callback<MouseEvent> {

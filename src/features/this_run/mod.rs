@@ -36,7 +36,8 @@ pub fn this_run(card: &StartCard, parts: Parts, page: &Page) -> Element {
             on: on.clone(),
         })
     };
-    let can_take_run = page.session.lesson().is_some_and(|card| !card.hides_mistake());
+    let can_take_run = page.session.lesson().is_some_and(|card| !card.hides_mistake())
+        && !page.activity().hides_the_answer(&page.session);
     div("card start")
         .key("start")
         .child(el("h2").id(TITLE).attr("tabindex", "-1").child(t!("This run")))

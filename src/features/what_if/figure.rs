@@ -36,7 +36,7 @@ pub fn for_the_room(state: &WhatIf, on: &Callback<Msg>) -> Element {
         .child(el("h2").child(&design.title))
         .child(p("dim").id("what-if-progress").child(heading(design, &played.chart)))
         .child(view::dots(played, on))
-        .child(view::selection(played, on))
+        .child(view::selection(played, true, on))
         .child(p("dim").child(played.chart.brief_legend()))
         .child(view::verdict(state, played))
 }
@@ -53,7 +53,7 @@ fn findings(state: &WhatIf, played: &OpenExperiment, lab: &AttrValue, on: &Callb
     fragment()
         .child(div("chart-title").child(title).child(open_in_lab(lab, on)))
         .child(view::dots(played, on))
-        .child(view::selection(played, on))
+        .child(view::selection(played, true, on))
         .child(view::verdict(state, played))
         .child(p("dim small").child(played.chart.legend()))
         .child(details)

@@ -58,6 +58,8 @@ pub fn watched(state: &WhatIf, page: &Page) -> Option<Element> {
 fn findings(state: &WhatIf, played: &OpenExperiment, on: &Callback<Msg>) -> Element {
     let design = &played.form.design;
     let chart = &played.chart;
+    // While the user edits the text, the main action is to play it.
+    let is_main = state.pane != Pane::Text;
     let quantities = Quantity::ALL.into_iter().filter(|&quantity| design.measures(quantity));
     let tab = |quantity: Quantity| {
         button("button quiet")
@@ -80,7 +82,11 @@ fn findings(state: &WhatIf, played: &OpenExperiment, on: &Callback<Msg>) -> Elem
                 )
                 .children(design.about.iter().map(|paragraph| el("p").child(paragraph))),
         )
-        .child(div("below").child(selection(played, on)).child(controls(state, played, on)))
+        .child(
+            div("below")
+                .child(selection(played, is_main, on).child(worst_run(played, is_main, on)))
+                .child(controls(state, played, on)),
+        )
 }
 
 pub(super) fn verdict(state: &WhatIf, played: &OpenExperiment) -> Element {
@@ -132,15 +138,19 @@ fn table(played: &OpenExperiment) -> Element {
     )
 }
 
-/// The selected run, with buttons for a finger.
-pub(super) fn selection(played: &OpenExperiment, on: &Callback<Msg>) -> Element {
+/// The way to a run while none is selected.
+fn worst_run(played: &OpenExperiment, is_main: bool, on: &Callback<Msg>) -> Option<Element> {
+    if played.selected.is_some() {
+        return None;
+    }
+    let watch = WhatIfMsg::Watch(worst(&played.chart)?);
+    Some(action("what-if-watch", t!("Open the worst run"), watch, on).class_if("primary", is_main))
+}
+
+/// The selected run, with buttons for a finger. `is_main` says whether opening it is the main action.
+pub(super) fn selection(played: &OpenExperiment, is_main: bool, on: &Callback<Msg>) -> Element {
     let Some(run) = played.selected else {
-        let open_worst = worst(&played.chart).map(|run| {
-            action("what-if-watch", t!("Open the worst run"), WhatIfMsg::Watch(run), on).class("primary")
-        });
-        return div("selection")
-            .child(span("grow dim").child(t!("Choose a dot to see its run.")))
-            .child(open_worst);
+        return div("selection").child(span("grow dim").child(t!("Choose a dot to see its run.")));
     };
     let step = |icon, title: &'static str, steps| {
         let next = beside(&played.chart, run.case, Some(run), steps).unwrap_or(run);
@@ -150,7 +160,10 @@ pub(super) fn selection(played: &OpenExperiment, on: &Callback<Msg>) -> Element 
         .child(span("grow").id("what-if-selected").child(played.words_of(run)))
         .child(step(Icon::Previous, t!("A better run"), -1))
         .child(step(Icon::Following, t!("A worse run"), 1))
-        .child(action("what-if-watch", t!("Open this run"), WhatIfMsg::Watch(run), on).class("primary"))
+        .child(
+            action("what-if-watch", t!("Open this run"), WhatIfMsg::Watch(run), on)
+                .class_if("primary", is_main),
+        )
 }
 
 fn controls(state: &WhatIf, played: &OpenExperiment, on: &Callback<Msg>) -> Element {
@@ -259,7 +272,7 @@ fn text(props: &TextProps) -> Html {
     fragment()
         .child(area.value(props.text.clone()).on_change(send(&props.on, move |_: Event| typed())))
         .child(
-            button("button")
+            button("button primary")
                 .id("what-if-apply")
                 .on_click(send(&props.on, move |_: MouseEvent| typed()))
                 .child(t!("Play this")),

@@ -29,7 +29,7 @@ fn a_slide_is_on_the_stage_after_one_paste_and_two_clicks() {
         board_says(page, "n6: last index 7; no vote; cannot win with 3 of 7 votes")?;
         page.find("#logs-leader")?.choose("n6")?;
         page.wait_for_text("n6 cannot be the leader of term 8. n6 can get 3 votes, and needs 4.")?;
-        page.find("#logs-history[aria-disabled]")?;
+        assert!(page.all("#logs-history")?.is_empty());
         page.wait_for_rest()?;
         // The crown of the fourth row is in the middle of the stage's height.
         let [x, y, _, height] = page.find("#stage canvas")?.place()?;

@@ -134,7 +134,7 @@ fn a_tab_of_e0a9fdd6_comes_back_whole() {
     in_each_browser(|page| {
         expect_all_work(page, file, Edition::PATIENCE)?;
         page.open_tool("What if?")?;
-        verdict(page, 1)?;
+        verdict(page, 4)?;
         page.find("#what-if-undo")?.click()?;
         assert!(
             verdict(page, 3)?

@@ -250,6 +250,8 @@ fn a_task_has_a_link_for_students_but_no_qr_code_on_the_own_computer() {
         page.find("#task")?;
         page.open_share()?;
         assert!(page.find("#students-link")?.value()?.ends_with("?lesson=stop-a-cluster&ask=mail"));
-        page.wait_for_text("There is no QR code, because others cannot open")
+        page.find("#copy-students-link.primary")?;
+        assert!(page.all("#show-qr, #share-code")?.is_empty());
+        Ok(())
     });
 }

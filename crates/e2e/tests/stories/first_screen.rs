@@ -106,7 +106,8 @@ fn a_story_leaves_its_moment_to_the_sandbox_and_continues_in_another_language() 
         page.open_as_is("scenario=chapter-2&step=6")?;
         let now = || page.find("#outline")?.attribute("data-now-us");
         let before = now()?;
-        page.find("#sandbox-button")?.click()?;
+        page.press("v")?;
+        page.find("#to-sandbox")?.click()?;
         page.find("#offer-fault")?;
         assert_eq!(now()?, before);
         page.script::<()>("history.back();")?;

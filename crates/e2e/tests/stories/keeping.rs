@@ -117,7 +117,7 @@ fn back_leaves_a_lesson_and_forward_returns_to_it() {
 }
 
 #[test]
-fn the_menu_lists_all_earlier_runs() {
+fn this_run_lists_all_earlier_runs() {
     in_each_browser(|page| {
         let time = work(page)?;
         page.press(key::ESCAPE)?;
@@ -127,7 +127,7 @@ fn the_menu_lists_all_earlier_runs() {
         page.find("#lessons-button")?.click()?;
         page.find("#practise")?.click()?;
         page.find("#lesson")?;
-        page.press("v")?;
+        page.show("state")?;
         page.unfold("earlier-section")?;
         page.expect_accessible("the earlier runs")?;
         let runs = page.all(".earlier-runs button")?;

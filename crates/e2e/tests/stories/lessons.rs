@@ -229,14 +229,19 @@ fn a_user_run_returns_unchanged_after_a_lesson() {
         assert_eq!(address(page)?, format!("?lesson={LESSON}"));
         assert_eq!(page.title()?, "Electing a leader – Raft simulator – ReCraft Lab");
         page.find("#lesson-close")?.click()?;
+        page.wait_until("one's own run", || Ok(looks(page)? == own))?;
+        let said = page.find("#narration")?.text()?;
+        assert!(said.contains("Your own run is back"), "{said}");
+        // A scenario stays open without its captions, and a notice has the way back.
+        page.open_tool("Examples")?;
+        page.find("#story-election")?.click()?;
+        page.find("#lesson-close")?.click()?;
         page.wait_for_text("Your own run is kept as you left it.")?;
         page.expect_accessible("the way back to one's own run")?;
         assert_eq!(page.focused()?.attribute("id")?.as_deref(), Some("come-home"));
         page.press(key::ENTER)?;
         page.wait_until("one's own run", || Ok(looks(page)? == own))?;
-        let said = page.find("#narration")?.text()?;
-        assert!(said.contains("Your own run is back"), "{said}");
-        // After a scenario, the inspector has the way back.
+        // So has This run.
         page.open_tool("Examples")?;
         page.find("#story-figure-8")?.click()?;
         page.find("#outline-n5")?;

@@ -227,8 +227,10 @@ fn a_teacher_saves_an_exam() {
              }
              return null;",
         )?;
+        page.find("#teachers-kinds")?.click()?;
         page.find("#teachers-only-raft")?.click()?;
         page.wait_for_text("Kinds of questions: 13 of 18")?;
+        page.find("#open-exam")?.click()?;
         page.find("#teachers-exam")?.click()?;
         page.wait_for_text("Open the file, read each question")?;
         let exam: String = page.script("return window.saved.text();")?;

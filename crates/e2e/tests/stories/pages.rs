@@ -1,6 +1,6 @@
 //! Examples and Teach: how few clicks lead to what people come for, without scrolling.
 
-use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser_as};
+use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser, in_each_browser_as};
 
 use crate::cards::expect_in_sight;
 use crate::lanes::LAPTOP;
@@ -55,6 +55,36 @@ fn an_outage_a_sample_log_a_lecture_and_a_code_block_are_near_the_first_screen()
 
         click_all(page, "#teach-button #present-recraft")?;
         page.wait_for_text("How can a cluster reorganise itself")
+    });
+}
+
+#[test]
+#[ignore = "soak"]
+fn no_control_of_the_header_covers_another_or_leaves_the_window() {
+    const UNREACHABLE: &str = "return [...document.querySelectorAll('.header :is(button, summary)')].filter((it) => {
+        const { left, right, top, height } = it.getBoundingClientRect();
+        const isOnTop = [left + 3, right - 3].every((x) => it.contains(document.elementFromPoint(x, top + height / 2)));
+        return it.checkVisibility() && !isOnTop;
+      }).map((it) => it.id);";
+    in_each_browser(|page| {
+        for (query, closes_captions) in [
+            ("", false),
+            ("lesson=02-leader-election&ask=number", false),
+            ("scenario=figure-8-mistake&step=6", false),
+            ("scenario=figure-8-mistake&step=6", true),
+        ] {
+            page.open_as_is(&format!("{query}&lang=es"))?;
+            if closes_captions {
+                page.find("#lesson-close")?.click()?;
+            }
+            for width in [375, 390, 480, 660, 768, 910, 1000, 1160, 1280] {
+                page.resize(Size { name: "one of many", width, height: 700 })?;
+                page.wait_until(&format!("a tidy header at {width} px for “{query}”"), || {
+                    Ok(page.script::<Vec<String>>(UNREACHABLE)?.is_empty())
+                })?;
+            }
+        }
+        Ok(())
     });
 }
 

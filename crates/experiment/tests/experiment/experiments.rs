@@ -330,7 +330,10 @@ fn a_run_opens_with_a_comparison_whose_first_row_is_that_run() {
             "nodes 3\nset election timeout 200ms to 250ms",
             &["unchanged", "150–300 ms", "300–600 ms", "500 ms–1 s", "1–2 s"],
         ),
-        ("nodes 4\nat 1s\nsplit c1 into n1 n2 | n3 n4\nafter 1s", &["ReCraft", "a manager"]),
+        (
+            "nodes 4\nat 1s\nsplit c1 into n1 n2 with keys up to m | n3 n4 with keys from m\nafter 1s",
+            &["ReCraft", "a manager"],
+        ),
     ] {
         let text = converted(&format!("chance keyed\n{recording}"));
         let mut compared = read(&with_comparison(text.clone()));
