@@ -285,7 +285,7 @@ impl App {
                 None
             },
             tabs: self.header_tabs(),
-            current: page.shows_own_run().then_some(HeaderTab::Sandbox),
+            current: self.shows_own_run().then_some(HeaderTab::Sandbox),
             has_share_icon: page.has_run() && !page.is_first_screen() && !page.is_sandbox(),
             hands_in: self.hand_in.is_requested() && self.hand_in.has_work_on_stage(page),
             log: !self.page.has_run(),

@@ -6,7 +6,7 @@ use recraft_words::punctuation::signs;
 
 use recraft_words::t;
 
-use crate::activity::Opening;
+use crate::activity::{Activity, Opening};
 use crate::keep;
 use crate::msg::{LanesMsg, Msg, RulesMsg, StageMsg, StartLogsMsg};
 use crate::session::branches::protocol_changes;
@@ -47,12 +47,30 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
 }
 
 impl App {
+    /// Whether the stage has the run that the tab Sandbox stands for. A run of the lab becomes the user's own when they change it.
+    pub fn shows_own_run(&self) -> bool {
+        let page = &self.page;
+        if !page.is_sandbox() {
+            return false;
+        }
+        if page.session.is_changed() {
+            return true;
+        }
+        if matches!(page.activity(), Activity::Library(_)) || self.what_if.is_watching(page) {
+            return false;
+        }
+        // What is left of a lesson or a log will do, as long as the user has no other run.
+        let is_left_over = matches!(page.activity(), Activity::Example) || page.lost_log().is_some();
+        !is_left_over || page.activities.sandbox_run().is_none()
+    }
+
     /// The user has pressed Sandbox. This opens their own run, or a new one. The run of a lesson has pins that they never placed.
     pub fn enter_sandbox(&mut self) {
         self.prepare_sandbox();
-        if self.page.shows_own_run() {
+        if self.shows_own_run() {
             return;
         }
+        self.what_if.stay_closed();
         if let Some(kept) = self.page.activities.sandbox_run() {
             self.go_back(kept.visit.number);
         } else if self.page.is_first_screen() {

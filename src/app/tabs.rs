@@ -67,6 +67,8 @@ pub fn tabs(shown: &[HeaderTab], current: Option<HeaderTab>, prefix: &str, on: &
     let one = |&tab: &HeaderTab| {
         button("button quiet door")
             .id(format!("{prefix}{}", tab.id()))
+            // A lesson has fewer tabs, and the keyboard focus must stay on the same one.
+            .key(tab.id())
             .title(tab.about())
             .attr("aria-current", (current == Some(tab)).then_some("page"))
             .on_click(press(on, tab.opens()))

@@ -28,17 +28,6 @@ impl Page {
         self.has_run() && !self.is_first_screen() && !self.session.has_lesson() && !self.session.has_task()
     }
 
-    /// The same, but not for a run of the lab that the user has only watched. What is left of a lesson counts as their own
-    /// while they have no other run.
-    pub fn shows_own_run(&self) -> bool {
-        let is_of_lab = match self.activity() {
-            Activity::Library(_) => true,
-            Activity::Example => self.activities.sandbox_run().is_some(),
-            _ => false,
-        };
-        self.is_sandbox() && (!is_of_lab || self.session.is_changed())
-    }
-
     /// Whether the stage shows all terms and the names of messages. Embedded labs and lectures keep the picture that their
     /// authors have seen.
     pub fn shows_protocol(&self) -> bool {

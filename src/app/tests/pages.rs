@@ -132,6 +132,21 @@ fn share_has_the_code_block_of_a_built_in_scenario_until_it_is_changed() {
 }
 
 #[test]
+fn share_leads_with_the_link_for_students_until_a_task_has_an_attempt() {
+    for (url, inputs, leads) in [
+        ("?lesson=stop-a-cluster", "", true),
+        ("?lesson=stop-a-cluster", "#move-n1", false),
+        ("?practice=10:1-18", "", true),
+        ("?lesson=02-leader-election", "", false),
+    ] {
+        let mut lab = Lab::open(url);
+        lab.run(&format!("{inputs} #share-button"));
+        assert!(lab.has("for-students"));
+        assert_eq!(lab.has("share-students"), !leads, "{url} {inputs}");
+    }
+}
+
+#[test]
 fn hand_in_is_offered_only_where_there_is_work() {
     for (url, is_in_search, is_in_header) in [
         ("?preset=three&ask=number", false, false),

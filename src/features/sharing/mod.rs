@@ -283,6 +283,7 @@ impl Sharing {
             has_captions,
             branches,
             students_get,
+            is_for_students: students::is_main(page),
             dark: self.form.dark,
             ..Form::default()
         });

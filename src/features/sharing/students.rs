@@ -36,6 +36,13 @@ pub(super) fn make_link(page: &Page, number: u32) {
     }
 }
 
+/// Whether a quiz is on the stage, or a task that nobody has tried. The link to the run would then leave out what matters.
+pub(super) fn is_main(page: &Page) -> bool {
+    let is_quiz = page.activity().question().is_some_and(|question| question.in_quiz.is_some());
+    let is_fresh_task = page.session.has_task() && !page.session.is_changed();
+    (is_quiz || is_fresh_task) && page.activity().handout(&page.session).is_some()
+}
+
 /// The link for students does not open this moment. This says what it opens.
 pub fn what_they_get(stage: OnStage<'_>) -> &'static str {
     let is_level = stage.session.lesson().is_some_and(|card| card.lesson.part == Some(Part::Levels));
@@ -56,7 +63,7 @@ pub(super) fn link(link: &AttrValue, form: &Form, on: &Callback<Msg>) -> Element
         label: t!("The link for your students"),
         text: link.clone(),
         verb: t!("Copy link"),
-        is_primary: form.is_for_students(),
+        is_primary: form.is_for_students,
         next: qr::warning_for_copy(link),
     };
     let code = qr::code(&Link::Made(link.clone()))

@@ -44,6 +44,8 @@ pub struct Form {
     pub for_students: Option<AttrValue>,
     /// Says what the students get with it.
     pub students_get: &'static str,
+    /// Whether that link is the main one.
+    pub is_for_students: bool,
     pub dark: bool,
     /// The scale of a PNG, relative to the stage.
     pub scale: u8,
@@ -79,6 +81,7 @@ impl Default for Form {
             html: AttrValue::Static(""),
             for_students: None,
             students_get: "",
+            is_for_students: false,
             dark: false,
             scale: 3,
             progress: None,
@@ -101,11 +104,6 @@ impl Form {
         Link::Made((browser::address() + &address.place(fragment)).into())
     }
 
-    /// Whether the link for students is the main one, because that of the run would leave out the task or the captions.
-    pub const fn is_for_students(&self) -> bool {
-        self.for_students.is_some() && self.omission.is_some()
-    }
-
     /// Shows the result of an action.
     pub fn say(&mut self, text: &'static str) {
         self.said = AttrValue::Static(text);
@@ -122,7 +120,7 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
     let fold = |id, title: &'static str, content: Html| folded(id, title, None).child(div("").child(content));
     let students = sharing.for_students.as_ref().map(|link| students::link(link, sharing, on));
     let (students_first, students_folded) =
-        if sharing.is_for_students() { (students, None) } else { (None, students) };
+        if sharing.is_for_students { (students, None) } else { (None, students) };
     let for_room = if qr::is_possible() { t!("QR code and worksheet") } else { t!("Worksheet") };
     let folds = div("")
         .child(students_folded.map(|content| fold("share-students", t!("For your students"), content.into())))
@@ -171,7 +169,10 @@ fn figure(sharing: &Form) -> Option<Element> {
             None,
         )
     });
-    let about = if block.is_some() {
+    // The sections below must not move away under the pointer when the fields arrive.
+    let awaits_block = block.is_none() && sharing.has_captions;
+    let awaits_html = html.is_none();
+    let about = if block.is_some() || awaits_block {
         t!("The code block is for Markdown, and the HTML for any other page.")
     } else {
         t!("The HTML works in any page. Examples and runs with notes also have a code block for Markdown.")
@@ -183,7 +184,9 @@ fn figure(sharing: &Form) -> Option<Element> {
             .child(el("h3").child(t!("A figure for your site")))
             .child(p("dim").child(about))
             .child(block)
-            .child(html),
+            .child(awaits_block.then(|| div("room-of-block")))
+            .child(html)
+            .child(awaits_html.then(|| div("room-of-line"))),
     )
 }
 
@@ -368,7 +371,7 @@ fn link(sharing: &Form) -> Html {
             );
             return p("note").child(why).into();
         }
-        Link::Coming => return p("note").child(t!("Creating the link…")).into(),
+        Link::Coming => return p("dim room-of-line").child(t!("Creating the link…")).into(),
         Link::TooLong => {
             return p("note warn")
                 .child(t!("This run is too long for a link. Save it as a file instead."))
@@ -381,7 +384,7 @@ fn link(sharing: &Form) -> Html {
             label: t!("The link"),
             text: address.clone(),
             verb: t!("Copy link"),
-            is_primary: !sharing.is_for_students(),
+            is_primary: !sharing.is_for_students,
             next: None,
         }))
         .child((address.len() > recraft_share::GOOD_TEXT_MAX).then(|| {

@@ -317,6 +317,18 @@ impl WhatIf {
         self.watched.as_ref().filter(|watched| watched.visit == page.activities.now().number)
     }
 
+    /// Whether the stage has a run of the experiment that the user has not changed.
+    pub fn is_watching(&self, page: &Page) -> bool {
+        self.watched(page).is_some() && !page.session.is_changed()
+    }
+
+    /// The user goes to their own run, and not back to the chart that was in front of it.
+    pub const fn stay_closed(&mut self) {
+        if let Some(watched) = &mut self.watched {
+            watched.is_away = false;
+        }
+    }
+
     fn go_back(&mut self, page: &mut Page) {
         match self.watched(page).filter(|watched| page.activities.kept(watched.from).is_some()) {
             Some(watched) => page.on.emit(Msg::GoBack(watched.from)),

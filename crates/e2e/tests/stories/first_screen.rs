@@ -38,7 +38,7 @@ fn first_visit(page: &Page) -> Outcome {
 
 #[test]
 #[ignore = "soak"]
-fn the_first_screen_has_six_controls_also_after_the_column() {
+fn the_first_screen_has_few_controls_also_after_the_column() {
     in_each_browser(|page| {
         first_visit(page)?;
         page.press("v")?;
@@ -46,7 +46,10 @@ fn the_first_screen_has_six_controls_also_after_the_column() {
         for size in Size::ALL {
             page.resize(size)?;
             page.open("")?;
-            assert_eq!(page.script::<Vec<String>>(CONTROLS)?, FIRST, "on a {}", size.name);
+            let mut expected = FIRST.to_vec();
+            // A narrow page has Search in Help.
+            expected.retain(|&id| size.width >= 900 || id != "search-button");
+            assert_eq!(page.script::<Vec<String>>(CONTROLS)?, expected, "on a {}", size.name);
             page.expect_accessible(&format!("the first screen on a {}", size.name))?;
         }
         Ok(())

@@ -144,7 +144,9 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
         page.find("#teachers-kinds")?.click()?;
         page.find("#teachers-kind-0")?.click()?;
         page.wait_for_text("Kinds of questions: 17 of 18")?;
-        assert!(page.find("#teachers-link")?.value()?.ends_with("?practice=10:2-18&ask=number"));
+        page.wait_until("the link to the changed quiz", || {
+            Ok(page.find("#teachers-link")?.value()?.ends_with("?practice=10:2-18&ask=number"))
+        })?;
         page.expect_accessible("the place for teachers")?;
         page.find("#teachers-marks")?.click()?;
         page.find("#marks-class")?.choose_file(&class)?;

@@ -89,6 +89,25 @@ fn no_control_of_the_header_covers_another_or_leaves_the_window() {
 }
 
 #[test]
+fn sandbox_leaves_the_run_of_an_experiment_and_does_not_open_its_chart() {
+    in_each_browser(|page| {
+        for query in ["", "preset=three&seed=7"] {
+            page.open_as_is(query)?;
+            for control in
+                ["#examples-button", "#experiment-8-three-to-five", "[data-complete=true]", "#what-if-watch"]
+            {
+                page.find(control)?.click()?;
+            }
+            page.find("#what-if-run")?;
+            page.find("#sandbox-button:not([aria-current])")?.click()?;
+            page.find("#sandbox-button[aria-current]")?;
+            assert!(page.all(".what-if, #what-if-run")?.is_empty(), "{query}");
+        }
+        Ok(())
+    });
+}
+
+#[test]
 fn a_phone_has_all_tabs_and_finds_search_in_help() {
     in_two_looks(PHONE, |page, language| {
         page.open_as_is(&format!("preset=five&seed=3&panels=0&lang={language}"))?;
@@ -97,7 +116,8 @@ fn a_phone_has_all_tabs_and_finds_search_in_help() {
         page.find("#search-field")?;
         click_all(page, "#sheet-close #examples-button")?;
         expect_in_sight(page, ".page .door, #sheet-close, #sample-log")?;
-        click_in_sight(page, "#story-election")?;
+        expect_in_sight(page, "#story-election img")?;
+        page.find("#story-election")?.click()?;
         expect_in_sight(page, "#lesson-close, #examples-button, #help-button, #share-button")
     });
 }
