@@ -13,6 +13,7 @@ pub mod narrator;
 pub mod opening;
 mod panes;
 pub mod places;
+pub mod public_url;
 mod watched;
 
 use recraft_history::lesson::Layout;

@@ -24,12 +24,12 @@ use crate::features::offers::model::running;
 use crate::features::search::{Entry, Index};
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::{extension_id, like_id, mistake_id};
-use crate::features::sharing::qr;
 use crate::features::this_run::earlier::about;
 use crate::msg::{
     Column, ColumnTab, Dialog, LanesMsg, LessonsMsg, LogMsg, Msg, RulesMsg, Section, StageMsg, StartLogsMsg,
     Tab, WhatIfMsg,
 };
+use crate::page::public_url::is_lab_public;
 use crate::session::acts::{Act, client};
 use crate::session::preset::title;
 use crate::session::{Action, PinAction, Preset, Selection, Travel};
@@ -125,7 +125,7 @@ impl App {
             (Dialog::Trace, true),
             (Dialog::Writing, true),
             (Dialog::Share, has_run),
-            (Dialog::Code, has_run && qr::is_possible()),
+            (Dialog::Code, has_run && is_lab_public()),
             (Dialog::Worksheet, has_run),
             (Dialog::HandIn, has_quiz || self.hand_in.has_work_on_stage(&self.page)),
             (Dialog::Marks, true),

@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use crate::browser::text_of_field;
 use crate::features::offers::model::running;
-use crate::features::sharing::qr;
 use crate::msg::{Dialog, Msg, PresenterPanel, StartLogsMsg};
 use crate::page::Page;
+use crate::page::public_url::is_lab_public;
 use crate::session::acts::client;
 use crate::session::{Action, Selection, Session};
 use crate::ui::element::{Element, button, div, el};
@@ -62,7 +62,7 @@ pub fn bar(page: &Page) -> Element {
         .child(view("hall-terms", Icon::Clock, t!("Terms along a time line"), PresenterPanel::Terms))
         .child(open("hall-start", Icon::Pen, t!("Start from logs…"), Msg::StartLogs(StartLogsMsg::Open)))
         .child(add_to_lecture_icon("hall-add", on))
-        .child(qr::is_possible().then(|| {
+        .child(is_lab_public().then(|| {
             open("hall-code", Icon::Code, t!("QR code of this moment (Q)"), Msg::Open(Some(Dialog::Code)))
         }))
         .child(open("hall-print", Icon::Print, t!("Print a worksheet…"), Msg::Open(Some(Dialog::Worksheet))))

@@ -5,9 +5,9 @@ use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
+use crate::page::public_url::others_can_open;
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::press::press;
 
@@ -63,27 +63,12 @@ pub(super) fn or_file(why: &'static str, form: &Form, page: &Page) -> Element {
         .child(p("said").role("status").child(&form.said))
 }
 
-/// Whether this lab has a URL that a phone could open.
-pub fn is_possible() -> bool {
-    others_can_open(&browser::address())
-}
-
 /// What a teacher must know after copying a link for students.
 pub fn warning_for_copy(link: &str) -> Option<&'static str> {
     if others_can_open(link) {
         return None;
     }
     Some(t!("Copied. This link works only on your computer. For your students, put the lab on a web server."))
-}
-
-/// Whether the address leads to the same page on the phone of a student.
-fn others_can_open(link: &str) -> bool {
-    let host = link.strip_prefix("https://").or(link.strip_prefix("http://"));
-    host.and_then(|rest| rest.split(['/', ':']).next()).is_some_and(|host| {
-        !(matches!(host, "localhost" | "0.0.0.0" | "[")
-            || host.starts_with("127.")
-            || host.ends_with(".localhost"))
-    })
 }
 
 fn picture(code: &QrCode) -> Element {

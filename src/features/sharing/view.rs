@@ -6,10 +6,11 @@ use yew::prelude::*;
 
 use super::address::Address;
 use super::span::{SPANS_US, Span};
-use super::{FILE_MAX, notes, qr, students};
+use super::{FILE_MAX, notes, students};
 use crate::browser::{self, Home, take_files, value_of};
 use crate::features::inspector::view::parts::folded;
 use crate::msg::{Dialog, Msg, SharingMsg};
+use crate::page::public_url::is_lab_public;
 use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, button, component, div, el, fragment, p, section};
 use crate::ui::press::press;
@@ -121,7 +122,7 @@ pub fn share(sharing: &Form, on: &Callback<Msg>) -> Html {
     let students = sharing.for_students.as_ref().map(|link| students::link(link, sharing, on));
     let (students_first, students_folded) =
         if sharing.is_for_students { (students, None) } else { (None, students) };
-    let for_room = if qr::is_possible() { t!("QR code and worksheet") } else { t!("Worksheet") };
+    let for_room = if is_lab_public() { t!("QR code and worksheet") } else { t!("Worksheet") };
     let folds = div("")
         .child(students_folded.map(|content| fold("share-students", t!("For your students"), content.into())))
         .child(fold("share-picture", t!("Picture of this moment"), picture(sharing, on)))
@@ -195,7 +196,7 @@ fn in_class(on: &Callback<Msg>) -> Html {
         button("button").id(id).on_click(press(on, Msg::Open(Some(dialog)))).child(words)
     };
     div("row")
-        .child(qr::is_possible().then(|| opens("share-code", t!("QR code of this moment"), Dialog::Code)))
+        .child(is_lab_public().then(|| opens("share-code", t!("QR code of this moment"), Dialog::Code)))
         .child(opens("share-worksheet", t!("Print a worksheet…"), Dialog::Worksheet))
         .into()
 }

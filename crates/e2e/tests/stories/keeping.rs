@@ -131,7 +131,7 @@ fn this_run_lists_all_earlier_runs() {
         page.unfold("earlier-section")?;
         page.expect_accessible("the earlier runs")?;
         let runs = page.all(".earlier-runs button")?;
-        let texts: Vec<String> = runs.iter().map(|run| run.text()).collect::<Outcome<_>>()?;
+        let texts: Vec<String> = runs.iter().map(recraft_e2e::Element::text).collect::<Outcome<_>>()?;
         assert!(texts.len() == 2 && texts[1].contains("Five nodes\nSeed 7, 1 command"), "{texts:?}");
         runs[1].click()?;
         expect_run(page, &time)
