@@ -1,7 +1,5 @@
 //! Draws the shelves, and the ways to the log reader above them.
 
-use std::rc::Rc;
-
 use recraft_script::library::Entry;
 use recraft_words::punctuation::{paragraph, split_sentences};
 use recraft_words::t;
@@ -32,7 +30,8 @@ pub fn examples(page: &Page) -> Html {
             .child(topic.title())
     };
     let index = el("nav").class("shelf-index").label(t!("Topics")).children(SHELVES.map(link));
-    let shelves = div("shelves").children(SHELVES.map(|(topic, leads)| shelf(topic, leads, page)));
+    let shelves = div("shelves")
+        .children((0..).zip(SHELVES).map(|(row, (topic, leads))| shelf(row, topic, leads, page)));
     let head = div("page-head").child(title).child(page.embedded.is_none().then(|| logs(on)));
     div("examples").child(head).child(index).child(shelves).into()
 }
@@ -45,7 +44,7 @@ fn logs(on: &Callback<Msg>) -> Element {
     div("row").child(sample_button("sample-log", on)).child(own)
 }
 
-fn shelf(topic: Topic, leads: [Lead; 4], page: &Page) -> Element {
+fn shelf(row: u32, topic: Topic, leads: [Lead; 4], page: &Page) -> Element {
     let shelf = section("shelf").id(topic.id()).attr("tabindex", "-1").label(topic.title());
     let shelf = shelf.child(el("h3").child(topic.title()));
     let mut others = topic.entries(&page.library);
@@ -54,9 +53,11 @@ fn shelf(topic: Topic, leads: [Lead; 4], page: &Page) -> Element {
     }
     let count = others.len();
     let mut cards = el("ul").class("picture-cards");
-    for (name, step) in leads {
+    for (nth, (name, step)) in (4 * row..).zip(leads) {
         if let Some(index) = others.iter().position(|entry| entry.name() == name) {
-            cards = cards.child(leading_card(topic, &others.remove(index), step, page));
+            let thumbnail =
+                Thumbnail { scenario: others.remove(index), step, theme: page.device.palette(), nth };
+            cards = cards.child(leading_card(topic, thumbnail, page));
         }
     }
     let all = (!others.is_empty()).then(|| {
@@ -69,8 +70,8 @@ fn shelf(topic: Topic, leads: [Lead; 4], page: &Page) -> Element {
     shelf.child(cards).child(all)
 }
 
-fn leading_card(topic: Topic, entry: &Rc<Entry>, step: usize, page: &Page) -> Element {
-    let thumbnail = Thumbnail { scenario: entry.clone(), step, theme: page.device.palette() };
+fn leading_card(topic: Topic, thumbnail: Thumbnail, page: &Page) -> Element {
+    let entry = &thumbnail.scenario.clone();
     let card = picture_card(thumbnail, entry.title().to_owned(), summary(entry));
     let has_block = topic != Topic::Experiments && page.embedded.is_none();
     el("li")

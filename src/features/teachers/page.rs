@@ -48,7 +48,7 @@ fn ready_lectures(page: &Page) -> Element {
 fn lecture_card(lecture: &Entry, page: &Page) -> Option<Element> {
     let name = lecture.name();
     let (_, scene, step) = THUMBNAILS.into_iter().find(|(own, ..)| *own == name)?;
-    let thumbnail = Thumbnail { scenario: scenario(scene)?, step, theme: page.device.palette() };
+    let thumbnail = Thumbnail { scenario: scenario(scene)?, step, theme: page.device.palette(), nth: 0 };
     let title = Lecture::read(lecture.source()).unwrap_or_default().title().to_owned();
     let messages =
         vec![Msg::Lecture(LectureMsg::OpenReady(name.into())), Msg::Presentation(PresentationMsg::At(0))];
