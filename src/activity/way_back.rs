@@ -62,7 +62,7 @@ impl Kept {
     }
 
     fn is_opened_by_user(&self) -> bool {
-        // The page begins with a blank run, which has no address if nobody has seen it. Another one can stand in for a log.
+        // The page begins with a blank run, which has no address if it was never shown. Another one can stand in for a log.
         let is_seen = self.visit.address.is_some() && self.visit.lost_log.is_none();
         is_seen && matches!(self.visit.activity, Activity::Free | Activity::Written(_))
     }

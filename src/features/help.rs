@@ -151,7 +151,10 @@ fn search_button(on: &Callback<Msg>) -> Element {
 
 fn choices(props: &Props) -> Element {
     let link = |url: Option<&'static str>, name: &'static str| {
-        let url = url.filter(|url| !url.is_empty())?;
+        let url = url?;
+        if url.is_empty() {
+            return None;
+        }
         Some(
             el("a")
                 .class("link")

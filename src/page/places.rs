@@ -237,7 +237,9 @@ impl Places {
         }
         if dialog.is_none_or(Dialog::is_page) {
             self.behind_dialog = None;
-        } else if let Some(page) = self.dialog.filter(|open| open.is_page()) {
+        } else if let Some(page) = self.dialog
+            && page.is_page()
+        {
             self.behind_dialog = Some((page, browser::focused_id()));
         }
         self.dialog = dialog;
@@ -258,15 +260,19 @@ impl Places {
         let Some((page, came_from)) = self.behind_dialog.take() else { return self.open(None) };
         self.open(Some(page));
         self.event = Some(DialogEvent::BackAtPage);
-        if let Some(id) = came_from.filter(|id| !id.is_empty()) {
+        if let Some(id) = came_from
+            && !id.is_empty()
+        {
             self.focus(id);
         }
     }
 
     /// The page that covers the run. A dialog can be in front of it.
     pub fn page(&self) -> Option<Dialog> {
-        let behind = self.behind_dialog.as_ref().map(|(page, _)| *page);
-        behind.or(self.dialog.filter(|open| open.is_page()))
+        match self.dialog {
+            Some(open) if open.is_page() => Some(open),
+            _ => self.behind_dialog.as_ref().map(|(page, _)| *page),
+        }
     }
 
     pub const fn take_event(&mut self) -> Option<DialogEvent> {

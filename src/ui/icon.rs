@@ -50,7 +50,7 @@ pub enum Icon {
     /// A page with a side column.
     Column,
     Search,
-    /// Source code.
+    /// Angle brackets, for the code of a figure.
     Source,
 }
 

@@ -11,7 +11,7 @@ use crate::activity::Activity;
 use crate::msg::{Dialog, Msg};
 use crate::page::library::{Library, scenario, scenarios};
 
-/// What a shelf has.
+/// What a shelf has. Experiments have no [`Shelf`], because they load on request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     Scenarios(Shelf),

@@ -36,7 +36,7 @@ pub(super) fn make_link(page: &Page, number: u32) {
     }
 }
 
-/// Whether a quiz is on the stage, or a task that nobody has tried. The link to the run would then leave out what matters.
+/// Whether a quiz is on the stage, or a task without an attempt. The link to the run would then leave out what matters.
 pub(super) fn is_main(page: &Page) -> bool {
     let is_quiz = page.activity().question().is_some_and(|question| question.in_quiz.is_some());
     let is_fresh_task = page.session.has_task() && !page.session.is_changed();
