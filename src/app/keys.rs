@@ -97,13 +97,19 @@ impl App {
             "-" | "−" => self.page.act(Action::SetSpeed(speed.slower())),
             "escape" => self.escape(),
             "search" if self.page.embedded.is_none() => {
-                let closes = self.page.places.dialog == Some(Dialog::Search);
-                self.open_dialog((!closes).then_some(Dialog::Search));
+                if self.page.places.dialog == Some(Dialog::Search) {
+                    self.page.places.close_dialog();
+                } else {
+                    self.page.places.open(Some(Dialog::Search));
+                }
             }
             "v" if self.page.embedded.is_none() => self.show_details(!self.page.places.is_kept_open),
             "?" => {
-                let closes = self.page.places.dialog.is_some_and(|open| !open.is_page());
-                self.open_dialog((!closes).then_some(Dialog::Help));
+                if self.page.places.dialog.is_some_and(|open| !open.is_page()) {
+                    self.page.places.close_dialog();
+                } else {
+                    self.page.places.open(Some(Dialog::Help));
+                }
             }
             "o" => {
                 let stop = first_stop(&self.panels.outline, self.page.watched().selection);
