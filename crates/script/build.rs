@@ -6,13 +6,14 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The folders in the project. No two of their scenarios have the same name.
-const FOLDERS: [&str; 10] = [
+const FOLDERS: [&str; 11] = [
     "scenarios",
     "scenarios/mistakes",
     "scenarios/famous",
     "scenarios/runbooks",
     "scenarios/baseline",
     "scenarios/earlier",
+    "scenarios/rules",
     "lessons",
     "tasks",
     "levels",

@@ -107,9 +107,9 @@ pub fn protocol_changes(old: &Settings, new: &Settings) -> Vec<String> {
     if old.timing.heartbeat_us != new.timing.heartbeat_us {
         words.push(t!("a heartbeat every {duration}", duration = duration(new.timing.heartbeat_us)));
     }
-    let broken = new.mistakes.iter().filter(|&mistake| !old.mistakes.contains(mistake));
+    let broken = new.mistakes.iter_all().filter(|&mistake| !old.mistakes.has(mistake));
     words.extend(broken.map(|mistake| t!("the mistake “{title}”", title = mistake_title(mistake))));
-    let mended = old.mistakes.iter().filter(|&mistake| !new.mistakes.contains(mistake));
+    let mended = old.mistakes.iter_all().filter(|&mistake| !new.mistakes.has(mistake));
     words.extend(mended.map(|mistake| t!("the mistake “{title}” off", title = mistake_title(mistake))));
     words
 }

@@ -5,7 +5,7 @@ use recraft_history::lesson::Marks;
 use recraft_protocol::edition::Edition;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::escape;
-use recraft_script::library::{Entry, course, library};
+use recraft_script::library::{Entry, course, library, line_runs};
 use recraft_script::model::Scenario;
 use recraft_script::player::Telling;
 use recraft_script::{Report, lesson, most_similar, parse, play_in_its_edition};
@@ -147,6 +147,7 @@ fn source(block: &Block<'_>, options: &Options<'_>) -> Result<String, String> {
     }
     let mut library = library(Entry::all());
     library.extend(course(Entry::all()));
+    library.extend(line_runs(Entry::all()));
     library.extend(Entry::all_experiments());
     library.iter().find(|entry| entry.name() == name).map(Entry::text).ok_or_else(|| {
         match most_similar(name, library.iter().map(Entry::name)) {

@@ -3,10 +3,11 @@
 //! They show a class that the checks find each violation, and the tests use them too. All are off by default.
 //! Each mistake is one small change, next to the correct rule in the code.
 
-use alloc::string::ToString;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 
+use serde::de::IntoDeserializer;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A rule of the protocol that a node can break. Shown as in scenarios and JSON, like `vote-for-stale-log`.
@@ -117,6 +118,78 @@ impl fmt::Display for Mistake {
     }
 }
 
+/// Any deliberate mistake. Programs rely on the variants of [`Mistake`] being complete, so further mistakes are added here.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum AnyMistake {
+    /// One of [`Mistake::ALL`].
+    Listed(Mistake),
+    /// A leader that sees a higher term adopts it, and stays leader (Raft §5.1).
+    LeadInHigherTerm,
+    /// A node handles messages from a lower term like those of its own (Raft §5.1).
+    AcceptLowerTerm,
+}
+
+impl AnyMistake {
+    /// All mistakes, beginning with [`Mistake::ALL`].
+    pub fn all() -> impl Iterator<Item = Self> {
+        Mistake::ALL.into_iter().map(Self::Listed).chain([Self::LeadInHigherTerm, Self::AcceptLowerTerm])
+    }
+
+    /// The mistake with this name, or `None`.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::all().find(|mistake| mistake.to_string() == name)
+    }
+
+    /// Its position in [`Self::all`]. Saved runs contain this number, so it never changes.
+    #[must_use]
+    pub const fn number(self) -> u32 {
+        match self {
+            Self::Listed(mistake) => mistake as u32,
+            Self::LeadInHigherTerm => 27,
+            Self::AcceptLowerTerm => 28,
+        }
+    }
+}
+
+impl From<Mistake> for AnyMistake {
+    fn from(mistake: Mistake) -> Self {
+        Self::Listed(mistake)
+    }
+}
+
+/// Writes the name, as for [`Mistake`].
+impl fmt::Display for AnyMistake {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Listed(mistake) => fmt::Display::fmt(mistake, f),
+            Self::LeadInHigherTerm => f.write_str("lead-in-higher-term"),
+            Self::AcceptLowerTerm => f.write_str("accept-lower-term"),
+        }
+    }
+}
+
+impl Serialize for AnyMistake {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::Listed(mistake) => mistake.serialize(serializer),
+            _ => serializer.collect_str(self),
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for AnyMistake {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let name = String::deserialize(deserializer)?;
+        match Self::named(&name) {
+            Some(mistake) => Ok(mistake),
+            // This error lists the names.
+            None => Mistake::deserialize(name.into_deserializer()).map(Self::Listed),
+        }
+    }
+}
+
 /// A set of mistakes.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Mistakes(u32);
@@ -124,6 +197,11 @@ pub struct Mistakes(u32);
 impl Mistakes {
     /// No mistakes: the correct protocol.
     pub const NONE: Self = Self(0);
+
+    /// The set of these mistakes.
+    pub fn of(mistakes: impl IntoIterator<Item = AnyMistake>) -> Self {
+        mistakes.into_iter().fold(Self::NONE, |set, mistake| set.switched(mistake, true))
+    }
 
     /// A set with only this mistake.
     #[must_use]
@@ -155,7 +233,25 @@ impl Mistakes {
         Self(self.0 & !(1 << mistake as u32))
     }
 
-    /// The mistakes in this set, in the order of [`Mistake::ALL`].
+    /// Like [`Self::contains`], for any mistake.
+    #[must_use]
+    pub const fn has(self, mistake: AnyMistake) -> bool {
+        self.0 >> mistake.number() & 1 == 1
+    }
+
+    /// This set with `mistake` added or removed.
+    #[must_use]
+    pub const fn switched(self, mistake: AnyMistake, is_made: bool) -> Self {
+        let bit = 1 << mistake.number();
+        Self(if is_made { self.0 | bit } else { self.0 & !bit })
+    }
+
+    /// All mistakes in this set, in the order of [`AnyMistake::all`].
+    pub fn iter_all(self) -> impl Iterator<Item = AnyMistake> {
+        AnyMistake::all().filter(move |&mistake| self.has(mistake))
+    }
+
+    /// The mistakes of [`Mistake::ALL`] in this set, in that order. [`Self::iter_all`] also has the others.
     pub fn iter(self) -> impl Iterator<Item = Mistake> {
         Mistake::ALL.into_iter().filter(move |&mistake| self.contains(mistake))
     }
@@ -169,19 +265,20 @@ impl FromIterator<Mistake> for Mistakes {
 
 impl fmt::Debug for Mistakes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_set().entries(self.iter()).finish()
+        let others = self.iter_all().filter(|mistake| !matches!(mistake, AnyMistake::Listed(_)));
+        f.debug_set().entries(self.iter()).entries(others).finish()
     }
 }
 
 impl Serialize for Mistakes {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.iter())
+        serializer.collect_seq(self.iter_all())
     }
 }
 
 impl<'de> Deserialize<'de> for Mistakes {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Vec::<Mistake>::deserialize(deserializer).map(|mistakes| mistakes.into_iter().collect())
+        Vec::<AnyMistake>::deserialize(deserializer).map(Self::of)
     }
 }
 
@@ -194,6 +291,15 @@ mod tests {
         for (place, mistake) in Mistake::ALL.into_iter().enumerate() {
             assert_eq!(Mistake::named(&mistake.to_string()), Some(mistake));
             assert_eq!(mistake as usize, place);
+        }
+    }
+
+    #[test]
+    fn any_mistake_has_its_own_name_and_its_own_bit() {
+        for (mistake, number) in AnyMistake::all().zip(0..) {
+            assert_eq!(AnyMistake::named(&mistake.to_string()), Some(mistake));
+            assert_eq!(mistake.number(), number);
+            assert!(Mistakes::of([mistake]).iter_all().eq([mistake]));
         }
     }
 

@@ -1,6 +1,7 @@
 //! The small part of JavaScript in which the rules of Raft can be read and changed.
 //!
-//! [`ChangedRules`] are rules that replace those of the protocol. [`text_of`] has the right ones.
+//! [`ChangedRules`] are rules that replace those of the protocol. [`text_of`] has the right ones. [`book`] has the lines of the
+//! rulebook, and switches them off.
 //!
 //! A program is a list of functions. Each function is one rule, or helps a rule:
 //!
@@ -40,6 +41,7 @@
 //! Helpers can be arrow functions, and declarations can take objects and lists apart. Objects cannot change.
 //! There are no classes, no regular expressions, and no functions as values.
 
+pub mod book;
 mod flaw;
 mod heap;
 mod lex;

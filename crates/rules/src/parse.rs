@@ -199,6 +199,7 @@ impl Parser {
         if !is_arrow && self.token() != Token::Word("function") {
             return self.fail(t!("Only functions are allowed here. Begin with “function”."));
         }
+        let first = self.at();
         self.skip();
         let name = self.name()?;
         let at = self.last_at();
@@ -226,7 +227,8 @@ impl Parser {
         }
         self.scopes.close();
         let slots = self.scopes.slots;
-        Ok(Function { name, at, names, parameters: parameters.len(), slots, body, is_called: false })
+        let whole = first.until(self.last_at());
+        Ok(Function { name, at, whole, names, parameters: parameters.len(), slots, body, is_called: false })
     }
 
     /// Statements up to the closing bracket, in the scope that is open.

@@ -7,6 +7,7 @@ use recraft_protocol::types::{EpochTerm, Index, LogId, NodeId, NodeSet};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
+use crate::book::Rulebook;
 use crate::flaw::Flaw;
 use crate::likeness::Likeness;
 use crate::run::Trace;
@@ -93,12 +94,14 @@ struct Fields {
 #[derive(Debug)]
 pub struct ChangedRules {
     text: Arc<str>,
-    program: Program,
+    pub(crate) program: Program,
     /// For each rule, its function in the text.
-    functions: [Option<usize>; Rule::ALL.len()],
+    pub(crate) functions: [Option<usize>; Rule::ALL.len()],
     fields: Fields,
     /// What each rule is like. It is computed only when it is needed, because the comparison takes milliseconds.
     pub(crate) compared: OnceLock<Vec<(Rule, Likeness)>>,
+    /// What the text does to the lines of the rulebook. Each picture of a run asks for it.
+    pub(crate) lines: OnceLock<Rulebook>,
 }
 
 impl ChangedRules {
@@ -136,7 +139,7 @@ impl ChangedRules {
             committed_in_term: name("committedInTerm"),
             confirmed_by_quorum: name("confirmedByQuorum"),
         };
-        Ok(Self { text: text.into(), program, functions, fields, compared: OnceLock::new() })
+        Ok(Self { text: text.into(), program, functions, fields, compared: OnceLock::new(), lines: OnceLock::new() })
     }
 
     #[must_use]

@@ -29,6 +29,8 @@ pub(crate) struct Function {
     pub(crate) name: Symbol,
     /// Where its name stands.
     pub(crate) at: Span,
+    /// Its whole text, from the first word to the last sign.
+    pub(crate) whole: Span,
     /// The names of its parameters.
     pub(crate) names: Vec<Symbol>,
     /// The parameters have the first places in the frame.

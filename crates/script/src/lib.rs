@@ -30,6 +30,7 @@
 //! - [`source`] keeps a text as it is written, for programs that show or change it.
 //! - In a level, the reader is a node: `you are n3`. [`harm`] looks for what a wrong answer can lead to.
 //! - [`slide`] reads logs as they stand on a slide, and writes the scenarios that start from them and that lead to them.
+//! - [`rulebook`] derives the runs of a line of the rulebook from its one file.
 //! - [`complete`] suggests the next word while you write a scenario.
 //!
 //! # How it is made
@@ -61,6 +62,7 @@ pub mod moves;
 mod plausible;
 pub mod player;
 pub mod practice;
+pub mod rulebook;
 pub mod slide;
 pub mod source;
 mod start;

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use recraft_history::lesson::{Lesson, Part};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistake;
+use recraft_rules::book::LineSet;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_telling::words::settings::{mistake_meaning, mistake_title};
@@ -16,6 +17,7 @@ use recraft_words::punctuation::paragraph;
 
 use crate::lesson::{beats, minutes, script};
 use crate::model::Scenario;
+use crate::rulebook::{self, LineRun};
 use crate::{parse, play, with_edition};
 
 /// The path of each scenario in the project, and its text in English. `build.rs` writes this list. It is for native
@@ -155,6 +157,13 @@ pub fn practice(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries
 }
 
+/// The runs of the rulebook's lines, with each line off and on. Only the rulebook lists them.
+#[must_use]
+pub fn line_runs(mut entries: Vec<Entry>) -> Vec<Entry> {
+    entries.retain(|entry| entry.line_run().is_some());
+    entries
+}
+
 /// The ready experiments.
 #[must_use]
 pub fn experiments(mut entries: Vec<Entry>) -> Vec<Entry> {
@@ -190,7 +199,7 @@ impl Entry {
 
     /// All scenarios of the project without their texts. They have only a name, and a shelf or a part.
     pub(crate) fn all_without_texts() -> Vec<Self> {
-        PATHS.iter().map(|path| Self::new(path, "")).collect()
+        Self::of_files(PATHS.iter().map(|path| (*path, "")))
     }
 
     /// The scenarios in a file that the page loads. Each one begins with its path on a line.
@@ -210,7 +219,10 @@ impl Entry {
                 continue;
             }
             let Some((present, edition)) = of_earlier_text(path) else {
-                entries.push(Self::new(path, text));
+                let entry = Self::new(path, text);
+                let with_line_on = entry.with_lines_off(LineSet::EMPTY);
+                entries.push(entry);
+                entries.extend(with_line_on);
                 continue;
             };
             if let Some(entry) = entries.iter_mut().find(|entry| entry.path == present) {
@@ -233,6 +245,23 @@ impl Entry {
             scenario,
             lesson,
         }
+    }
+
+    /// The line of the rulebook whose run this is.
+    #[must_use]
+    pub fn line_run(&self) -> Option<LineRun> {
+        match self.file() {
+            (rulebook::FOLDER, name) => LineRun::named(name),
+            _ => None,
+        }
+    }
+
+    /// The same commands while these lines are off. `None` unless this is the file of a line of the rulebook.
+    #[must_use]
+    pub fn with_lines_off(&self, off: LineSet) -> Option<Self> {
+        let LineRun { line, is_on: false } = self.line_run()? else { return None };
+        let name = LineRun { line, is_on: !off.contains(line) }.name();
+        Some(Self::new(&format!("{}/{name}.scenario", rulebook::FOLDER), &rulebook::text(&self.text, line, off)))
     }
 
     /// The game that a level makes with this seed. `None` if it is no level.

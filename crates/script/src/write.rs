@@ -22,6 +22,7 @@ pub use commands::command;
 pub(crate) use pieces::{list, log, operation, staged_entry};
 pub use pieces::{quoted, ranges, set, time};
 pub use settings::delay;
+pub(crate) use settings::settings;
 
 /// Writes a run as a scenario. If you play it, you get the same setup, and the same commands at the same
 /// times. At `until_us` or at the last command, whichever is later, you also get the same state.
@@ -121,7 +122,7 @@ fn setup(text: &mut String, setup: &Setup, detail: Detail) {
         let _ = writeln!(text, "names {}", each.collect::<Vec<_>>().join(", "));
     }
     let plain = Present::default();
-    for setting in settings::settings(&plain.settings, &setup.settings) {
+    for setting in settings(&plain.settings, &setup.settings) {
         let _ = writeln!(text, "set {setting}");
     }
     if setup.network != plain.network {

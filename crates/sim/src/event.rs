@@ -3,7 +3,7 @@
 use recraft_checks::Violation;
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::machine::Operation;
-use recraft_protocol::mistakes::{Mistake, Mistakes};
+use recraft_protocol::mistakes::{AnyMistake, Mistakes};
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, EpochTerm, Index, NodeId};
 
@@ -32,7 +32,7 @@ pub struct RunRules {
     /// Whether the nodes decide by a changed text of a rule.
     pub are_changed: bool,
     /// The deliberate mistake without which the node would not have done this.
-    pub acted: Option<Mistake>,
+    pub acted: Option<AnyMistake>,
     /// Whether a person has decided in the place of the node.
     pub is_decided: bool,
 }

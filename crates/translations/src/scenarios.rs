@@ -20,7 +20,7 @@ pub const LIBRARY: [&str; 9] = [
     "scenarios/runbooks",
     "lectures/scenes",
 ];
-pub const COURSE: [&str; 8] = [
+pub const COURSE: [&str; 9] = [
     "lessons",
     "lessons/edition-3",
     "tasks",
@@ -28,11 +28,15 @@ pub const COURSE: [&str; 8] = [
     "levels/earlier",
     "practice",
     "experiments",
+    "scenarios/rules",
     "lectures",
 ];
 
 /// Ends each scenario. `crates/script/src/library.rs` looks for the same character.
 const ENDS: char = '\u{c}';
+
+/// Begins a statement for the run with a line of the rulebook on: see `crates/script/src/rulebook.rs`.
+const WITH_LINE_ON: &str = "# on:";
 
 /// The first words of the lines whose quoted texts are for readers.
 const FOR_READERS: [&str; 13] = [
@@ -107,7 +111,8 @@ fn with_lines<'a>(source: &str, mut other: impl FnMut(&str) -> Option<&'a String
 fn with_texts<'a>(source: &str, mut other: impl FnMut(&str) -> Option<&'a String>) -> String {
     let mut out = String::with_capacity(source.len());
     for line in source.split_inclusive('\n') {
-        if !FOR_READERS.contains(&line.split_whitespace().next().unwrap_or_default()) {
+        let statement = line.strip_prefix(WITH_LINE_ON).unwrap_or(line);
+        if !FOR_READERS.contains(&statement.split_whitespace().next().unwrap_or_default()) {
             out += line;
             continue;
         }

@@ -119,7 +119,7 @@ fn with(form: Form, props: &Props) -> Html {
         *is_on = !*is_on;
         check(id, words, !*is_on, Form { faults, ..form })
     };
-    let wrong: Vec<&str> = props.settings.mistakes.iter().map(mistake_title).collect();
+    let wrong: Vec<&str> = props.settings.mistakes.iter_all().map(mistake_title).collect();
     let protocol = if wrong.is_empty() {
         t!("The correct protocol, with no rule broken.").to_owned()
     } else {

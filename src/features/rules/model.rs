@@ -25,7 +25,7 @@ pub struct Decided {
     pub event: String,
     pub at_us: u64,
     /// The deliberate mistake that has decided in the place of the text.
-    pub mistake: Option<recraft_protocol::mistakes::Mistake>,
+    pub mistake: Option<recraft_protocol::mistakes::AnyMistake>,
     pub asked: RuleCall,
 }
 

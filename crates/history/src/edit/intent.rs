@@ -1,5 +1,6 @@
 //! What a command meant when it was given, and which command means the same in another run.
 
+use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
@@ -223,11 +224,9 @@ fn keep_other_settings(wanted: &mut Settings, before: &Settings, now: &Settings)
     keep_unchanged!(wanted.timing, before.timing, now.timing; election, heartbeat_us, retry_us);
     keep_unchanged!(wanted.extensions, before.extensions, now.extensions; fast_backup, window, batch,
         compact_after, chunk, sessions, reads, pre_vote, check_quorum, transfer, learners, membership);
-    let mistakes = wanted.mistakes;
-    let kept = now
-        .mistakes
-        .iter()
-        .filter(|&mistake| mistakes.contains(mistake) || !before.mistakes.contains(mistake));
-    let added = mistakes.iter().filter(|&mistake| !before.mistakes.contains(mistake));
-    wanted.mistakes = kept.chain(added).collect();
+    for mistake in AnyMistake::all() {
+        if wanted.mistakes.has(mistake) == before.mistakes.has(mistake) {
+            wanted.mistakes = wanted.mistakes.switched(mistake, now.mistakes.has(mistake));
+        }
+    }
 }

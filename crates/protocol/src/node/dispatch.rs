@@ -14,7 +14,7 @@ use crate::durable::Left;
 use crate::edition::Correction;
 use crate::io::{Input, Output, Timer};
 use crate::message::{AppendRefusal, Body, Message, VoteRefusal};
-use crate::mistakes::Mistake;
+use crate::mistakes::{AnyMistake, Mistake};
 use crate::node::append::Echo;
 use crate::node::election::TimerEvent;
 use crate::node::{Node, Role};
@@ -133,7 +133,7 @@ impl Node {
             return self.refuse_vote(message.from, VoteRefusal::LeaderAlive { leader: self.leader() }, out);
         }
         self.raise_term(message.at, message.from, out);
-        if message.at < self.durable.at {
+        if message.at < self.durable.at && !self.settings.mistakes.has(AnyMistake::AcceptLowerTerm) {
             return self.refuse(message, VoteRefusal::StaleTerm, AppendRefusal::StaleTerm, out);
         }
         let from = message.from;

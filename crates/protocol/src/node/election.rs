@@ -12,7 +12,7 @@ use crate::config::Stage;
 use crate::io::{ClientReply, ClientResult, Output, Timer};
 use crate::log::Payload;
 use crate::message::{Body, Candidacy, NO_ROUND, VoteRefusal};
-use crate::mistakes::Mistake;
+use crate::mistakes::{AnyMistake, Mistake};
 use crate::node::{Leading, Node, Progress, Role};
 use crate::observation::{Leadership, Observation, StepDown};
 use crate::quorum::Quorum;
@@ -291,6 +291,9 @@ impl Node {
         }
         self.durable.at = to;
         out.observations.push(Observation::TermRaised { to, because_of });
+        if self.is_leader() && self.settings.mistakes.has(AnyMistake::LeadInHigherTerm) {
+            return;
+        }
         if matches!(self.volatile.role, Role::Leader(_) | Role::Candidate { .. }) {
             self.step_down(StepDown::HigherTerm { from: because_of, at: to }, None, out);
         } else if !matches!(self.volatile.role, Role::Spare) {

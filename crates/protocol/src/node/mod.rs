@@ -45,7 +45,7 @@ use crate::io::{Output, Timer};
 use crate::log::Log;
 use crate::machine::Machine;
 use crate::message::Message;
-use crate::mistakes::Mistake;
+use crate::mistakes::{AnyMistake, Mistake};
 use crate::observation::{Crossing, Observation};
 use crate::rules::{Fact, Me, Rule};
 use crate::settings::Settings;
@@ -225,8 +225,14 @@ impl Node {
     /// The same node if it did not make this deliberate mistake. Give both the same input to see whether the mistake acts.
     #[must_use]
     pub fn without_mistake(&self, mistake: Mistake) -> Self {
+        self.without_any_mistake(mistake.into())
+    }
+
+    /// Like [`Self::without_mistake`], for any mistake.
+    #[must_use]
+    pub fn without_any_mistake(&self, mistake: AnyMistake) -> Self {
         let mut node = self.clone();
-        node.settings.mistakes = node.settings.mistakes.without(mistake);
+        node.settings.mistakes = node.settings.mistakes.switched(mistake, false);
         node
     }
 

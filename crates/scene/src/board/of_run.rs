@@ -17,7 +17,7 @@ use crate::facts::{Facts, NodeFacts, Standing};
 use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::short_names::ShortNames;
-use crate::subject::of_run::{RULES_MAX, split_plan};
+use crate::subject::of_run::{rules, split_plan};
 use crate::view::{Target, View};
 
 use super::{
@@ -46,8 +46,7 @@ impl<'a> Board<'a> {
             sides: facts.partition.map(<[_]>::to_vec).unwrap_or_default(),
             cut_links: facts.cut_links.clone(),
             check: selected_flight(facts, view).and_then(check_of),
-            footnotes: usize::from(world.changed_rules().is_some())
-                + world.settings().mistakes.iter().take(RULES_MAX).count(),
+            footnotes: usize::from(rules::changed(world).is_some()) + rules::switched_off(world).len(),
             is_racing: view.runs && !view.slow && facts.is_under_load(),
             cue: cue.clone(),
             facts: Some(facts),

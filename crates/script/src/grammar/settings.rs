@@ -1,6 +1,6 @@
 //! Settings: timing, network, extensions and deliberate mistakes.
 
-use recraft_protocol::mistakes::{Mistake, Mistakes};
+use recraft_protocol::mistakes::{AnyMistake, Mistakes};
 use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Timing};
 use recraft_sim::command::Command;
 use recraft_sim::like::Like;
@@ -185,7 +185,7 @@ fn mistake(line: &mut Line<'_>, mistakes: &mut Mistakes) -> Read<()> {
         return Ok(());
     }
     words(line, "mistake")?;
-    let mistake = named(line, Kind::Mistake, &Mistake::ALL)?;
-    *mistakes = if has(line, "off") { mistakes.without(mistake) } else { mistakes.with(mistake) };
+    let mistake = named(line, Kind::Mistake, &AnyMistake::all().collect::<Vec<_>>())?;
+    *mistakes = mistakes.switched(mistake, !has(line, "off"));
     Ok(())
 }

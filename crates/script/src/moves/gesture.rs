@@ -2,7 +2,7 @@
 
 use recraft_history::lesson::{Press, Spot, Verb};
 use recraft_protocol::io::Timer;
-use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::mistakes::{AnyMistake, Mistake};
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeSet;
 use recraft_sim::command::Command;
@@ -45,7 +45,7 @@ pub fn presses(command: &Command, world: &World) -> Vec<Press> {
             return all;
         }
         Command::SetSettings { settings } => match switched_rule(world.settings(), settings) {
-            Some(Mistake::ElectSplitWithOldQuorum) => press(Verb::SwitchRule, Spot::And),
+            Some(AnyMistake::Listed(Mistake::ElectSplitWithOldQuorum)) => press(Verb::SwitchRule, Spot::And),
             Some(_) => press(Verb::SwitchRule, Spot::Button),
             None => return Vec::new(),
         },
@@ -91,11 +91,11 @@ fn apart(groups: &[NodeSet], world: &World) -> NodeSet {
 }
 
 /// The mistake in which two settings differ, if they differ in nothing else.
-fn switched_rule(before: &Settings, after: &Settings) -> Option<Mistake> {
+fn switched_rule(before: &Settings, after: &Settings) -> Option<AnyMistake> {
     if *before != (Settings { mistakes: before.mistakes, ..*after }) {
         return None;
     }
-    let either = before.mistakes.iter().chain(after.mistakes.iter());
-    let switched: Vec<Mistake> = either.filter(|it| before.makes(*it) != after.makes(*it)).collect();
+    let differs = |mistake: &AnyMistake| before.mistakes.has(*mistake) != after.mistakes.has(*mistake);
+    let switched: Vec<AnyMistake> = AnyMistake::all().filter(differs).collect();
     if let [mistake] = switched[..] { Some(mistake) } else { None }
 }

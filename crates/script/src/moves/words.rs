@@ -34,7 +34,7 @@ pub fn label(press: &Press, world: &World) -> String {
         (Verb::SwitchRule, spot, Command::SetSettings { settings }) => {
             let now = world.settings();
             // A challenge offers the same command to take the switch back.
-            let turns_off = settings.mistakes.iter().any(|mistake| !now.makes(mistake));
+            let turns_off = settings.mistakes.iter_all().any(|mistake| !now.mistakes.has(mistake));
             match (spot == Spot::And, turns_off) {
                 (true, true) => t!("Switch the AND off"),
                 (true, false) => t!("Switch the AND on"),

@@ -34,7 +34,7 @@ pub fn delay(delay: Delay) -> String {
 }
 
 /// The changes that turn one into the other.
-pub(super) fn settings(from: &Settings, to: &Settings) -> Vec<String> {
+pub(crate) fn settings(from: &Settings, to: &Settings) -> Vec<String> {
     let mut said = Vec::new();
     let mut say = |differs: bool, text: String| {
         if differs {
@@ -68,8 +68,8 @@ pub(super) fn settings(from: &Settings, to: &Settings) -> Vec<String> {
     say(old.membership != new.membership, format!("membership {}", scheme(new.membership)));
 
     let (old, new) = (&from.mistakes, &to.mistakes);
-    old.iter().for_each(|mistake| say(!new.contains(mistake), format!("mistake {mistake} off")));
-    new.iter().for_each(|mistake| say(!old.contains(mistake), format!("mistake {mistake}")));
+    old.iter_all().for_each(|mistake| say(!new.has(mistake), format!("mistake {mistake} off")));
+    new.iter_all().for_each(|mistake| say(!old.has(mistake), format!("mistake {mistake}")));
     said
 }
 

@@ -4,15 +4,15 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Beat, Lesson, Link, Part, Says, Shown, Spot, VIEWS, YourMove};
 use recraft_history::{History, Moment};
-use recraft_script::library::{Entry, course, library};
+use recraft_script::library::{Entry, course, library, line_runs};
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::player::{Player, Telling};
 use recraft_script::{holds, play};
 use recraft_sim::world::World;
 
-/// The lessons and tasks of the course, then the scenarios of the library.
+/// The lessons and tasks of the course, the scenarios of the library, and the runs of the rulebook.
 fn all_entries() -> Vec<Entry> {
-    course(Entry::all()).into_iter().chain(library(Entry::all())).collect()
+    [course, library, line_runs].into_iter().flat_map(|chosen| chosen(Entry::all())).collect()
 }
 
 /// All of them that people read: the course, and the scenarios with captions.

@@ -14,7 +14,7 @@ fn every_scenario_can_be_read_and_has_its_place() {
     }
     for entry in Entry::all() {
         let name = entry.name();
-        let is_listed = entry.shelf().is_some() || entry.part().is_some();
+        let is_listed = entry.shelf().is_some() || entry.part().is_some() || entry.line_run().is_some();
         assert!(is_listed || entry.is_earlier(), "{name} has no place");
         assert_eq!(entry.part() == Some(Part::Tasks), entry.scenario().task.is_some(), "{name}");
         assert!(!entry.text().contains("\nsolution"), "{name}");

@@ -1,7 +1,7 @@
 //! The codes of simple values: numbers, strings, lists, ids and sets.
 
 use recraft_protocol::keys::{KeyRange, KeyRanges};
-use recraft_protocol::mistakes::{Mistake, Mistakes};
+use recraft_protocol::mistakes::{AnyMistake, Mistakes};
 use recraft_protocol::table::Table;
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet, TxId};
@@ -192,15 +192,15 @@ impl Codec for KeyRanges {
 
 impl Codec for Mistakes {
     fn write(&self, out: &mut Vec<u8>) {
-        write_number(self.iter().fold(0, |all, mistake| all | 1 << mistake as u64), out);
+        write_number(self.iter_all().fold(0, |all, mistake| all | 1 << mistake.number()), out);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let bits = from.number()?;
-        if bits >> Mistake::ALL.len() != 0 {
+        if bits >> AnyMistake::all().count() != 0 {
             return Err(Unreadable::Kind(bits));
         }
-        Ok(Mistake::ALL.into_iter().filter(|&mistake| bits >> mistake as u64 & 1 == 1).collect())
+        Ok(Self::of(AnyMistake::all().filter(|mistake| bits >> mistake.number() & 1 == 1)))
     }
 }
 

@@ -39,7 +39,7 @@ use recraft_checks::lineage::Lineage;
 use recraft_checks::shared_vec::SharedVec;
 use recraft_protocol::config::Configuration;
 use recraft_protocol::io::{Input, Output};
-use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::node::Node;
 use recraft_protocol::rules::NoAnswer;
 use recraft_protocol::settings::Settings;
@@ -548,7 +548,7 @@ impl World {
 
     fn record_decision(
         &mut self,
-        (is_overruled, mistake): (bool, Option<Mistake>),
+        (is_overruled, mistake): (bool, Option<AnyMistake>),
         what: impl FnOnce() -> What,
     ) {
         self.last_seq += 1;

@@ -1,7 +1,7 @@
 //! Finds the event at which a deliberate mistake acts. A copy of the node takes the same step without the mistake.
 
 use recraft_protocol::io::Output;
-use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::NodeId;
@@ -10,7 +10,7 @@ use crate::world::World;
 
 /// What a node would have done without one mistake.
 pub(super) struct RightStep {
-    mistake: Mistake,
+    mistake: AnyMistake,
     node: Node,
     out: Output,
 }
@@ -29,18 +29,18 @@ impl World {
         let Some(own) = self.server(id).and_then(|server| server.node()) else { return Vec::new() };
         let take = |mistake| {
             let rules = self.rules.clone().map(|rules| rules as _);
-            let mut node = own.without_mistake(mistake);
+            let mut node = own.without_any_mistake(mistake);
             let mut out = Output { rules, ..Output::default() };
             step(&mut node, &mut out);
             RightStep { mistake, node, out }
         };
-        self.settings.mistakes.iter().map(take).collect()
+        self.settings.mistakes.iter_all().map(take).collect()
     }
 }
 
 impl RightStep {
     /// The place of the first observation of the real step that is due to the mistake.
-    pub(super) fn first_difference(&self, real: &Node, out: &Output) -> Option<(usize, Mistake)> {
+    pub(super) fn first_difference(&self, real: &Node, out: &Output) -> Option<(usize, AnyMistake)> {
         let is_right = |own: &Observation| self.out.observations.iter().any(|right| is_same(own, right));
         // Some mistakes only change what the node keeps or sends. They act with the last thing that it reports.
         let keeps = |node: &Node| {

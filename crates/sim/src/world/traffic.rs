@@ -2,7 +2,7 @@
 
 use recraft_checks::{NodeView, Violation};
 use recraft_protocol::io::{Input, Output, Timer};
-use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::rules::Rule;
@@ -115,7 +115,7 @@ impl World {
         id: NodeId,
         mut cluster: Option<ClusterId>,
         observations: &mut Vec<Observation>,
-        (overruled, acted): (&[Rule], Option<(usize, Mistake)>),
+        (overruled, acted): (&[Rule], Option<(usize, AnyMistake)>),
     ) {
         for observation in &*observations {
             self.changes += u64::from(!matches!(observation, Observation::Proposed { .. }));

@@ -36,6 +36,7 @@ pub mod reconfiguration;
 pub mod recovery;
 pub mod refusals;
 pub mod roles;
+pub mod rulebook;
 pub mod rules;
 mod run_rules;
 pub mod settings;

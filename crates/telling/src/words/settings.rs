@@ -2,7 +2,7 @@
 //!
 //! The title of a mistake says what the nodes do wrong, such as "Voting for an outdated log".
 
-use recraft_protocol::mistakes::{Mistake, Mistakes};
+use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
@@ -44,14 +44,22 @@ pub const fn subject(mistake: Mistake) -> Kind {
 #[must_use]
 pub fn mistakes_words(mistakes: Mistakes) -> String {
     let titles: Vec<String> =
-        mistakes.iter().map(|mistake| mistake_title(mistake).to_ascii_lowercase()).collect();
+        mistakes.iter_all().map(|mistake| mistake_title(mistake).to_ascii_lowercase()).collect();
     // Names from the papers keep their capital letters.
     titles.join(signs().semicolon).replace("c_", "C_")
 }
 
 /// The title of a mistake.
 #[must_use]
-pub fn mistake_title(mistake: Mistake) -> &'static str {
+pub fn mistake_title(mistake: impl Into<AnyMistake>) -> &'static str {
+    match mistake.into() {
+        AnyMistake::Listed(mistake) => listed_title(mistake),
+        AnyMistake::LeadInHigherTerm => t!("Staying leader in a higher term"),
+        _ => t!("Accepting messages from a lower term"),
+    }
+}
+
+fn listed_title(mistake: Mistake) -> &'static str {
     match mistake {
         Mistake::CommitOldTermByCounting => t!("Committing entries of older terms by counting"),
         Mistake::VoteForStaleLog => t!("Voting for an outdated log"),
@@ -85,7 +93,17 @@ pub fn mistake_title(mistake: Mistake) -> &'static str {
 
 /// What the nodes do wrong, and what can happen because of it.
 #[must_use]
-pub fn mistake_meaning(mistake: Mistake) -> &'static str {
+pub fn mistake_meaning(mistake: impl Into<AnyMistake>) -> &'static str {
+    match mistake.into() {
+        AnyMistake::Listed(mistake) => listed_meaning(mistake),
+        AnyMistake::LeadInHigherTerm => {
+            t!("A leader adopts a higher term without stepping down, so that term can have two leaders.")
+        }
+        _ => t!("Nodes obey a deposed leader, so it can overwrite committed entries."),
+    }
+}
+
+fn listed_meaning(mistake: Mistake) -> &'static str {
     match mistake {
         Mistake::CommitOldTermByCounting => {
             t!(
@@ -207,7 +225,15 @@ fn meaning_of_delay(mistake: Mistake) -> &'static str {
 
 /// The rule that a mistake switches off, in a few words.
 #[must_use]
-pub fn missing_rule(mistake: Mistake) -> &'static str {
+pub fn missing_rule(mistake: impl Into<AnyMistake>) -> &'static str {
+    match mistake.into() {
+        AnyMistake::Listed(mistake) => listed_rule(mistake),
+        AnyMistake::LeadInHigherTerm => t!("step down in a higher term"),
+        _ => t!("refuse lower terms"),
+    }
+}
+
+fn listed_rule(mistake: Mistake) -> &'static str {
     match mistake {
         Mistake::CommitOldTermByCounting => t!("count only entries of your own term"),
         Mistake::VoteForStaleLog => t!("no votes for an older log"),
@@ -246,13 +272,13 @@ mod tests {
 
     #[test]
     fn every_mistake_has_a_unique_title_and_meaning() {
-        let titles: BTreeSet<_> = Mistake::ALL.into_iter().map(mistake_title).collect();
-        let meanings: BTreeSet<_> = Mistake::ALL.into_iter().map(mistake_meaning).collect();
-        assert_eq!((titles.len(), meanings.len()), (Mistake::ALL.len(), Mistake::ALL.len()));
+        let titles: BTreeSet<_> = AnyMistake::all().map(mistake_title).collect();
+        let meanings: BTreeSet<_> = AnyMistake::all().map(mistake_meaning).collect();
+        assert_eq!((titles.len(), meanings.len()), (AnyMistake::all().count(), AnyMistake::all().count()));
         for wanted in [Kind::Election, Kind::Log, Kind::Config, Kind::Split, Kind::Merge, Kind::Client] {
             assert!(Mistake::ALL.into_iter().any(|mistake| subject(mistake) == wanted), "{wanted:?}");
         }
-        for mistake in Mistake::ALL {
+        for mistake in AnyMistake::all() {
             let first = mistake_title(mistake).split(' ').next().unwrap();
             assert!(first.ends_with("ing"), "“Deliberate mistakes: {}”", mistake_title(mistake));
             assert!(mistake_meaning(mistake).ends_with('.'), "{}", mistake_meaning(mistake));

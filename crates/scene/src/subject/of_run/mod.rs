@@ -6,12 +6,12 @@ mod elections;
 mod groups;
 mod messages;
 mod nodes;
+pub(crate) mod rules;
 mod reader;
 mod service;
 mod veil;
 
 use recraft_history::lesson::{Cue, Kind};
-use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
@@ -21,7 +21,6 @@ use recraft_telling::managing::Managing;
 use recraft_telling::membership::Membership;
 use recraft_telling::promise::Forbidden;
 use recraft_telling::words::quorum;
-use recraft_telling::words::settings::missing_rule;
 
 use crate::board::{Board, Knowledge};
 use crate::face::CellFace;
@@ -35,8 +34,6 @@ use super::{Harm, Role, Subject, Turn, Viewpoint};
 
 pub(crate) use groups::split_plan;
 
-/// At most this many rules that are off are named.
-pub(crate) const RULES_MAX: usize = 3;
 
 /// A run at one moment. It keeps what the subject refers to.
 pub(crate) struct RunSource<'a> {
@@ -83,10 +80,10 @@ impl<'a> RunSource<'a> {
 
     pub(crate) fn subject(&self) -> Subject<'_> {
         let Self { world, view, facts, knowledge, cue, membership } = self;
-        let mut mistakes = world.settings().mistakes;
-        let are_rules_on = mistakes.is_empty();
+        let mut switched_rules = rules::switched_off(world);
+        let are_rules_on = switched_rules.is_empty();
         if are_rules_on && let Some(your_move) = &cue.your_move {
-            mistakes = your_move.fixed_mistakes;
+            switched_rules = rules::of_mistakes(your_move.fixed_mistakes);
         }
         let mut subject = Subject {
             now_us: facts.now_us,
@@ -113,8 +110,8 @@ impl<'a> RunSource<'a> {
             // No node can see that a rule is broken.
             harm: if knowledge.is_none() { harm(facts) } else { Vec::new() },
             environment: Some(world.environment()),
-            changed_rules: world.changed_rules().map(|rules| rules.rules().map(Rule::name).collect()),
-            switched_rules: mistakes.iter().take(RULES_MAX).map(missing_rule).collect(),
+            changed_rules: rules::changed(world),
+            switched_rules,
             are_rules_on,
             board: self.board(),
             viewpoint: knowledge.as_ref().map(|knowledge| viewpoint(knowledge, facts)),
