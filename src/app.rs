@@ -55,7 +55,8 @@ use crate::features::log_reader::LogReader;
 use crate::features::marks::Marks;
 use crate::features::practice::Practice;
 use crate::features::presenter::hands::Hands;
-use crate::features::rules::RuleBook;
+use crate::features::rulebook::Rulebook;
+use crate::features::rules::RuleEditor;
 use crate::features::sharing::Sharing;
 use crate::features::space_time::Canvas;
 use crate::features::stage::{Change, Stage};
@@ -106,7 +107,8 @@ pub struct App {
     teachers: Teachers,
     lectures: Lectures,
     explorer: Explorer,
-    rules: RuleBook,
+    rulebook: Rulebook,
+    rules: RuleEditor,
     what_if: WhatIf,
     you: You,
     sharing: Sharing,
@@ -233,6 +235,10 @@ impl App {
             self.pass_on(msg);
             return true;
         }
+        if self.page.is_rulebook() && sandbox::leaves_rulebook(&msg) {
+            self.page.take_run_to_sandbox();
+            self.refresh();
+        }
         self.pass_on(msg) | changed
     }
 
@@ -291,6 +297,7 @@ impl App {
             Msg::ResizeTimeline(px) => page.places.resize_timeline(px),
             Msg::Sharing(msg) => self.sharing.update(msg, page, &self.stage.view(page)),
             Msg::Explorer(msg) => self.explorer.update(msg, page),
+            Msg::Rulebook(msg) => self.rulebook.update(msg, page),
             Msg::Rules(msg) => self.rules.update(msg, page),
             Msg::WhatIf(msg) => self.what_if.update(msg, page),
             Msg::OpenScenario(name) => self.open_scenario(&name),
@@ -324,10 +331,7 @@ impl App {
             Msg::Complain(text) => page.complain(text),
             Msg::Dismiss => self.dismiss(),
             Msg::LeaveFrame => self.update_whole_link(),
-            Msg::OpenWhole => {
-                self.open_whole_lab();
-                return false;
-            }
+            Msg::OpenWhole => return self.open_whole_lab(),
             Msg::HostRequest(peer, fields) => {
                 if !self.handle_request(peer, &fields) {
                     return false;
@@ -352,9 +356,11 @@ impl App {
         self.page.places.focus("play");
     }
 
-    fn open_whole_lab(&mut self) {
+    /// Returns `false`, because nothing on this page changes.
+    fn open_whole_lab(&mut self) -> bool {
         self.update_whole_link();
         whole_lab::open(&self.whole_link());
+        false
     }
 
     fn measure(&mut self) {

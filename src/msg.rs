@@ -18,8 +18,8 @@ use crate::work::Sent;
 pub use crate::activity::StartAt;
 pub use features::{
     DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, LectureMsg, LessonsMsg, Linked, LogMsg,
-    MarksMsg, OutageMsg, Pane, PresentationMsg, RulesMsg, RunOfCase, SharingMsg, Sheet, StageMsg,
-    StartLogsMsg, TeachersMsg, TimelineMsg, UpdateMsg, Waits, WhatIfMsg,
+    MarksMsg, OutageMsg, Pane, PresentationMsg, RulebookMsg, RulesMsg, RunOfCase, SharingMsg, Sheet,
+    StageMsg, StartLogsMsg, TeachersMsg, TimelineMsg, UpdateMsg, Waits, WhatIfMsg,
 };
 pub use lanes::{LaneItem, LanesMsg};
 pub use places::{Chapter, Column, ColumnTab, Dialog, Level, Place, PresenterPanel, Section, Tab};
@@ -79,6 +79,7 @@ pub enum Msg {
     ResizeTimeline(f32),
     Sharing(SharingMsg),
     Explorer(ExplorerMsg),
+    Rulebook(RulebookMsg),
     Rules(RulesMsg),
     WhatIf(WhatIfMsg),
     Editor(EditorMsg),

@@ -15,6 +15,7 @@ mod arrival;
 mod open;
 mod opening;
 mod question_link;
+mod rulebook;
 mod stored;
 #[cfg(test)]
 mod tests;
@@ -22,6 +23,7 @@ mod way_back;
 
 use recraft_history::lesson::Layout;
 use recraft_protocol::edition::Edition;
+use recraft_script::rulebook::LineRun;
 use recraft_share::hand_in::Practised;
 use recraft_worker::PlayedScenario;
 
@@ -32,6 +34,7 @@ pub use arrival::Arrival;
 pub use open::{Activities, Opened, Visit};
 pub use opening::{Opening, Setting, StartAt};
 pub use question_link::{QuestionLink, Seed};
+pub use rulebook::{Beside, RulebookPage};
 pub use way_back::{Kept, Returned, Shelves};
 
 pub enum Activity {
@@ -55,6 +58,7 @@ pub enum Activity {
     },
     /// The log of another cluster. The session behind it is blank.
     Log(Box<LogSession>),
+    Rulebook(RulebookPage),
 }
 
 #[derive(Clone)]
@@ -119,6 +123,8 @@ impl Activity {
             Self::Course(name) => Some(format!("lesson={name}")),
             Self::Library(name) => Some(format!("scenario={name}")),
             Self::Practice(question) => Some(format!("practice={}", question.link)),
+            Self::Rulebook(page) if page.run().is_none() => Some("rules".into()),
+            Self::Rulebook(page) => Some(format!("rules={}", page.link())),
             Self::FirstScreen
             | Self::Free
             | Self::Example
@@ -140,6 +146,7 @@ impl Activity {
             | Self::Library(_)
             | Self::Written(_)
             | Self::Work { .. }
+            | Self::Rulebook(_)
             | Self::Log(_) => None,
         }
     }
@@ -155,6 +162,7 @@ impl Activity {
             | Self::Example
             | Self::Practice(_)
             | Self::Work { .. }
+            | Self::Rulebook(_)
             | Self::Log(_) => None,
         }
     }
@@ -226,15 +234,28 @@ impl Activity {
         !matches!(self, Self::Log(_))
     }
 
-    /// Whether it needs the lessons, tasks and questions, which the page loads on request.
+    pub const fn rulebook(&self) -> Option<RulebookPage> {
+        if let Self::Rulebook(page) = self { Some(*page) } else { None }
+    }
+
+    /// Whether it needs the lessons, tasks and questions.
     pub const fn needs_course(&self) -> bool {
         matches!(self, Self::Course(_) | Self::Practice(_) | Self::Work { .. })
+    }
+
+    /// Whether it needs the texts that the page loads on request.
+    pub fn needs_library(&self) -> bool {
+        match self {
+            Self::Rulebook(page) => page.run().is_some(),
+            Self::Library(name) => LineRun::named(name).is_some(),
+            _ => self.needs_course(),
+        }
     }
 
     /// Whether the user would miss this run. Only their own run has a seed that they may never find again.
     fn has_work(&self, session: &Session) -> bool {
         match self {
-            Self::FirstScreen => false,
+            Self::FirstScreen | Self::Rulebook(_) => false,
             Self::Free => session.is_changed() || session.is_played(),
             _ => session.is_changed(),
         }
@@ -249,6 +270,10 @@ impl Activity {
             | (Self::Practice(_), Self::Practice(_)) => true,
             (Self::Written(old), Self::Written(new)) => [old.asker, new.asker] == [Asker::Author; 2],
             (Self::Course(old), Self::Course(new)) | (Self::Library(old), Self::Library(new)) => old == new,
+            // Back leads from the run of any line to the list alone.
+            (Self::Rulebook(old), Self::Rulebook(new)) => {
+                old.beside != Beside::Cluster || new.beside == Beside::Cluster
+            }
             _ => false,
         }
     }

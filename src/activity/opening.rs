@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Lesson, Part, Script};
 use recraft_protocol::edition::Edition;
-use recraft_protocol::settings::Settings;
+use recraft_rules::book::Protocol;
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::moves::first_toy;
@@ -12,14 +12,13 @@ use recraft_script::task::Judge;
 use recraft_script::{parse, practice};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::chance::Chance;
-use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
 
 use crate::session::{Action, LogSession, Preset, Selection, Session, Solution, TaskPlayer};
 
-use super::{Activity, Asker, Question, Written};
+use super::{Activity, Asker, Beside, Question, RulebookPage, Written};
 
 /// A moment can be this much later than the end of its scenario, in microseconds.
 const AHEAD_US: u64 = 60_000_000;
@@ -67,6 +66,14 @@ pub enum Opening {
         attempt: Option<Box<SubmittedRun>>,
     },
     Log(Box<LogSession>),
+    /// The page of the rulebook, and the scenario that [`RulebookPage::file`] names.
+    Rulebook(RulebookPage, Option<Rc<Entry>>),
+    /// A run with the code from the editor, beside the rulebook.
+    BesideRulebook {
+        title: &'static str,
+        run: Box<Run>,
+        at_us: u64,
+    },
 }
 
 /// The moment that a scenario shows first.
@@ -122,7 +129,7 @@ impl Opening {
                 }
                 (Activity::FirstScreen, None)
             }
-            Self::Sandbox if before.has_lesson() || before.has_task() => {
+            Self::Sandbox if before.has_lesson() || before.has_task() || before.origin.title.is_some() => {
                 session = before.alone();
                 (Activity::Example, before.origin.title.clone())
             }
@@ -132,11 +139,7 @@ impl Opening {
             }
             Self::Preset { preset, seed, chance } => {
                 session.start(preset, seed, chance);
-                // The protocol settings stay for the next run, unless they came from a scenario.
-                let settings = *before.world().settings();
-                if before.origin.title.is_none() && settings != Settings::default() {
-                    session.act(Action::Do(Command::SetSettings { settings }));
-                }
+                keep_protocol(before, &mut session);
                 (Activity::Free, None)
             }
             Self::Shared(shared) => {
@@ -182,9 +185,32 @@ impl Opening {
                 (Activity::Work { student, of }, Some(title))
             }
             Self::Log(log) => (Activity::Log(log), None),
+            Self::Rulebook(page, file) => {
+                let title = page.begin(file.as_deref(), &mut session)?;
+                (Activity::Rulebook(page), Some(title))
+            }
+            Self::BesideRulebook { title, run, at_us } => {
+                session.load(*run, at_us);
+                let page = RulebookPage { off: session.rulebook().off, beside: Beside::Code };
+                (Activity::Rulebook(page), Some(title.into()))
+            }
         };
         session.origin.title = title;
         Ok(Begun { activity, session, problem })
+    }
+}
+
+/// The protocol settings and the switches stay for the next run, unless they came from a scenario.
+fn keep_protocol(before: &Session, session: &mut Session) {
+    if before.origin.title.is_some() {
+        return;
+    }
+    let mut protocol = Protocol { settings: *before.world().settings(), code: String::new() };
+    for line in before.rulebook().off.iter() {
+        protocol.switch(line, false);
+    }
+    for action in session.actions_for(protocol) {
+        session.act(action);
     }
 }
 

@@ -12,7 +12,7 @@ use crate::keep::{bytes_of, text_of};
 use crate::session::{LogSession, Saved, Session};
 
 /// It must go up with each change of the code below, and of that of [`Saved`].
-const VERSION: u64 = 9;
+const VERSION: u64 = 10;
 
 /// Whether a kept visit is stored.
 type Choice = fn(&Kept) -> bool;
@@ -74,7 +74,8 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
         6 => Saved::read_without_postponed,
         7 => Saved::read_without_notes,
         8 => Saved::read_without_undo,
-        VERSION => Saved::read,
+        // Version 9 is the same, but has no visits to the rulebook.
+        9 | VERSION => Saved::read,
         _ => return None,
     };
     let read_visit = if version < 5 { read_visit_without_log } else { Visit::read };
@@ -136,4 +137,5 @@ codec_of_choice!(Activity {
     6 => Work { student, of },
     7 => Log(log),
     8 => FirstScreen,
+    9 => Rulebook(page),
 });

@@ -71,12 +71,15 @@ impl Kept {
 impl Activity {
     /// How it begins again. `setup` is that of its run, which can be from an earlier edition of the protocol.
     fn opening(&self, shelves: Shelves<'_>, setup: &Setup) -> Option<Opening> {
-        let named = |shelf, name| entry_for(setup, shelf, name);
+        let named = |shelf, name: &str| entry_for(setup, shelf, name);
         Some(match self {
             Self::Free | Self::Example | Self::Log(_) => return None,
             Self::FirstScreen => Opening::FirstScreen,
             Self::Course(name) => Opening::Course { entry: named(shelves.course, name)?, place: 0 },
             Self::Library(name) => Opening::Library(named(shelves.library, name)?),
+            Self::Rulebook(page) => {
+                Opening::Rulebook(*page, page.file().and_then(|name| named(shelves.library, &name)))
+            }
             Self::Written(written) => Opening::Written(written.clone(), StartAt::Beginning),
             Self::Practice(question) => {
                 let template = shelves.templates.iter().find(|entry| entry.name() == question.template)?;

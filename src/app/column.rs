@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use recraft_script::task::ActionKind;
-use recraft_sim::command::Command;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -25,7 +23,7 @@ use crate::features::this_run::start::new_run_button;
 use crate::features::this_run::{Parts, this_run};
 use crate::features::timeline::transport::{SPEED, event_controls, speed_field};
 use crate::features::why;
-use crate::msg::{Column, ColumnTab, Dialog, Section, Tab};
+use crate::msg::{Column, ColumnTab, Section, Tab};
 use crate::session::Action;
 use crate::ui::element::{Element, component, div, fragment, p, span};
 use crate::ui::icon::Icon;
@@ -43,9 +41,6 @@ impl App {
 
     /// Opens a part of the column, and moves the keyboard focus to a control in it.
     pub fn show_at(&mut self, column: Column, control: String) {
-        if self.page.embedded.is_some() {
-            return self.show_mistakes_in_dialog();
-        }
         if self.page.places.presenting {
             self.present(false);
         }
@@ -84,14 +79,6 @@ impl App {
             self.page.places.keep_open(true);
         }
         self.page.places.focus(SPEED);
-    }
-
-    /// An embedded lab has no column, and offers only this part of it.
-    fn show_mistakes_in_dialog(&mut self) {
-        match self.why_settings_are_locked() {
-            Some(why) => self.page.complain(why),
-            None => self.page.places.open(Some(Dialog::Mistakes)),
-        }
     }
 
     pub fn show_details(&mut self, keeps_open: bool) {
@@ -187,16 +174,45 @@ impl App {
                 });
                 div("events-tab").child(event_controls(&self.panels.timeline, &page.on)).child(list).into()
             }
-            ColumnTab::Rules => {
-                let sections = [Section::Checks, Section::Mistakes, Section::Code, Section::Search];
-                div("card rules-tab").children(sections.map(|section| self.section(section))).into()
-            }
+            ColumnTab::Rules => self.rules_tab(),
             ColumnTab::Settings => self.locked_settings().unwrap_or_else(|| {
                 let sections =
                     [Section::Extensions, Section::Environment].map(|section| self.section(section));
                 settings::settings(&self.run_card(), *page.session.world().settings(), sections, &page.on)
             }),
         }
+    }
+
+    /// The checks and the search, and below them the lines. The editor takes the place of all three.
+    fn rules_tab(&self) -> Html {
+        let page = &self.page;
+        let is_asked = page.session.asked_rule().is_some();
+        if page.places.column == Some(Column::Section(Section::Code)) && !is_asked {
+            return div("card lone").child(self.section_content(Section::Code)).into();
+        }
+        let sections = [Section::Checks, Section::Search].map(|section| self.section(section));
+        let lines = match page.session.why_lines_are_hidden() {
+            _ if is_asked => div("card").child(self.rule_editor()).into(),
+            Some(why) => p("empty small").id("lines-hidden").child(why).into(),
+            None => self.view_of(Tab::Rules),
+        };
+        fragment()
+            .child(page.column_has_tabs().then(|| div("card rules-tab").children(sections)))
+            .child(lines)
+            .into()
+    }
+
+    pub fn rule_editor(&self) -> Html {
+        let page = &self.page;
+        let props = rules::Props {
+            rules: self.rules.rules.clone(),
+            is_changed: page.session.world().changed_rules().is_some(),
+            is_task: page.session.asked_rule().is_some(),
+            is_on_page: page.is_rulebook(),
+            has_own: page.activities.own_run().is_some() && !page.is_rulebook(),
+            on: page.on.clone(),
+        };
+        memo(rules::rules, props)
     }
 
     fn run_card(&self) -> Rc<StartCard> {
@@ -285,11 +301,7 @@ impl App {
         let now = *page.session.world().settings();
         let switches = || settings::Props { settings: now, on: on.clone() };
         match section {
-            Section::Mistakes | Section::Extensions | Section::Environment
-                if let Some(note) = self.locked_settings() =>
-            {
-                note
-            }
+            Section::Extensions | Section::Environment if let Some(note) = self.locked_settings() => note,
             // The search names the mistakes with which it plays.
             Section::Search if page.session.is_puzzle() => self.locked_settings().unwrap_or_default(),
             Section::Flights => flights(&page.session, on),
@@ -297,20 +309,18 @@ impl App {
             Section::Data => self.view_of(Tab::Data),
             Section::Legend => self.legend.content(page),
             Section::Checks => self.view_of(Tab::Checks),
-            Section::Mistakes => memo(settings::mistakes, switches()),
-            Section::Code => memo(
-                rules::rules,
-                rules::Props {
-                    rules: self.rules.rules.clone(),
-                    is_changed: page.session.world().changed_rules().is_some(),
-                    is_task: self.panels.task.as_ref().is_some_and(|task| task.rule.is_some()),
-                    has_own: page.activities.own_run().is_some(),
-                    on: on.clone(),
-                },
-            ),
+            Section::Code => match page.session.why_lines_are_hidden() {
+                Some(why) if page.session.asked_rule().is_none() => p("empty small").child(why).into(),
+                _ => self.rule_editor(),
+            },
             Section::Search => memo(
                 explorer::explore,
-                explorer::Props { explorer: self.explorer.search.clone(), settings: now, on: on.clone() },
+                explorer::Props {
+                    explorer: self.explorer.search.clone(),
+                    book: page.session.rulebook(),
+                    code_lines: page.session.code_lines(),
+                    on: on.clone(),
+                },
             ),
             Section::Extensions => memo(settings::raft_extensions, switches()),
             Section::Environment => environment(&page.session, on),
@@ -323,7 +333,7 @@ impl App {
         if session.is_puzzle() {
             return Some(t!("Finish the puzzle first. The settings would show its mistake.").into());
         }
-        session.task_refuses(ActionKind::of(&Command::SetSettings { settings: *session.world().settings() }))
+        session.why_lines_are_locked()
     }
 
     fn locked_settings(&self) -> Option<Html> {

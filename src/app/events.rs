@@ -56,6 +56,7 @@ impl App {
             self.reader.begin_again(page);
             self.what_if.hear_opened(page);
             self.first_screen.hear_opened(page);
+            self.rulebook.hear_opened(page);
             self.hear_opened_in_lecture();
         }
         let counts = self.counts();
@@ -165,7 +166,7 @@ impl App {
     /// Brings back the visit with this number.
     pub fn go_back(&mut self, number: u32) {
         let kept = self.page.activities.kept(number);
-        if kept.is_some_and(|kept| kept.visit.activity.needs_course()) {
+        if kept.is_some_and(|kept| kept.visit.activity.needs_library()) {
             self.carry_out_or_wait(LessonsMsg::GoBack(number));
         } else {
             self.page.go_back(number);

@@ -120,6 +120,9 @@ impl App {
         if page.session.has_task() && (is_figure || page.activity().name_in_course().is_none()) {
             return None;
         }
+        if let Some(shown) = page.activity().rulebook() {
+            return shown.next().map(Destination::Rulebook);
+        }
         if self.shown_ending().is_some() {
             return Some(match self.course.epilogue() {
                 Some(_) if !self.course.shows_epilogue => Destination::Epilogue,
@@ -202,6 +205,7 @@ impl App {
             Destination::Scenarios => self.page.places.open(Some(Dialog::Examples)),
             Destination::HandIn => self.page.places.open(Some(Dialog::HandIn)),
             Destination::FreeRun => self.page.act(Action::Lesson(LessonStep::Close)),
+            Destination::Rulebook(shown) => self.update_lessons(LessonsMsg::Rulebook(shown)),
             Destination::Beginning => self.page.act(Action::Lesson(LessonStep::Again)),
         }
     }

@@ -10,7 +10,7 @@ use crate::features::log_reader;
 use crate::features::outline::view::first_stop;
 use crate::features::presenter::bar::WRITE;
 use crate::input::{Cover, KeyMeaning, Source, meaning_of_key};
-use crate::msg::{Column, ColumnTab, Dialog, Section, StageMsg, StartLogsMsg};
+use crate::msg::{Column, ColumnTab, Dialog, RulebookMsg, Section, StageMsg, StartLogsMsg};
 use crate::page::device::Device;
 use crate::session::{Action, Selection, acts};
 
@@ -58,6 +58,7 @@ impl App {
             }
             KeyMeaning::Input(..) | KeyMeaning::Nothing => {}
             KeyMeaning::Shortcut => match context.cover {
+                None if self.page.is_rulebook() => self.shortcut_in_rulebook(&key),
                 Some(cover) => self.shortcut_at_cover(&key, cover),
                 None => self.shortcut(&key),
             },
@@ -80,6 +81,19 @@ impl App {
             (None, "s") if has_logs => self.start_logs.update(StartLogsMsg::Open, page),
             (None, "?" | "search" | "p") if is_item || has_logs => self.shortcut(key),
             (None, "m" | "g" | "u") if !is_item => self.shortcut(key),
+            _ => {}
+        }
+    }
+
+    /// The page of the rulebook has no tools, and its runs do not change.
+    fn shortcut_in_rulebook(&mut self, key: &str) {
+        match key {
+            "escape" if self.page.notice.is_some() => self.dismiss(),
+            "escape" if self.rulebook.edited().is_some() => {
+                self.rulebook.update(RulebookMsg::CloseEditor, &mut self.page)
+            }
+            "escape" => self.rulebook.update(RulebookMsg::ToList, &mut self.page),
+            "search" | "?" | "o" => self.shortcut(key),
             _ => {}
         }
     }

@@ -2,6 +2,7 @@
 
 mod embedded;
 mod lecture;
+mod rulebook;
 mod stage_notes;
 
 use std::rc::Rc;
@@ -23,7 +24,7 @@ use crate::features::offers::view::{before_first_leader, offers};
 use crate::features::outline::view as outline;
 use crate::features::presenter::bar as presenter;
 use crate::features::presenter::terms::terms;
-use crate::features::settings::view as settings;
+use crate::features::rulebook::banner::banner;
 use crate::features::stage::questions::{is_fresh_slide, questions};
 use crate::features::stage::view::{draws_from, plain_stage, stage};
 use crate::features::start_logs::model::Draft;
@@ -51,6 +52,9 @@ impl App {
         }
         if self.page.is_first_screen() {
             return self.first_page();
+        }
+        if let Some(shown) = self.page.activity().rulebook() {
+            return self.rulebook_page(shown);
         }
         if let Some(draft) = self.start_logs.draft() {
             return match self.start_logs.question() {
@@ -365,8 +369,9 @@ impl App {
         memo(outline::outline, self.outline_props())
     }
 
-    fn outline_props(&self) -> outline::Props {
+    pub(super) fn outline_props(&self) -> outline::Props {
         let has_lanes = self.page.has_run()
+            && !self.page.is_rulebook()
             && !self.page.is_first_screen()
             && !(self.hides_timeline() && self.lanes.picture.is_slim);
         outline::Props {
@@ -441,13 +446,10 @@ impl App {
 
     /// Names the rules of the protocol that are switched off.
     fn broken_rules(&self) -> Html {
-        let world = self.page.session.world();
-        let on = self.page.on.clone();
-        let rules = world.changed_rules().map(|rules| rules.rules().collect()).unwrap_or_default();
-        let is_puzzle = self.page.session.is_puzzle();
-        memo(
-            settings::mistaken,
-            settings::Broken { mistakes: world.settings().mistakes, rules, is_puzzle, on },
-        )
+        // The list shows them, too, and a banner that came with the first switch would move it.
+        if self.page.shows_lines() {
+            return Html::default();
+        }
+        banner(&self.page).map(Html::from).unwrap_or_default()
     }
 }

@@ -2,12 +2,13 @@
 
 use recraft_words::t;
 
+use crate::activity::RulebookPage;
 use crate::features::introductions::STORIES;
 use crate::features::lessons::course;
 use crate::features::tasks::handed_in;
 use crate::msg::{Dialog, LessonsMsg};
 use crate::page::Page;
-use crate::page::library::{Loading, scenarios, unknown};
+use crate::page::library::{Loading, named_scenarios, unknown};
 
 use super::App;
 
@@ -50,6 +51,10 @@ impl App {
                     ending.update(msg, page);
                 }
             }
+            LessonsMsg::Rulebook(shown) if shown.run().is_none() => {
+                self.waits_for_library = None;
+                self.rulebook.open(shown, page);
+            }
             _ if page.library.loading() != Loading::Done => {
                 self.waits_for_library = Some(msg);
                 page.fetch_library();
@@ -68,6 +73,7 @@ impl App {
             LessonsMsg::ShowChapter(chapter) => self.course.show_chapter(chapter, page),
             LessonsMsg::Continue | LessonsMsg::PractiseEverything => self.practice.begin(&[], page, works),
             LessonsMsg::PractiseChapter(chapter) => self.practice.begin(course::depth(chapter), page, works),
+            LessonsMsg::Rulebook(shown) => self.rulebook.open(shown, page),
             LessonsMsg::GoBack(number) => page.go_back(number),
             LessonsMsg::Practise(question) => self.practice.ask(question.as_deref(), page, works),
             LessonsMsg::Lecture { name, index } => self.present_ready(name, index),
@@ -85,6 +91,13 @@ impl App {
         } else if matches!(waiting, LessonsMsg::OpenLectureItem) {
             self.refuse_item(t!(
                 "The lessons could not be loaded. Check your connection, then open this slide again."
+            ));
+        } else if matches!(waiting, LessonsMsg::Rulebook(_)) {
+            if !self.page.is_rulebook() {
+                self.rulebook.open(RulebookPage::default(), &mut self.page);
+            }
+            self.page.complain(t!(
+                "The run of this line could not be loaded. Check your connection, then try again."
             ));
         } else if !matches!(waiting, LessonsMsg::Recognise) {
             self.page.refuse(not_loaded(&self.page));
@@ -109,7 +122,10 @@ impl App {
         if page.library.loading() == Loading::Failed {
             Err(not_loaded(page).into())
         } else if page.embedded.is_some() {
-            Err(unknown(name, &[&scenarios(), page.library.lessons(), page.library.experiments()].concat()))
+            Err(unknown(
+                name,
+                &[&named_scenarios(), page.library.lessons(), page.library.experiments()].concat(),
+            ))
         } else {
             Err(t!("This link asks for a scenario that is not in the library. “More scenarios…” lists the ones that are.").into())
         }

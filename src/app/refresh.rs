@@ -84,7 +84,10 @@ impl App {
     /// One voice at a time: a lesson and the first screen speak for themselves.
     fn narrate(&mut self) {
         let lines = &self.panels.feed.lines;
-        if matches!(self.guide(), Guide::Script | Guide::Node) || self.page.is_first_screen() {
+        if matches!(self.guide(), Guide::Script | Guide::Node)
+            || self.page.is_first_screen()
+            || self.page.is_rulebook()
+        {
             self.page.narrator.skip(lines);
         } else if !self.page.playback().is_moving() && std::mem::take(&mut self.page.has_travelled) {
             self.page.narrator.arrive(lines);

@@ -8,7 +8,7 @@ use recraft_words::t;
 
 use crate::activity::{Activity, Opening};
 use crate::keep;
-use crate::msg::{LanesMsg, Msg, RulesMsg, StageMsg, StartLogsMsg};
+use crate::msg::{Dialog, LanesMsg, Msg, RulebookMsg, RulesMsg, StageMsg, StartLogsMsg};
 use crate::session::branches::protocol_changes;
 use crate::session::{Action, Preset, Travel};
 
@@ -40,9 +40,19 @@ pub fn needs_sandbox(msg: &Msg) -> bool {
         | Msg::Legend
         | Msg::OtherLayout
         | Msg::Rules(RulesMsg::Open(_))
+        | Msg::Rulebook(RulebookMsg::See(..))
         | Msg::StartLogs(StartLogsMsg::Open | StartLogsMsg::OpenLink(_))
         | Msg::Stage(StageMsg::Terms | StageMsg::Winners | StageMsg::Safe) => true,
         _ => false,
+    }
+}
+
+/// The same for the page of the rulebook, whose run can be shared.
+pub fn leaves_rulebook(msg: &Msg) -> bool {
+    match msg {
+        Msg::Open(Some(Dialog::Share | Dialog::Code)) | Msg::OpenAt(Dialog::Share, _) => false,
+        Msg::Lanes(LanesMsg::RandomFaults | LanesMsg::AddNote) => true,
+        _ => needs_sandbox(msg),
     }
 }
 
@@ -132,7 +142,12 @@ impl App {
         } else {
             self.page.start(preset, seed);
         }
-        let kept = protocol_changes(&Settings::default(), self.page.session.world().settings());
+        let mut kept = protocol_changes(&Settings::default(), self.page.session.world().settings());
+        if let Some(code) = self.page.session.world().changed_rules() {
+            kept.extend(
+                code.rulebook().off.iter().map(|line| t!("line {number} off", number = line.number())),
+            );
+        }
         if !kept.is_empty() {
             self.page.complain(t!(
                 "The new run keeps your settings: {settings}.",

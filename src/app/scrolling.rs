@@ -1,7 +1,10 @@
 //! Scrolls to what a rendering has brought onto the page.
 
+use recraft_rules::book::Line;
+
 use crate::browser;
 use crate::features::column::PANEL;
+use crate::features::rulebook::list::row_id;
 use crate::msg::{Column, ColumnTab};
 use crate::session::{Editor, Selection};
 
@@ -14,6 +17,7 @@ pub struct Rendered {
     editor: Option<Editor>,
     column: Option<Column>,
     is_kept_open: bool,
+    line: Option<Line>,
     has_task_result: bool,
 }
 
@@ -26,6 +30,11 @@ impl App {
             editor: self.page.session.editor(),
             column: self.page.places.column,
             is_kept_open: self.page.places.is_kept_open,
+            line: self.rulebook.seen().or(self
+                .page
+                .activity()
+                .rulebook()
+                .and_then(|shown| Some(shown.run()?.line))),
             has_task_result: self
                 .panels
                 .task
@@ -46,6 +55,11 @@ impl App {
             && now.column != before.column
         {
             browser::show_section(section.id());
+        }
+        if let Some(line) = now.line
+            && now.line != before.line
+        {
+            browser::show(&row_id(line));
         }
         // The keyboard focus may have moved the result out of view. But an embedded lab must not scroll the page around it.
         if now.has_task_result && !before.has_task_result && self.page.embedded.is_none() {

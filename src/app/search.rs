@@ -3,16 +3,19 @@
 use std::rc::Rc;
 
 use recraft_history::lesson::Part;
-use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::Extensions;
+use recraft_rules::book::Line;
 use recraft_script::library::{self, Shelf};
 use recraft_sim::like::Like;
+use recraft_telling::words::rulebook::{plain_text, result};
 use recraft_telling::words::rules::{rule_question, rule_source};
 use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 use recraft_words::t;
 use recraft_words::table::using;
 
+use crate::activity::RulebookPage;
 use crate::app::App;
 use crate::app::english::English;
 use crate::app::tabs::HeaderTab;
@@ -21,13 +24,14 @@ use crate::features::examples::SHELVES;
 use crate::features::introductions::offered_scenarios;
 use crate::features::log_reader::can_play_outage;
 use crate::features::offers::model::running;
+use crate::features::rulebook::page::opening;
 use crate::features::search::{Entry, Index};
 use crate::features::settings::model::extensions;
-use crate::features::settings::view::{extension_id, like_id, mistake_id};
+use crate::features::settings::view::{extension_id, like_id};
 use crate::features::this_run::earlier::about;
 use crate::msg::{
-    Column, ColumnTab, Dialog, LanesMsg, LessonsMsg, LogMsg, Msg, RulesMsg, Section, StageMsg, StartLogsMsg,
-    Tab, WhatIfMsg,
+    Column, ColumnTab, Dialog, LanesMsg, LessonsMsg, LogMsg, Msg, RulebookMsg, RulesMsg, Section, StageMsg,
+    StartLogsMsg, Tab, WhatIfMsg,
 };
 use crate::page::public_url::is_lab_public;
 use crate::session::acts::{Act, client};
@@ -95,13 +99,7 @@ impl App {
         entries.extend(self.page.library.lessons().iter().map(|lesson| {
             of_library(lesson, kind_of(lesson), Msg::Lessons(LessonsMsg::Begin(lesson.name().into())))
         }));
-        entries.extend(Rule::ALL.map(|rule| Entry {
-            title: rule_question(rule).into(),
-            about: format!("{} {}", rule.name(), rule_source(rule)),
-            kind: t!("Rule"),
-            leads_to: None,
-            does: Msg::Rules(RulesMsg::Open(rule)),
-        }));
+        entries.extend(self.rules());
         entries.extend(settings(self.page.session.world().settings().extensions));
         entries.extend(offered_scenarios().iter().map(|scenario| {
             of_library(scenario, kind_of(scenario), Msg::OpenScenario(scenario.name().into()))
@@ -113,6 +111,52 @@ impl App {
             Preset::ALL.map(|preset| named(title(preset), t!("New run"), Msg::Start { preset, seed: None })),
         );
         entries.extend(self.definitions());
+        entries
+    }
+
+    /// The lines of the rulebook, also by the names of their mistakes, and their functions. In the Sandbox, a line opens in the
+    /// side column. Elsewhere, its run plays on the page of the rulebook.
+    fn rules(&self) -> Vec<Entry> {
+        if self.page.session.why_lines_are_hidden().is_some() {
+            return Vec::new();
+        }
+        let entry = |title: String, about: String, does| Entry {
+            title,
+            about,
+            kind: t!("Rule"),
+            leads_to: None,
+            does,
+        };
+        let shows = |line: Line| {
+            if self.page.is_sandbox() || !line.has_switch() {
+                Msg::Rulebook(RulebookMsg::See(line, None))
+            } else {
+                opening(RulebookPage::without(line))
+            }
+        };
+        let mut entries = vec![entry(
+            t!("Break a rule").into(),
+            t!("Switch off a line of the rulebook in this run").into(),
+            Msg::ShowAt(Column::Tab(ColumnTab::Rules), ColumnTab::Rules.id().into()),
+        )];
+        for line in Line::ALL {
+            let about = format!(
+                "{} {}",
+                t!("Line {number}.", number = line.number()),
+                result(line).unwrap_or_default()
+            );
+            entries.push(entry(plain_text(line), about, shows(line)));
+        }
+        for mistake in AnyMistake::all() {
+            if let Some(line) = Line::of_mistake(mistake) {
+                let about = format!("{} ({mistake})", mistake_meaning(mistake));
+                entries.push(entry(mistake_title(mistake).into(), about, shows(line)));
+            }
+        }
+        for rule in Rule::ALL {
+            let about = format!("{} {}", rule.name(), rule_source(rule));
+            entries.push(entry(rule_question(rule).into(), about, Msg::Rules(RulesMsg::Open(rule))));
+        }
         entries
     }
 
@@ -202,7 +246,7 @@ impl App {
             entry(t!("Theme and language"), "", Msg::OpenAt(Dialog::Help, "theme".into())),
             entry(t!("Try a sample log"), "", Msg::Log(LogMsg::Sample)),
         ];
-        let tabs = [HeaderTab::Sandbox, HeaderTab::Examples, HeaderTab::Teach];
+        let tabs = [HeaderTab::Rules, HeaderTab::Sandbox, HeaderTab::Examples, HeaderTab::Teach];
         entries.extend(tabs.map(|tab| entry(tab.name(), tab.about(), tab.opens())));
         entries.extend(SHELVES.map(|(topic, _)| entry(topic.title(), t!("Examples"), topic.opens())));
         if self.page.has_run() {
@@ -227,14 +271,7 @@ impl App {
                 entry(t!("Legend"), t!("What am I looking at?"), Msg::Legend),
             ]);
         }
-        let sections = [
-            Section::Flights,
-            Section::Mistakes,
-            Section::Code,
-            Section::Search,
-            Section::Extensions,
-            Section::Environment,
-        ];
+        let sections = [Section::Flights, Section::Search, Section::Extensions, Section::Environment];
         entries.extend(sections.map(|section| {
             entry(section.title(), "", Msg::ShowAt(Column::Section(section), section.id().into()))
         }));
@@ -304,7 +341,7 @@ fn entry(act: Act) -> Entry {
     Entry { title: act.title, about, kind: t!("Action"), leads_to: None, does }
 }
 
-/// The settings of the protocol, and the rules that the user can break. Each one opens at its own control.
+/// The settings of the protocol. Each one opens at its own control.
 fn settings(now: Extensions) -> Vec<Entry> {
     let at = |column, control: String, title: &str, about: &str| Entry {
         title: title.into(),
@@ -324,14 +361,6 @@ fn settings(now: Extensions) -> Vec<Entry> {
     let extensions = extensions(now).into_iter().enumerate();
     let extensions = extensions
         .map(|(nth, it)| at(Column::Section(Section::Extensions), extension_id(nth), it.title, it.meaning));
-    let mistakes = Mistake::ALL.into_iter().map(|mistake| {
-        at(
-            Column::Section(Section::Mistakes),
-            mistake_id(mistake),
-            mistake_title(mistake),
-            mistake_meaning(mistake),
-        )
-    });
     let environment = controls()
         .map(|(id, title, about)| at(Column::Section(Section::Environment), id.into(), title, about));
     let programs = Like::ALL.map(|like| {
@@ -342,5 +371,5 @@ fn settings(now: Extensions) -> Vec<Entry> {
             "",
         )
     });
-    timing.into_iter().chain(environment).chain(programs).chain(extensions).chain(mistakes).collect()
+    timing.into_iter().chain(environment).chain(programs).chain(extensions).collect()
 }

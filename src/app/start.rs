@@ -6,14 +6,14 @@ use recraft_sim::command::Command;
 use recraft_words::punctuation::signs;
 use yew::Callback;
 
-use crate::activity::{Arrival, Opening};
+use crate::activity::{Arrival, Opening, RulebookPage};
 use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
 use crate::features::lecture::origin::SlideUrl;
 use crate::features::lessons::Course;
 use crate::features::log_reader::LogReader;
 use crate::features::practice::Practice;
-use crate::features::rules::RuleBook;
+use crate::features::rules::RuleEditor;
 use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::you::You;
@@ -60,7 +60,8 @@ pub fn app(on: &Callback<Msg>) -> App {
         || sharing::is_expected()
         || start.lecture.is_some()
         || (page.embedded.is_some() && query.split('&').any(|pair| pair.starts_with("code")))
-        || (page.embedded.is_none() && (start.lesson.is_some() || start.practice.is_some()));
+        || (page.embedded.is_none()
+            && (start.lesson.is_some() || start.practice.is_some() || start.rules.is_some()));
     // An embedded lab ignores the theme that the reader has chosen for the whole page.
     let remembered = if page.embedded.is_some() { None } else { Device::remembered_theme() };
     page.device.show_theme(start.theme.or(remembered));
@@ -91,7 +92,8 @@ pub fn app(on: &Callback<Msg>) -> App {
         teachers: Default::default(),
         lectures: Default::default(),
         explorer: Default::default(),
-        rules: RuleBook::stored(),
+        rulebook: Default::default(),
+        rules: RuleEditor::stored(),
         what_if: Default::default(),
         sharing: Sharing::new(on, plays_on && stored.is_none()),
         first_screen: Default::default(),
@@ -218,6 +220,13 @@ impl App {
     fn open_address(&mut self, start: &Start) {
         if let Some(url) = SlideUrl::of_options(start) {
             self.open_slide_url(url);
+            self.refresh();
+            return;
+        }
+        if let Some(runs) = &start.rules
+            && self.page.embedded.is_none()
+        {
+            self.carry_out_or_wait(LessonsMsg::Rulebook(RulebookPage::of_link(runs)));
             self.refresh();
             return;
         }

@@ -1,8 +1,10 @@
-//! The tabs of the header. Sandbox shows the user's own run, and each of the others opens a page over it.
+//! The tabs of the header. Sandbox shows the user's own run, and Rules a run of its own. The others open a page over the run.
 
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::activity::RulebookPage;
+use crate::features::rulebook::page::opening;
 use crate::msg::{Dialog, Msg};
 use crate::ui::element::{Element, button, el};
 use crate::ui::press::press;
@@ -10,13 +12,14 @@ use crate::ui::press::press;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HeaderTab {
     Learn,
+    Rules,
     Sandbox,
     Examples,
     Teach,
 }
 
 impl HeaderTab {
-    pub const ALL: &'static [Self] = &[Self::Learn, Self::Sandbox, Self::Examples, Self::Teach];
+    pub const ALL: &'static [Self] = &[Self::Learn, Self::Rules, Self::Sandbox, Self::Examples, Self::Teach];
     /// The heading of a lesson or a task takes the room of the other tabs.
     pub const BESIDE_LESSON: &'static [Self] = &[Self::Learn, Self::Sandbox];
     pub const BESIDE_EXAMPLE: &'static [Self] = &[Self::Learn, Self::Sandbox, Self::Examples];
@@ -29,7 +32,7 @@ impl HeaderTab {
     const fn page(self) -> Option<Dialog> {
         match self {
             Self::Learn => Some(Dialog::Course),
-            Self::Sandbox => None,
+            Self::Rules | Self::Sandbox => None,
             Self::Examples => Some(Dialog::Examples),
             Self::Teach => Some(Dialog::Teach),
         }
@@ -38,6 +41,7 @@ impl HeaderTab {
     const fn id(self) -> &'static str {
         match self {
             Self::Learn => "lessons-button",
+            Self::Rules => "rules-button",
             Self::Sandbox => "sandbox-button",
             Self::Examples => "examples-button",
             Self::Teach => "teach-button",
@@ -45,12 +49,17 @@ impl HeaderTab {
     }
 
     pub fn name(self) -> &'static str {
-        self.page().map_or(t!("Sandbox"), Dialog::title)
+        match self.page() {
+            Some(page) => page.title(),
+            None if self == Self::Rules => t!("Rules"),
+            None => t!("Sandbox"),
+        }
     }
 
     pub fn about(self) -> &'static str {
         match self {
             Self::Learn => t!("Stories, levels, lessons, tasks and practice"),
+            Self::Rules => t!("The rulebook: switch off a line, and watch what goes wrong"),
             Self::Sandbox => t!("Your own run, with all controls"),
             Self::Examples => t!("Scenarios, famous failures, experiments and real logs"),
             Self::Teach => t!("For teachers: lectures, quizzes, links for students, exams and marks"),
@@ -58,7 +67,11 @@ impl HeaderTab {
     }
 
     pub fn opens(self) -> Msg {
-        self.page().map_or(Msg::Sandbox, |page| Msg::Open(Some(page)))
+        match self.page() {
+            Some(page) => Msg::Open(Some(page)),
+            None if self == Self::Rules => opening(RulebookPage::default()),
+            None => Msg::Sandbox,
+        }
     }
 }
 

@@ -27,6 +27,7 @@ mod points;
 mod protocol_on_stage;
 mod recovery;
 mod replays;
+mod rulebook;
 mod sandbox;
 mod sharing;
 mod step_questions;

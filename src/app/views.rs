@@ -11,9 +11,10 @@ use crate::features::charts::model::Charts;
 use crate::features::checks::model::{CheckedProperty, checked_properties};
 use crate::features::data::model::Data;
 use crate::features::quorums::model::Quorums;
+use crate::features::rulebook::LiveLines;
 use crate::features::space_time::model::SpaceTime;
-use crate::features::{ViewProps, charts, checks, data, quorums, space_time};
-use crate::msg::{Column, Level, Place, PresenterPanel, Tab};
+use crate::features::{ViewProps, charts, checks, data, quorums, rulebook, space_time};
+use crate::msg::{Column, ColumnTab, Level, Place, PresenterPanel, Tab};
 use crate::session::Session;
 use crate::ui::element::div;
 use crate::ui::memo::memo;
@@ -29,13 +30,15 @@ pub enum View {
     Data(Rc<Data>),
     Charts(Rc<Charts>),
     Checks(Rc<Vec<CheckedProperty>>),
+    Lines(Rc<LiveLines>),
 }
 
 impl View {
     /// `None` for a view that needs no content of its own.
     pub fn of(tab: Tab, session: &Session) -> Option<Self> {
         Some(match tab {
-            Tab::Inspector | Tab::Events | Tab::Explore | Tab::Rules | Tab::Lineage => return None,
+            Tab::Inspector | Tab::Events | Tab::Explore | Tab::Lineage => return None,
+            Tab::Rules => Self::Lines(Rc::new(LiveLines::of(session))),
             Tab::SpaceTime => Self::SpaceTime(Rc::new(SpaceTime::of(session))),
             Tab::Quorums => Self::Quorums(Rc::new(Quorums::of(session))),
             Tab::Data => Self::Data(Rc::new(Data::of(session))),
@@ -54,6 +57,7 @@ impl App {
                 level == Level::Messages && places.presenter_panel == Some(PresenterPanel::Diagram)
             }
             Place::Level(level) => self.page.level() == Some(level),
+            Place::Column(Column::Tab(ColumnTab::Rules)) => self.page.shows_lines(),
             Place::Column(Column::Tab(_)) | Place::Lineage => false,
         }
     }
@@ -72,7 +76,15 @@ impl App {
             View::Quorums(quorums) => self.memo_view(quorums::view::quorums, quorums),
             View::Data(data) => self.memo_view(data::view::data, data),
             View::Checks(checked_properties) => self.memo_view(checks::view::checks, checked_properties),
+            View::Lines(live) => rulebook::column::lines(&self.rulebook, &live, &self.page).into(),
         }
+    }
+
+    /// What the run says about the lines of the rulebook, while they are on the page.
+    pub fn live_lines(&self) -> Rc<LiveLines> {
+        let of_view =
+            |(_, view): &(Tab, View)| if let View::Lines(live) = view { Some(live.clone()) } else { None };
+        self.panels.views.iter().find_map(of_view).unwrap_or_default()
     }
 
     /// `None` unless the diagram is open.

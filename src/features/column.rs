@@ -37,9 +37,7 @@ pub fn column(content: Html, has_card: bool, page: &Page) -> Element {
         side = side.child((!has_card).then(|| head(el("h2").child(title), &page.on)));
         panel = panel.role("group").label(title);
     }
-    side.class_if("passing", !page.places.is_kept_open)
-        .class_if("wide", page.shows_section(Section::Code))
-        .child(panel)
+    side.class_if("passing", !page.places.is_kept_open).class_if("wide", page.shows_editor()).child(panel)
 }
 
 fn head(title: Element, on: &Callback<Msg>) -> Element {

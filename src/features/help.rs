@@ -24,6 +24,16 @@ use crate::ui::press::{icon_button, press};
 const MANUAL: Option<&str> = option_env!("RECRAFT_MANUAL");
 const SOURCE: Option<&str> = option_env!("RECRAFT_SOURCE");
 
+/// The URL of a file of the project, if the publisher has named the repository.
+pub fn source_url(file: &str) -> Option<String> {
+    let repository = SOURCE?;
+    if repository.is_empty() {
+        None
+    } else {
+        Some(format!("{}/blob/HEAD/{file}", repository.trim_end_matches('/')))
+    }
+}
+
 #[derive(PartialEq)]
 pub struct Props {
     theme: Theme,
@@ -103,7 +113,7 @@ fn keys() -> [(&'static [&'static str], &'static str); 34] {
 
 pub fn help(props: &Props) -> Html {
     fragment()
-    .child((!props.is_embedded).then(|| search_button(&props.on)))
+    .child((!props.is_embedded).then(|| fragment().child(search_button(&props.on)).child(teach_button(&props.on))))
     .child(p("lead")
         .child(t!("Every node here runs the real protocol. The nodes of a cluster agree on one log: the leader appends entries, and commits a new entry when a quorum has it. With ReCraft, clusters can change members, split and merge while they keep serving clients.")))
     .child(choices(props))
@@ -147,6 +157,14 @@ fn search_button(on: &Callback<Msg>) -> Element {
         .on_click(press(on, Msg::Open(Some(Dialog::Search))))
         .child(Icon::Search.draw())
         .child(t!("Search"))
+}
+
+/// The same for Teach.
+fn teach_button(on: &Callback<Msg>) -> Element {
+    button("button wide")
+        .id("help-teach")
+        .on_click(press(on, Msg::Open(Some(Dialog::Teach))))
+        .child(Dialog::Teach.title())
 }
 
 fn choices(props: &Props) -> Element {

@@ -28,6 +28,7 @@ pub mod outline;
 pub mod practice;
 pub mod presenter;
 pub mod quorums;
+pub mod rulebook;
 pub mod rules;
 pub mod search;
 pub mod settings;

@@ -1,5 +1,6 @@
 //! All that the meaning of a press depends on, as plain data.
 
+use crate::activity::RulebookPage;
 use crate::browser::Overflow;
 use crate::session::{MoveRules, ReaderState, Session, YouCard, key_at_turn};
 
@@ -63,6 +64,8 @@ pub enum Destination {
     HandIn,
     /// The first beat, because a figure has nothing after it.
     Beginning,
+    /// The next run beside the rulebook.
+    Rulebook(RulebookPage),
 }
 
 impl Destination {

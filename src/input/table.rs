@@ -23,7 +23,8 @@ pub(super) fn forward(source: Source, context: &InputContext) -> Effect {
     if source.is_program() {
         return if source == Source::Deck { next_in_script(context) } else { next_beat(context) };
     }
-    let ends_figure = context.is_last_beat && context.after == Some(Destination::Beginning);
+    let ends_figure = context.is_last_beat
+        && matches!(context.after, Some(Destination::Beginning | Destination::Rulebook(_)));
     match context.state {
         // These keys lead from one turn to the next, so one press too many must not give the answer away.
         Turn { .. } if source == Source::Key => Effect::Ignore,

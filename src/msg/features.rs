@@ -7,6 +7,7 @@ use recraft_history::lesson::Shown;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
+use recraft_rules::book::{Line, LineSet, Part};
 use recraft_scene::hand::Pointer;
 use recraft_search::form::Form;
 use recraft_share::Bad;
@@ -44,6 +45,8 @@ pub enum LessonsMsg {
     /// Ask the practice questions of one chapter from now on.
     PractiseChapter(super::Chapter),
     PractiseEverything,
+    /// Open the page of the rulebook. The run of a line needs the library.
+    Rulebook(crate::activity::RulebookPage),
     /// Bring back the visit with this number, which needs the lessons.
     GoBack(u32),
     /// Ask a practice question: the next one, the next one of a kind, or the one that a link names.
@@ -142,9 +145,9 @@ pub enum ExplorerMsg {
 
 #[derive(Clone, Debug)]
 pub enum RulesMsg {
-    /// Show this rule.
+    /// Open the editor with the text that the reader has written for this rule.
     Open(Rule),
-    /// Show the rule behind the event with this number, and its values.
+    /// In a task, show how the reader's text has decided the event with this number.
     Decided(u64),
     /// Open the editor for the rule of a task, with the text of the run on the stage.
     Write(Rule),
@@ -153,8 +156,8 @@ pub enum RulesMsg {
     Typed(String),
     /// Move the caret to an error.
     GoTo(recraft_rules::Flaw),
-    /// Show the rule by which the run on the stage decides.
-    OfRun(Rule),
+    /// Open the editor with the function of the run on the stage, or else with that of the papers without these lines.
+    OfRun(Rule, LineSet),
     /// Put the text of the papers back.
     Restore,
     /// Put back what the reader had written before.
@@ -545,4 +548,25 @@ pub enum UpdateMsg {
     Loaded,
     Failed,
     Dismiss,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub enum RulebookMsg {
+    Part(Part),
+    /// Unfold or fold what the list says about a line.
+    Unfold(Line),
+    /// Switch a line of the user's run on, or off.
+    Switch(Line, bool),
+    /// Switch all lines of the user's run on, and remove its own code.
+    AllOn,
+    /// Show a line in the side column, with the values of the event with this number.
+    See(Line, Option<u64>),
+    /// Open the editor for the function of a line.
+    Edit(Line),
+    CloseEditor,
+    /// On the page, go back from a run to its line in the list.
+    ToList,
+    CopyLink,
+    /// Search for a failure without all lines that are off on the page.
+    Search,
 }

@@ -54,7 +54,7 @@ impl Tab {
             Self::Data => Place::Column(Column::Section(Section::Data)),
             Self::Checks => Place::Column(Column::Section(Section::Checks)),
             Self::Explore => Place::Column(Column::Section(Section::Search)),
-            Self::Rules => Place::Column(Column::Section(Section::Code)),
+            Self::Rules => Place::Column(Column::Tab(ColumnTab::Rules)),
             Self::SpaceTime => Place::Level(Level::Messages),
             Self::Charts => Place::Level(Level::Charts),
             Self::Lineage => Place::Lineage,
@@ -167,8 +167,7 @@ pub enum Section {
     Data,
     Legend,
     Checks,
-    Mistakes,
-    /// The rules as code, which users can change.
+    /// The editor of a function. It takes the place of the other content of its tab.
     Code,
     /// The search for a run that goes wrong.
     Search,
@@ -178,13 +177,12 @@ pub enum Section {
 }
 
 impl Section {
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 9] = [
         Self::Flights,
         Self::Quorums,
         Self::Data,
         Self::Legend,
         Self::Checks,
-        Self::Mistakes,
         Self::Code,
         Self::Search,
         Self::Extensions,
@@ -194,7 +192,7 @@ impl Section {
     pub const fn tab(self) -> ColumnTab {
         match self {
             Self::Flights | Self::Quorums | Self::Data | Self::Legend => ColumnTab::State,
-            Self::Checks | Self::Mistakes | Self::Code | Self::Search => ColumnTab::Rules,
+            Self::Checks | Self::Code | Self::Search => ColumnTab::Rules,
             Self::Extensions | Self::Environment => ColumnTab::Settings,
         }
     }
@@ -207,7 +205,6 @@ impl Section {
             Self::Data => "section-data",
             Self::Legend => "section-legend",
             Self::Checks => "section-checks",
-            Self::Mistakes => "section-mistakes",
             Self::Code => "section-code",
             Self::Search => "section-search",
             Self::Extensions => "section-extensions",
@@ -222,8 +219,7 @@ impl Section {
             Self::Data => t!("Data"),
             Self::Legend => t!("Legend"),
             Self::Checks => t!(in "tab": "Checks"),
-            Self::Mistakes => t!("Break a rule"),
-            Self::Code => t!("Change the code of a rule"),
+            Self::Code => t!("Write your own rule"),
             Self::Search => t!("Find a run that goes wrong"),
             Self::Extensions => t!("Raft extensions"),
             Self::Environment => t!("Regions, links and disks"),

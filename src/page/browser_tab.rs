@@ -275,6 +275,7 @@ impl Page {
         let is_named = matches!(visit.activity, Activity::Course(_) | Activity::Practice(_));
         let title = match &tab.slide {
             Some(slide) => format!("{} – {}", slide.title, tab.title),
+            None if visit.activity.rulebook().is_some() => format!("{} – {}", t!("The rulebook"), tab.title),
             None if is_named => format!("{} – {}", self.session.title(), tab.title),
             None => tab.title.clone(),
         };

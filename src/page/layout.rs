@@ -23,9 +23,14 @@ impl Page {
         matches!(self.activity(), Activity::FirstScreen)
     }
 
+    pub const fn is_rulebook(&self) -> bool {
+        self.activity().rulebook().is_some()
+    }
+
     /// Whether the stage has a run without captions or a task, with which the user can do anything.
     pub fn is_sandbox(&self) -> bool {
-        self.has_run() && !self.is_first_screen() && !self.session.has_lesson() && !self.session.has_task()
+        let has_own_layout = self.is_first_screen() || self.is_rulebook();
+        self.has_run() && !has_own_layout && !self.session.has_lesson() && !self.session.has_task()
     }
 
     /// Whether the stage shows all terms and the names of messages. Embedded labs and lectures keep the picture that their

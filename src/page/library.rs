@@ -2,9 +2,10 @@
 //!
 //! The scenarios come with the page. All other texts are in one file, which the page loads on request: see [`Library`].
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
-use recraft_script::library::{Entry, course, experiments, lectures, library, practice};
+use recraft_script::library::{Entry, course, experiments, lectures, library, line_runs, practice};
 use recraft_script::most_similar;
 use recraft_sim::run::Run;
 use recraft_words::t;
@@ -16,6 +17,8 @@ use super::Page;
 
 thread_local! {
     static SCENARIOS: Vec<Rc<Entry>> = library(entries()).into_iter().map(Rc::new).collect();
+    /// The runs of the rulebook's lines. They come with the [`Library`], and then open by name like any other scenario.
+    static LINE_RUNS: RefCell<Vec<Rc<Entry>>> = const { RefCell::new(Vec::new()) };
 }
 
 fn entries() -> Vec<Entry> {
@@ -25,7 +28,7 @@ fn entries() -> Vec<Entry> {
 /// The scenario with this run, in the edition of the run. It can be an earlier version, which the library no longer lists.
 pub fn scenario_with(run: &Run) -> Option<Rc<Entry>> {
     let earlier = entries().into_iter().filter(Entry::is_earlier).map(Rc::new);
-    scenarios()
+    named_scenarios()
         .into_iter()
         .chain(earlier)
         .map(|entry| entry.for_setup(&run.setup))
@@ -39,7 +42,12 @@ pub fn scenarios() -> Vec<Rc<Entry>> {
 
 /// The scenario with this name.
 pub fn scenario(name: &str) -> Option<Rc<Entry>> {
-    SCENARIOS.with(|entries| named(entries, name))
+    SCENARIOS.with(|entries| named(entries, name)).or_else(|| LINE_RUNS.with_borrow(|runs| named(runs, name)))
+}
+
+/// All scenarios that open by name: those on the shelves, and the runs of the rulebook if they are loaded.
+pub fn named_scenarios() -> Vec<Rc<Entry>> {
+    [scenarios(), LINE_RUNS.with_borrow(Vec::clone)].concat()
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -82,6 +90,7 @@ impl Library {
             self.loading = Loading::Failed;
             return;
         };
+        LINE_RUNS.set(line_runs(Entry::read(text)).into_iter().map(Rc::new).collect());
         *self = Self {
             loading: Loading::Done,
             lessons: course(Entry::read(text)).into_iter().map(Rc::new).collect(),

@@ -7,7 +7,7 @@ use recraft_sim::chance::Chance;
 use recraft_words::t;
 use recraft_worker::PlayedScenario;
 
-use crate::activity::{Activity, Asker, Opened, Opening, Returned, Shelves, StartAt, Written};
+use crate::activity::{Activity, Asker, Opened, Opening, Returned, RulebookPage, Shelves, StartAt, Written};
 use crate::browser;
 use crate::msg::{Msg, WhatIfMsg};
 use crate::session::Preset;
@@ -15,7 +15,7 @@ use crate::session::link::{Start, chance_of_new_runs};
 use crate::ui::notice::HOME;
 
 use super::Page;
-use super::library::{scenario, scenarios};
+use super::library::{named_scenarios, scenario};
 use super::narrator::Narrator;
 
 /// The button of a lesson that goes on.
@@ -50,7 +50,9 @@ impl Page {
             Activity::Course(_) | Activity::Practice(_) => self.focus_forward(),
             // An embedded lab must not take the keyboard focus from the page around it.
             Activity::Log(_) if is_page => self.focus_forward(),
-            Activity::Library(_) if is_page && self.session.has_lesson() => self.focus_forward(),
+            Activity::Library(_) | Activity::Rulebook(_) if is_page && self.session.has_lesson() => {
+                self.focus_forward()
+            }
             Activity::Written(_) if is_page && was_in_dialog && self.session.has_lesson() => {
                 self.focus_forward();
             }
@@ -89,6 +91,16 @@ impl Page {
     /// Opens a scenario of the library at its beginning. Returns whether there is one with this name.
     pub fn open_library(&mut self, name: &str) -> bool {
         scenario(name).map(|entry| self.open(Opening::Library(entry))).is_some()
+    }
+
+    /// Opens the page of the rulebook. The run of a line needs the library.
+    pub fn open_rulebook(&mut self, shown: RulebookPage) {
+        self.open(Opening::Rulebook(shown, shown.file().and_then(|name| scenario(&name))));
+        // A narrow page shows the list without this run.
+        if shown.run().is_none() && !self.device.is_narrow() {
+            self.let_time_run();
+        }
+        self.fetch_library();
     }
 
     /// Opens the chart of a ready experiment. The run on the stage stays.
@@ -135,7 +147,7 @@ impl Page {
     pub fn go_back(&mut self, number: u32) {
         let shelves = Shelves {
             course: self.library.lessons(),
-            library: &scenarios(),
+            library: &named_scenarios(),
             templates: self.library.templates(),
         };
         self.activities.go_back(number, shelves, &self.session);
@@ -203,7 +215,7 @@ impl Page {
         if self.embedded.is_none() && !self.awaits_run && !is_free {
             self.places.logs = None;
         }
-        if self.is_first_screen() {
+        if self.is_first_screen() || self.is_rulebook() {
             self.places.presenting = false;
         }
         (self.has_opened, self.awaits_run) = (true, false);

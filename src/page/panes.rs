@@ -10,7 +10,11 @@ use super::Page;
 impl Page {
     /// Whether the side column is on the page. On a narrow page, it is a sheet below the stage.
     pub fn shows_column(&self) -> bool {
-        self.places.has_column && self.is_whole_page() && self.has_run() && !self.is_first_screen()
+        self.places.has_column
+            && self.is_whole_page()
+            && self.has_run()
+            && !self.is_first_screen()
+            && !self.is_rulebook()
     }
 
     /// Whether the column has its tabs. Beside a caption, it shows only what was asked for, unless it is kept open. On a
@@ -37,6 +41,25 @@ impl Page {
         } else {
             self.places.column == Some(Column::Section(section))
         }
+    }
+
+    /// Whether the side column shows the editor of a function. In a task that asks for one, the tab Rules always does.
+    pub fn shows_editor(&self) -> bool {
+        let is_asked = self.session.asked_rule().is_some() && self.places.column_tab() == ColumnTab::Rules;
+        self.shows_column() && (is_asked || self.places.column == Some(Column::Section(Section::Code)))
+    }
+
+    /// Whether the lines of the rulebook are on the page.
+    pub fn shows_lines(&self) -> bool {
+        if self.is_rulebook() {
+            return true;
+        }
+        let is_open = match self.places.column {
+            Some(Column::Tab(ColumnTab::Rules)) => true,
+            Some(Column::Section(Section::Checks | Section::Search)) => self.column_has_tabs(),
+            _ => false,
+        };
+        is_open && self.shows_column() && self.session.why_lines_are_hidden().is_none()
     }
 
     /// Turns the column to the card of a new selection. The list of events stays, because the user goes through it one

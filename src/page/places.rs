@@ -66,7 +66,7 @@ pub enum DialogEvent {
 impl Places {
     /// What a link asks for, or else the stored choice.
     pub fn new(keeps_open: Option<bool>, presenting: bool) -> Self {
-        let mut places = Self { open_sections: [Section::Mistakes].into(), presenting, ..Self::default() };
+        let mut places = Self { presenting, ..Self::default() };
         // An embedded lab has no column, and must not change the reader's choice for the whole page.
         if !browser::is_embedded() {
             places.is_kept_open =
@@ -99,6 +99,7 @@ impl Places {
 
     pub fn show_column(&mut self, column: Column) {
         self.column = Some(column);
+        self.open_sections.remove(&Section::Code);
         let Column::Section(section) = column else { return };
         // Each section of Rules is long enough to push the others out of view.
         if section.tab() == ColumnTab::Rules {
@@ -116,6 +117,12 @@ impl Places {
 
     pub fn is_unfolded(&self, section: Section) -> bool {
         self.open_sections.contains(&section)
+    }
+
+    /// Opens the tab Rules, and folds the sections above its lines.
+    pub fn show_lines(&mut self) {
+        self.open_sections.retain(|open| open.tab() != ColumnTab::Rules);
+        self.column = Some(Column::Tab(ColumnTab::Rules));
     }
 
     pub fn toggle_section(&mut self, section: Section) {
@@ -194,6 +201,7 @@ impl Places {
 
     fn show_place(&mut self, place: Place) {
         match place {
+            Place::Column(Column::Tab(ColumnTab::Rules)) => self.show_lines(),
             Place::Column(column) => self.show_column(column),
             Place::Level(level) => self.level = Some(level),
             Place::Lineage => self.show_lanes(Detail::Clusters),
@@ -215,8 +223,10 @@ impl Places {
             return Some(Tab::Lineage);
         }
         let mut column = self.column?;
-        if column == Column::Tab(ColumnTab::Rules) {
-            column = Column::Section(*self.open_sections.iter().find(|open| open.tab() == ColumnTab::Rules)?);
+        if column.tab() == ColumnTab::Rules {
+            let unfolded =
+                [Section::Checks, Section::Search].into_iter().find(|&section| self.is_unfolded(section));
+            column = unfolded.map_or(Column::Tab(ColumnTab::Rules), Column::Section);
         }
         Tab::at(Place::Column(column))
     }

@@ -1,12 +1,16 @@
 //! Reads the page's address, which says what to start with.
 //!
 //! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
+//! &rules=LINE,LINE
 //! &lecture=NAME &slide=N &edition=N &step=N &last=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &chance=shared|keyed &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
+use recraft_rules::book::Line;
+use recraft_script::most_similar;
+use recraft_script::rulebook::LineRun;
 use recraft_sim::chance::Chance;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
@@ -39,6 +43,8 @@ pub struct Start {
     pub lesson: Option<String>,
     /// The practice question to start with, or its kind, or a quiz.
     pub practice: Option<String>,
+    /// The page of the rulebook, with the lines that are off. The run of the last one plays.
+    pub rules: Option<Vec<LineRun>>,
     /// The step of the lesson or scenario to start at, counted from 1.
     pub step: Option<usize>,
     /// The last step, if the URL is a slide of a lecture.
@@ -138,6 +144,26 @@ impl Start {
         }
     }
 
+    /// Reads names such as `last-term,joint-election`. `with-NAME` asks for the replay with that line on. The page opens even
+    /// if a name is wrong.
+    fn set_rules(&mut self, value: &str) -> Result<(), String> {
+        self.rules = Some(Vec::new());
+        let value = value.replace("%2C", ",").replace("%2c", ",");
+        let mut runs = Vec::new();
+        // An option without a value has the value 1.
+        for name in value.split(',').filter(|name| !matches!(*name, "" | "1")) {
+            let Some(run) = LineRun::named(name).or_else(|| LineRun::named(&format!("without-{name}")))
+            else {
+                let names = Line::ALL.into_iter().filter(|line| line.has_switch()).map(Line::name);
+                let example = most_similar(name, names).unwrap_or(Line::LastTerm.name());
+                return Err(t!("each value must name a line with a switch, such as {example}", example));
+            };
+            runs.push(run);
+        }
+        self.rules = Some(runs);
+        Ok(())
+    }
+
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let number = |expected: fn() -> &'static str| value.parse::<u64>().map_err(|_| expected().to_owned());
         match name {
@@ -170,6 +196,7 @@ impl Start {
             "lesson" => self.lesson = Some(value.chars().take(80).collect()),
             "practice" => self.practice = Some(value.chars().take(80).collect()),
             "lecture" => self.lecture = Some(value.chars().take(80).collect()),
+            "rules" => self.set_rules(value)?,
             "step" => self.step = Some(step(value)?),
             "slide" => {
                 self.slide = Some(step(value).map_err(|_| t!("the slide must be a whole number from 1"))?);

@@ -36,6 +36,7 @@ mod reader_state;
 mod record;
 pub mod recovery;
 mod replays;
+mod rulebook;
 mod run;
 mod saved;
 mod selected;

@@ -20,6 +20,7 @@ pub mod picture;
 pub mod place;
 pub mod press;
 pub mod rows;
+pub mod rule_line;
 pub mod slider;
 pub mod thumbnail;
 pub mod typed_time;

@@ -139,7 +139,14 @@ impl ChangedRules {
             committed_in_term: name("committedInTerm"),
             confirmed_by_quorum: name("confirmedByQuorum"),
         };
-        Ok(Self { text: text.into(), program, functions, fields, compared: OnceLock::new(), lines: OnceLock::new() })
+        Ok(Self {
+            text: text.into(),
+            program,
+            functions,
+            fields,
+            compared: OnceLock::new(),
+            lines: OnceLock::new(),
+        })
     }
 
     #[must_use]

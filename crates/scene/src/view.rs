@@ -69,6 +69,8 @@ pub struct View {
     pub captions: bool,
     /// Whether the headline is above the picture. Then the trays show the quorum that it counts.
     pub has_headline: bool,
+    /// Whether the page around the picture names the rules that are off, so that the picture need not.
+    pub has_rulebook: bool,
     /// Whether the user can place any client by dragging it. One that is placed already can always be dragged.
     pub places_clients: bool,
     /// Whether the reader must answer a question about the picture. Then it does not show which nodes can elect a leader.

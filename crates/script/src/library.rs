@@ -261,7 +261,10 @@ impl Entry {
     pub fn with_lines_off(&self, off: LineSet) -> Option<Self> {
         let LineRun { line, is_on: false } = self.line_run()? else { return None };
         let name = LineRun { line, is_on: !off.contains(line) }.name();
-        Some(Self::new(&format!("{}/{name}.scenario", rulebook::FOLDER), &rulebook::text(&self.text, line, off)))
+        Some(Self::new(
+            &format!("{}/{name}.scenario", rulebook::FOLDER),
+            &rulebook::text(&self.text, line, off),
+        ))
     }
 
     /// The game that a level makes with this seed. `None` if it is no level.

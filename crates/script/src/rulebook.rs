@@ -7,9 +7,11 @@
 //! - With the line on, `# on: STATEMENT` replaces the title, caption or expectation above it. Several of these can follow each
 //!   other, and `# on:` alone only removes.
 
+use recraft_checks::Property;
 use recraft_protocol::settings::Settings;
 use recraft_rules::book::{Line, LineSet, Protocol};
 
+use crate::model::{Instruction, Scenario};
 use crate::write::{quoted, settings};
 
 /// The folder of the files in the project.
@@ -89,4 +91,13 @@ pub fn switches(off: LineSet) -> Vec<String> {
         statements.push(format!("rules {}", quoted(&protocol.code)));
     }
     statements
+}
+
+/// The safety property that a run is meant to violate: the first that it expects.
+#[must_use]
+pub fn main_violation(scenario: &Scenario) -> Option<Property> {
+    scenario.steps.iter().find_map(|step| match &step.instruction {
+        Instruction::Expect(condition) => condition.violated().first().copied(),
+        _ => None,
+    })
 }

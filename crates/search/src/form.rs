@@ -48,8 +48,8 @@ impl Form {
         }
     }
 
-    /// The request to the worker, with the protocol settings of the page.
-    pub fn search_job(&self, settings: Settings, seed: u64) -> SearchJob {
+    /// The request to the worker, with the protocol settings of the page. Only random runs can use its changed `rules`.
+    pub fn search_job(&self, settings: Settings, rules: String, seed: u64) -> SearchJob {
         let (runs, states_max) = EFFORTS[self.effort.min(EFFORTS.len() - 1)];
         let mistakes = settings.mistakes;
         match self.small_world() {
@@ -61,7 +61,7 @@ impl Form {
                 shard: Shard::WHOLE,
                 faults: self.faults,
                 mistakes,
-                rules: String::new(),
+                rules,
                 extensions: self.as_here.then_some(settings.extensions),
                 replays_max: REPLAYS_MAX,
             }),

@@ -42,6 +42,7 @@ pub mod fate;
 pub mod glyph;
 pub mod harm;
 pub mod learners;
+pub mod lines;
 mod loyalty;
 pub mod managing;
 pub mod membership;

@@ -186,7 +186,7 @@ pub(crate) fn flaws(errors: Vec<ScenarioError>) -> Vec<Flaw> {
 #[cfg(test)]
 mod tests {
     use recraft_history::lesson::Script;
-    use recraft_protocol::mistakes::{Mistake, Mistakes};
+    use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
     use recraft_script::Completion;
     use recraft_search::explore::Shard;
     use recraft_search::explore::hunt::{Faults, Goal, Hunt};
@@ -295,6 +295,17 @@ mod tests {
         }
         let found = ask(&hunt(200, Mistakes::only(Mistake::ForgetVoteAtRestart)), 0.0);
         assert!(matches!(found.last(), Some(Answer::Report(Report::Found { last: true, .. }))), "{found:?}");
+    }
+
+    #[test]
+    fn a_search_gets_the_mistakes_of_lines_4_and_6() {
+        for mistake in [AnyMistake::LeadInHigherTerm, AnyMistake::AcceptLowerTerm] {
+            let answers = ask(&hunt(200, Mistakes::of([mistake])), 0.0);
+            let Some(Answer::Report(Report::Found { find, .. })) = answers.last() else {
+                panic!("{mistake}")
+            };
+            assert_eq!(find.run.setup.settings.mistakes, Mistakes::of([mistake]));
+        }
     }
 
     #[test]

@@ -83,24 +83,23 @@ fn a_selection_turns_the_column_to_state_unless_it_is_made_in_the_events() {
 }
 
 #[test]
-fn rules_has_one_open_section_and_begins_with_the_deliberate_mistakes() {
+fn rules_has_at_most_one_open_section_above_its_lines() {
     let mut lab = Lab::led("five");
     let open =
         |lab: &Lab| Section::ALL.into_iter().filter(|&it| lab.app.page.shows_section(it)).collect::<Vec<_>>();
     lab.run("#details #tab-rules");
-    assert_eq!(open(&lab), [Section::Mistakes]);
-    lab.fill("mistake-vote-for-stale-log", "");
-    assert!(lab.session().world().settings().makes(Mistake::VoteForStaleLog));
-    lab.run("#section-checks");
+    assert!(open(&lab).is_empty() && lab.has("line-last-term"));
+    lab.run("#section-search #section-checks");
     assert_eq!(open(&lab), [Section::Checks]);
+    assert!(lab.has("line-last-term"));
     lab.run("#tab-state #section-data #section-quorums");
     assert_eq!(open(&lab), [Section::Quorums, Section::Data]);
 }
 
 #[test]
 fn an_embedded_lab_shows_the_deliberate_mistakes_in_a_dialog() {
-    let mut lab = Lab::open("embed?preset=three&controls=all");
-    lab.send(Msg::ShowAt(Column::Section(Section::Mistakes), String::new()));
+    let mut lab = Lab::open("embed?scenario=vote-for-stale-log&controls=all");
+    lab.run("#see-mistaken");
     assert_eq!(lab.app.page.places.dialog, Some(Dialog::Mistakes));
     assert!(Mistake::ALL.iter().all(|mistake| lab.has(&format!("mistake-{mistake}"))));
 }

@@ -321,6 +321,7 @@ fn test_of(activity: &Activity) -> Option<fn()> {
         Activity::Written(_) => Some(a_text_is_shared_with_its_step_and_its_edition),
         Activity::Practice(_) => Some(a_question_of_a_quiz_is_shared_as_this_question),
         Activity::Work { .. } => Some(a_task_is_shared_at_its_start_and_an_attempt_as_a_run),
+        Activity::Rulebook(_) => Some(super::rulebook::a_link_restores_the_lines_the_run_and_its_step),
         // The page offers none of these ways for a log. It has its own link.
         // The first screen becomes a run of the Sandbox before it is shared.
         Activity::Log(_) | Activity::FirstScreen => None,

@@ -16,11 +16,14 @@ use crate::ui::words::milliseconds;
 
 use super::model::{CheckedProperty, Proof};
 
+/// The violated properties come first.
 pub fn checks(props: &ViewProps<Vec<CheckedProperty>>) -> Html {
+    let (holding, violated): (Vec<_>, Vec<_>) =
+        props.shown.iter().partition(|check| check.violations.is_empty());
     el("ul")
         .class("checks")
         .label(t!("Safety properties, checked after every event"))
-        .children(props.shown.iter().map(|check| row(check, props)))
+        .children(violated.into_iter().chain(holding).map(|check| row(check, props)))
         .into()
 }
 

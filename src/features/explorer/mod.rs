@@ -6,6 +6,7 @@ pub mod view;
 
 use std::rc::Rc;
 
+use recraft_rules::book::Protocol;
 use recraft_scene::lanes::Detail;
 use recraft_search::explore::hunt::Goal;
 use recraft_words::t;
@@ -39,6 +40,10 @@ impl Explorer {
             ExplorerMsg::Form(form) => search.form = form,
             ExplorerMsg::Wrong => {
                 search.form.goal = Goal::AnythingWrong;
+                // A small world would ignore the code.
+                if page.session.world().changed_rules().is_some() {
+                    search.form.world = None;
+                }
                 page.places.show(Tab::Explore);
                 page.places.open(None);
                 page.places.focus("stop-search");
@@ -60,7 +65,8 @@ impl Explorer {
 
     fn start(&mut self, page: &Page) {
         let search = Rc::make_mut(&mut self.search);
-        let search_job = search.form.search_job(*page.session.world().settings(), browser::fresh_seed());
+        let Protocol { settings, code } = page.session.protocol();
+        let search_job = search.form.search_job(settings, code, browser::fresh_seed());
         search.begin(browser::now_ms());
         self.has_opened_find = false;
         page.start_job(&mut self.job, &Request::SearchJob(search_job), |sent| {

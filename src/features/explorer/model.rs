@@ -186,7 +186,7 @@ mod tests {
 
     fn search(form: Form, mistake: Option<Mistake>) -> Search {
         let mistakes = mistake.map_or(Mistakes::NONE, Mistakes::only);
-        let search_job = form.search_job(Settings { mistakes, ..Settings::default() }, 1);
+        let search_job = form.search_job(Settings { mistakes, ..Settings::default() }, String::new(), 1);
         let mut explorer = Search { form, ..Search::default() };
         explorer.begin(1_000.0);
         search_job.play(&mut |report| explorer.handle_report(&report, 3_000.0));

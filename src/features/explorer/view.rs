@@ -3,17 +3,16 @@
 use std::rc::Rc;
 
 use recraft_checks::Property;
-use recraft_protocol::settings::Settings;
+use recraft_rules::book::{Line, LineSet, Rulebook};
 use recraft_search::exhaustive::recraft::worlds;
 use recraft_search::explore::goals::Wish;
 use recraft_search::explore::hunt::{Faults, Goal};
 use recraft_search::form::{EFFORTS, Form};
-use recraft_telling::words::settings::mistake_title;
-use recraft_words::punctuation::{signs, with_full_stop};
-use recraft_words::t;
+use recraft_words::punctuation::signs;
+use recraft_words::{t, tn};
 use yew::prelude::*;
 
-use crate::msg::{Column, ExplorerMsg, Msg, Section};
+use crate::msg::{ExplorerMsg, Msg};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::menu::menu;
@@ -26,7 +25,9 @@ use super::model::{FindCard, Search, effort_title};
 #[derive(PartialEq)]
 pub struct Props {
     pub explorer: Rc<Search>,
-    pub settings: Settings,
+    pub book: Rulebook,
+    /// The lines that the code of the run switches off or replaces.
+    pub code_lines: LineSet,
     pub on: Callback<Msg>,
 }
 
@@ -119,12 +120,6 @@ fn with(form: Form, props: &Props) -> Html {
         *is_on = !*is_on;
         check(id, words, !*is_on, Form { faults, ..form })
     };
-    let wrong: Vec<&str> = props.settings.mistakes.iter_all().map(mistake_title).collect();
-    let protocol = if wrong.is_empty() {
-        t!("The correct protocol, with no rule broken.").to_owned()
-    } else {
-        with_full_stop(&wrong.join(signs().semicolon))
-    };
     fragment()
         .child(form.small_world().is_none().then(|| {
             div("row")
@@ -141,18 +136,39 @@ fn with(form: Form, props: &Props) -> Html {
                     Form { as_here: !form.as_here, ..form },
                 ))
         }))
-        .child(
-            p("dim").id("variant").child(protocol).child(" ").child(
-                button("link")
-                    .attr("type", "button")
-                    .on_click(press(
-                        on,
-                        Msg::ShowAt(Column::Section(Section::Mistakes), Section::Mistakes.id().into()),
-                    ))
-                    .child(t!("Break a rule…")),
-            ),
-        )
+        .child(p("dim").id("variant").child(searched_protocol(props.book, props.code_lines, form)))
         .into()
+}
+
+/// Says which lines the search leaves out, and which it cannot leave out.
+fn searched_protocol(book: Rulebook, code_lines: LineSet, form: Form) -> String {
+    let is_ignored = |line: &Line| {
+        let is_timer = matches!(line, Line::RandomTimeout | Line::Heartbeats);
+        is_timer || (form.small_world().is_some() && code_lines.contains(*line))
+    };
+    let (ignored, used): (Vec<Line>, Vec<Line>) = book.off.union(book.edited).iter().partition(is_ignored);
+    let numbers = |lines: &[Line]| {
+        lines.iter().map(|line| line.number().to_string()).collect::<Vec<_>>().join(signs().list)
+    };
+    let mut sentences = vec![if used.is_empty() {
+        t!("The correct protocol, with no rule broken.").to_owned()
+    } else {
+        tn!(
+            used.len(),
+            "With your change to line {lines}.",
+            "With your changes to lines {lines}.",
+            lines = numbers(&used)
+        )
+    }];
+    if !ignored.is_empty() {
+        sentences.push(tn!(
+            ignored.len(),
+            "This search cannot change line {lines}.",
+            "This search cannot change lines {lines}.",
+            lines = numbers(&ignored)
+        ));
+    }
+    sentences.join(signs().space)
 }
 
 fn find(card: &FindCard, on: &Callback<Msg>) -> Html {

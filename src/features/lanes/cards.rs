@@ -15,7 +15,7 @@ use crate::browser::value_of;
 use crate::features::inspector::view::parts::action_row;
 use crate::features::other_settings::{Alternative, other_settings};
 use crate::features::why::{crown_section, map_offer, variants, why};
-use crate::msg::{Column, ColumnTab, LaneItem, LanesMsg, Msg, Section, Tab};
+use crate::msg::{Column, ColumnTab, LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
 use crate::session::acts::{Act, client};
 use crate::session::aids::{Subject, has_map};
@@ -196,10 +196,7 @@ fn of_settings(page: &Page) -> Element {
         .child(t!("Change any setting from the cursor on…"));
     let mistakes = button("button")
         .id("lane-mistakes")
-        .on_click(press(
-            &page.on,
-            Msg::ShowAt(Column::Section(Section::Mistakes), Section::Mistakes.id().into()),
-        ))
+        .on_click(press(&page.on, Msg::ShowAt(Column::Tab(ColumnTab::Rules), ColumnTab::Rules.id().into())))
         .child(t!("Break a rule…"));
     frame(t!(in "lane": "Settings"), String::new(), page)
         .child(other_settings(&Alternative::ALL, page))

@@ -14,7 +14,7 @@ use crate::activity::QuestionLink;
 use crate::features::sharing::RUN_LINK;
 use crate::features::start_logs::link::{self, LogsLink};
 use crate::page::browser_tab::options;
-use crate::page::library::{Library, Loading, scenario, scenarios, unknown};
+use crate::page::library::{Library, Loading, named_scenarios, scenario, unknown};
 use crate::session::link::{Start, parse};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -117,9 +117,10 @@ impl Target {
         }
         match &self.opens {
             Opens::Lesson(name) => self.problem_among(name, library.lessons()),
-            Opens::Named(name) => {
-                self.problem_among(name, &[&scenarios(), library.lessons(), library.experiments()].concat())
-            }
+            Opens::Named(name) => self.problem_among(
+                name,
+                &[&named_scenarios(), library.lessons(), library.experiments()].concat(),
+            ),
             Opens::Question(link) if Quiz::read(link).is_some() => Some(no_quiz().into()),
             Opens::Question(link) => {
                 let kind = QuestionLink::read(link).map_or(link.as_str(), |question| question.kind);

@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use recraft_rules::book::Line;
 use recraft_script::library::Entry;
 use recraft_words::t;
 
@@ -191,6 +192,18 @@ pub fn stop_of(activity: &Activity) -> Option<&'static str> {
         }
         Activity::Library(name) => STORIES.into_iter().find(|story| story == name),
         _ => None,
+    }
+}
+
+/// The lines of the rulebook that the story of a chapter teaches.
+pub const fn taught_lines(chapter: Chapter) -> &'static [Line] {
+    match chapter {
+        Chapter::Elect => &[Line::OneVote, Line::MajorityVotes, Line::StepDown],
+        Chapter::Copy => &[Line::MajorityCopies, Line::LastIndex],
+        Chapter::Keep => &[Line::KeepLog, Line::ApplyOnce, Line::ConfirmRead],
+        Chapter::Members => &[Line::LargerQuorum],
+        Chapter::Split => &[Line::JointElection, Line::JointFirst, Line::EpochVotes],
+        Chapter::Merge => &[Line::KeepPromise, Line::NeverAlone, Line::AllSnapshots],
     }
 }
 

@@ -78,7 +78,9 @@ fn forward(button: Element, card: &LessonCard, around: Around<'_>) -> Element {
         Destination::Stop { title, .. } => {
             button.title(t!("Continue (Enter)")).child(t!("Next: {lesson}", lesson = title))
         }
-        Destination::Path | Destination::Epilogue | Destination::Sandbox => button.child(t!("Continue")),
+        Destination::Path | Destination::Epilogue | Destination::Sandbox | Destination::Rulebook(_) => {
+            button.child(t!("Continue"))
+        }
         Destination::Pins => button.child(t!("Try it in the Sandbox")),
         Destination::Map => button.child(t!("Open the map")),
         Destination::Scenarios => button.child(t!("More scenarios…")),

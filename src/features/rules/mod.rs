@@ -6,9 +6,10 @@ pub mod view;
 use std::rc::Rc;
 
 use recraft_protocol::rules::Rule;
+use recraft_rules::book::{LineSet, function_without, own_function, with_function};
 use recraft_rules::text_of;
-use recraft_sim::command::Command;
 use recraft_sim::event::{Event, What};
+use recraft_sim::run::Run;
 use recraft_telling::words::sentence;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
@@ -16,21 +17,22 @@ use recraft_worker::{Answer, Request};
 use crate::activity::Opening;
 use crate::browser;
 use crate::keep::TypedText;
-use crate::msg::{Msg, RulesMsg, Tab};
+use crate::msg::{Column, Msg, RulesMsg, Section};
 use crate::page::Page;
-use crate::session::{Action, Selection};
+use crate::session::past::event;
+use crate::session::{Action, Selection, Session};
 use crate::ui::place::place_of;
 use crate::work::{Job, News};
 
 use model::{Broken, Checked, Decided, Rules};
 use view::{CHANGE, CODE};
 
-pub struct RuleBook {
+pub struct RuleEditor {
     pub rules: Rc<Rules>,
     job: Option<Job>,
 }
 
-impl RuleBook {
+impl RuleEditor {
     /// The view can be opened without a message, and must not show another text than the stored one then.
     pub fn stored() -> Self {
         Self { rules: Rc::new(Rules::of(Rule::Vote)), job: None }
@@ -38,24 +40,21 @@ impl RuleBook {
 
     pub fn update(&mut self, msg: RulesMsg, page: &mut Page) {
         match msg {
-            RulesMsg::Open(rule) => self.open(rule, None, page),
-            RulesMsg::Decided(seq) => self.show_decision(seq, page),
-            RulesMsg::OfRun(rule) => {
+            RulesMsg::Open(rule) => {
                 self.open(rule, None, page);
-                if let Some(changed) = page.session.world().changed_rules() {
-                    self.change_text(|text| text.show(changed.text().to_owned()));
-                    Rc::make_mut(&mut self.rules).edits = false;
-                }
+                self.begin_editing(page);
+            }
+            RulesMsg::Decided(seq) => self.show_decision(seq, page),
+            RulesMsg::OfRun(rule, off) => {
+                self.open(rule, None, page);
+                self.show_function_of_run(off, page);
+                self.begin_editing(page);
             }
             RulesMsg::Write(rule) => {
                 self.open(rule, None, page);
-                Rc::make_mut(&mut self.rules).edits = true;
-                page.places.focus(CODE);
+                self.begin_editing(page);
             }
-            RulesMsg::Change => {
-                Rc::make_mut(&mut self.rules).edits = true;
-                page.places.focus(CODE);
-            }
+            RulesMsg::Change => self.begin_editing(page),
             RulesMsg::Typed(typed) => self.change_text(|text| text.set(typed)),
             RulesMsg::GoTo(flaw) => {
                 let (line, column) = flaw.at.place(self.rules.text.as_str());
@@ -64,16 +63,13 @@ impl RuleBook {
             }
             RulesMsg::Restore => {
                 self.replace(text_of(self.rules.rule).to_owned());
-                Rc::make_mut(&mut self.rules).edits = false;
-                if page.session.world().changed_rules().is_some() {
+                if !page.is_rulebook() {
                     self.decide_here(page);
                 }
-                page.places.focus(CHANGE);
             }
             RulesMsg::TakeBack => {
                 self.change_text(TypedText::bring_back);
-                Rc::make_mut(&mut self.rules).edits = true;
-                page.places.focus(CODE);
+                self.begin_editing(page);
             }
             RulesMsg::Empty => {
                 self.replace(self.rules.without_body());
@@ -81,7 +77,7 @@ impl RuleBook {
                 (rules.edits, rules.hints) = (true, 0);
                 let title = t!("A cluster without this rule");
                 let run = Box::new(rules.run_from_the_start());
-                page.open(Opening::Example { title, run, at_us: 0, selection: None });
+                open_run(title, run, 0, None, page);
                 page.act(Action::TogglePlay);
                 page.places.focus(CODE);
             }
@@ -132,33 +128,36 @@ impl RuleBook {
             }
             self.rules = Rc::new(Rules { decided, ..rules });
         }
-        page.places.show(Tab::Rules);
+        if !page.is_rulebook() {
+            page.places.show_column(Column::Section(Section::Code));
+        }
         page.places.open(None);
-        page.places.focus(if self.rules.edits { CODE } else { CHANGE });
+        page.places.focus(CHANGE);
     }
 
-    /// Shows the rule behind an event, with the values of that moment.
+    fn begin_editing(&mut self, page: &mut Page) {
+        Rc::make_mut(&mut self.rules).edits = true;
+        page.places.focus(CODE);
+    }
+
+    /// Shows the function by which the run decides. If the run follows the papers, the reader's own text stays.
+    fn show_function_of_run(&mut self, off: LineSet, page: &Page) {
+        let rule = self.rules.rule;
+        let own = match page.session.world().changed_rules() {
+            Some(code) if code.own_rules().any(|own| own == rule) => own_function(code, rule),
+            _ => None,
+        };
+        let text = own.unwrap_or_else(|| function_without(rule, off));
+        if text != text_of(rule) || !self.rules.has_own_text() {
+            self.change_text(|shown| shown.show(text));
+        }
+    }
+
+    /// Shows the function behind an event, with the values of that moment.
     fn show_decision(&mut self, seq: u64, page: &mut Page) {
-        let line = page.session.feed().lines.iter().find(|line| line.event.seq == seq);
-        let Some(event) = line.map(|line| line.event.clone()) else { return };
-        let Some(behind) = rule_behind(&event) else { return };
-        let all = page.session.history().decisions(seq);
-        // During a split, another rule counts the same nodes.
-        let is_for_split = |rule: Rule| rule != behind && rule.outside_split() == behind;
-        let rule = all.iter().map(|asked| asked.rule).find(|rule| is_for_split(*rule)).unwrap_or(behind);
-        let asked = all.into_iter().rfind(|asked| asked.rule == rule);
-        let at_us = event.at_us;
-        let mistake = event.rules.acted;
-        self.open(
-            rule,
-            asked.map(|asked| Decided {
-                event: sentence(&event, page.session.names()).text,
-                at_us,
-                mistake,
-                asked,
-            }),
-            page,
-        );
+        let Some(behind) = event(page.session.world(), seq).and_then(rule_behind) else { return };
+        let decided = decided(seq, behind, &page.session);
+        self.open(decided.as_ref().map_or(behind, |decided| decided.asked.rule), decided, page);
     }
 
     /// Writes another text. The reader can take this back, also after a reload.
@@ -176,11 +175,24 @@ impl RuleBook {
 
     /// Lets the run on the stage continue with this text.
     fn decide_here(&self, page: &mut Page) {
-        let is_own = self.rules.is_changed() || is_task(&self.rules, page);
-        let text = if is_own { self.rules.text.as_str().to_owned() } else { String::new() };
-        let now = page.session.world().changed_rules();
-        if now.map_or("", |rules| rules.text()) != text {
-            page.act(Action::Do(Command::SetRules { text }));
+        let now = page.session.protocol();
+        let mut wanted = now.clone();
+        let text = self.rules.text.as_str();
+        if is_task(&self.rules, page) {
+            wanted.code = text.to_owned();
+        } else if self.rules.is_changed() {
+            wanted.code = with_function(&now.code, self.rules.rule, text);
+        } else {
+            wanted.code = with_function(&now.code, self.rules.rule, "");
+            // A mistake would still switch one of its lines off.
+            for line in LineSet::of_function(self.rules.rule).iter() {
+                wanted.switch(line, true);
+            }
+        }
+        match &page.session.commands_for(wanted)[..] {
+            [] => {}
+            [command] => page.act(Action::Do(command.clone())),
+            commands => page.on.emit(Msg::Acts(commands.iter().cloned().map(Action::Do).collect())),
         }
     }
 
@@ -211,15 +223,32 @@ fn show(broken: &Broken, page: &mut Page) {
     let find = &broken.find;
     let world = find.run.play(find.at_us);
     let node = world.checks().first_violation().and_then(|violation| violation.nodes.first().copied());
-    page.open(Opening::Example {
-        title: t!("A run that breaks your rule"),
-        run: Box::new(find.run.clone()),
-        at_us: broken.shown_us(),
-        selection: node.map(Selection::Node),
-    });
+    let run = Box::new(find.run.clone());
+    open_run(t!("A run that breaks your rule"), run, broken.shown_us(), node.map(Selection::Node), page);
     if broken.is_short {
         page.choose_layout(true);
     }
+}
+
+/// On the page of the rulebook, the run opens there.
+fn open_run(title: &'static str, run: Box<Run>, at_us: u64, selection: Option<Selection>, page: &mut Page) {
+    if page.is_rulebook() {
+        page.open(Opening::BesideRulebook { title, run, at_us });
+    } else {
+        page.open(Opening::Example { title, run, at_us, selection });
+    }
+}
+
+/// How a function has decided in the step of an event. This replays the run from a checkpoint.
+pub fn decided(seq: u64, rule: Rule, session: &Session) -> Option<Decided> {
+    let event = event(session.world(), seq)?;
+    let all = session.history().decisions(seq);
+    // During a split, another rule counts the same nodes.
+    let is_for_split = |other: &Rule| *other != rule && other.outside_split() == rule;
+    let rule = all.iter().map(|asked| asked.rule).find(is_for_split).unwrap_or(rule);
+    let asked = all.into_iter().rfind(|asked| asked.rule == rule)?;
+    let sentence = sentence(event, session.names()).text;
+    Some(Decided { event: sentence, at_us: event.at_us, mistake: event.rules.acted, asked })
 }
 
 /// The rule that decided an event.

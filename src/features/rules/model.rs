@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use recraft_protocol::rules::Rule;
+use recraft_rules::book::{LineSet, function_without};
 use recraft_rules::{ChangedRules, Flaw, RuleCall, likeness, text_of};
 use recraft_search::explore::hunt::{Find, Found};
 use recraft_search::explore::rule_check::{Effort, RuleCheck};
@@ -107,6 +108,12 @@ impl Rules {
 
     pub fn is_changed(&self) -> bool {
         self.text.as_str() != text_of(self.rule)
+    }
+
+    /// Whether the reader has written the text. The papers' function is not theirs, with or without some of its lines.
+    pub fn has_own_text(&self) -> bool {
+        let written_by_switches = LineSet::of_function(self.rule).subsets();
+        !written_by_switches.into_iter().any(|off| function_without(self.rule, off) == self.text.as_str())
     }
 
     /// What is wrong with the text, so that it cannot decide, at least in some small situations.

@@ -2,22 +2,18 @@
 
 use std::rc::Rc;
 
-use recraft_protocol::rules::Rule;
+use recraft_rules::book::LineSet;
 use recraft_rules::{Flaw, Line};
 use recraft_search::explore::rule_check::Effort;
-use recraft_telling::words::Kind;
-use recraft_telling::words::rules::{
-    answer_words, rule_hints, rule_question, rule_source, rule_subject, rule_values,
-};
+use recraft_telling::words::rules::{answer_words, rule_hints, rule_question, rule_source, rule_values};
 use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::value_of;
-use crate::msg::{Msg, RulesMsg};
+use crate::msg::{Msg, RulebookMsg, RulesMsg};
 use crate::session::Action;
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
-use crate::ui::menu::menu;
 use crate::ui::press::{act, press};
 use crate::ui::words::milliseconds;
 
@@ -35,6 +31,8 @@ pub struct Props {
     pub is_changed: bool,
     /// Whether a task asks the reader to write a rule. Then the right text stays hidden.
     pub is_task: bool,
+    /// Whether the editor is on the page of the rulebook, whose runs do not change.
+    pub is_on_page: bool,
     /// Whether the reader can go back to an own run.
     pub has_own: bool,
     pub on: Callback<Msg>,
@@ -43,52 +41,38 @@ pub struct Props {
 pub fn rules(props: &Props) -> Html {
     let rules = &*props.rules;
     let on = &props.on;
-    div("rules")
-        .child(
-            div("row")
-                .child(choice(rules.rule, on))
-                .child(el("strong").class("grow").child(rule_question(rules.rule)))
-                .child(span("dim small").child(rule_source(rules.rule))),
-        )
-        .child(
-            div("halves")
-                .child(if rules.edits { editor(rules, on) } else { reading(rules, on) })
-                .child(if rules.edits { trial(props) } else { decision(rules, on) }),
-        )
-        .into()
+    let halves = match &rules.decided {
+        Some(decided) if !rules.edits => {
+            let change = does("button primary", CHANGE, on, RulesMsg::Change).child(t!("Change it"));
+            div("half").child(decision(decided)).child(div("row").child(change))
+        }
+        _ => fragment().child(editor(rules, on)).child(trial(props)),
+    };
+    div("rules").child(head(props)).child(div("halves").child(halves)).into()
+}
+
+fn head(props: &Props) -> Element {
+    let rule = props.rules.rule;
+    let lines: Vec<String> =
+        LineSet::of_function(rule).iter().map(|line| line.number().to_string()).collect();
+    let numbers = tn!(lines.len(), "Line {lines}", "Lines {lines}", lines = lines.join(signs().list));
+    let kicker = if props.is_task {
+        rule_source(rule).to_owned()
+    } else {
+        format!("{numbers} · {}", rule_source(rule))
+    };
+    let close = button("button quiet")
+        .id("rule-close")
+        .on_click(press(&props.on, Msg::Rulebook(RulebookMsg::CloseEditor)))
+        .child(t!("Close"));
+    div("rules-head")
+        .child(div("").child(p("dim small").child(kicker)).child(el("strong").child(rule_question(rule))))
+        .child((!props.is_task).then_some(close))
 }
 
 /// Sends a message of this feature when the button is pressed.
 fn does(class: &'static str, id: &'static str, on: &Callback<Msg>, msg: RulesMsg) -> Element {
     button(class).id(id).on_click(press(on, Msg::Rules(msg)))
-}
-
-fn choice(chosen: Rule, on: &Callback<Msg>) -> Element {
-    let of = |subject: Kind| {
-        let rules = Rule::ALL.into_iter().filter(move |&rule| rule_subject(rule) == subject);
-        rules.map(|rule| (rule.name().to_owned(), rule == chosen, Msg::Rules(RulesMsg::Open(rule)))).collect()
-    };
-    let groups = Kind::ALL.map(|subject| (subject.title(), of(subject)));
-    menu("rule", on, groups.into_iter().filter(|(_, rules): &(_, Vec<_>)| !rules.is_empty()).collect())
-        .label(t!("Rule"))
-}
-
-/// The text, with the values that a decision has looked at.
-fn reading(rules: &Rules, on: &Callback<Msg>) -> Html {
-    let plain = |text: &str| Line { text: text.to_owned(), ..Line::default() };
-    let lines = match &rules.decided {
-        Some(decided) => decided.asked.lines(),
-        None => rules.text.as_str().lines().map(plain).collect(),
-    };
-    div("half")
-        .child(el("ol").class("code").label(t!("Text of the rule")).children(lines.iter().map(line)))
-        .child(
-            div("row")
-                .child(does("button primary", CHANGE, on, RulesMsg::Change).child(t!("Change it")))
-                .child(does("button", "rule-empty", on, RulesMsg::Empty).child(t!("Write it yourself")))
-                .child(take_back(rules, on)),
-        )
-        .into()
 }
 
 fn take_back(rules: &Rules, on: &Callback<Msg>) -> Option<Element> {
@@ -105,21 +89,17 @@ fn line(line: &Line) -> Element {
         .child((!seen.is_empty()).then(|| span("seen").child(seen.join(", "))))
 }
 
-fn decision(rules: &Rules, on: &Callback<Msg>) -> Html {
-    let Some(Decided { event, at_us, mistake, asked }) = &rules.decided else {
-        return div("half")
-            .child(p("dim").child(t!(
-                "This is how each node of the cluster decides. Select an event and press “See the rule” to see the values."
-            )))
-            .into();
-    };
+/// The function with the values that it has looked at, and its answer.
+pub fn decision(decided: &Decided) -> Element {
+    let Decided { event, at_us, mistake, asked } = decided;
     let answer = match &asked.answer {
         Ok(answer) => answer_words(*answer),
         Err(reason) => reason.what.clone(),
     };
     let differs = asked.answer.as_ref().is_ok_and(|answer| *answer != asked.papers);
-    div("half")
-        .child(p("say").child(el("time").child(milliseconds(*at_us))).child(" ").child(event))
+    fragment()
+        .child(p("say").child(el("time").child(milliseconds(*at_us)).child(" ms")).child(" ").child(event))
+        .child(el("ol").class("code").label(t!("Text of the rule")).children(asked.lines().iter().map(line)))
         .child(p("answer").child(t!("Answer: ")).child(el("strong").child(answer)))
         .child(mistake.map(|mistake| {
             p("note warn").child(t!(
@@ -131,8 +111,6 @@ fn decision(rules: &Rules, on: &Callback<Msg>) -> Html {
             p("note warn")
                 .child(t!("The rule of the papers would say: {answer}", answer = answer_words(asked.papers)))
         }))
-        .child(does("button", "rule-plain", on, RulesMsg::Open(rules.rule)).child(t!("Without the values")))
-        .into()
 }
 
 fn editor(rules: &Rules, on: &Callback<Msg>) -> Html {
@@ -199,15 +177,19 @@ fn trial(props: &Props) -> Html {
         .child(
             div("row")
                 .child(check)
-                .child(
+                .child((!props.is_on_page).then(|| {
                     does("button", "rule-use", on, RulesMsg::Use)
                         .attr("disabled", is_wrong || !(rules.is_changed() || props.is_changed))
                         .title(t!("All nodes decide by this rule from now on"))
-                        .child(t!("Use in this run")),
-                )
+                        .child(t!("Use in this run"))
+                }))
                 .child((!props.is_task).then(|| {
-                    does("button", "rule-restore", on, RulesMsg::Restore)
-                        .child(t!("Back to the papers’ rule"))
+                    let restore = does("button", "rule-restore", on, RulesMsg::Restore)
+                        .title(t!("Back to the papers’ rule"));
+                    let empty = does("button quiet", "rule-empty", on, RulesMsg::Empty);
+                    fragment()
+                        .child(restore.child(t!(in "rule": "Restore")))
+                        .child(empty.child(t!("Write it yourself")))
                 }))
                 .child(take_back(rules, on)),
         )

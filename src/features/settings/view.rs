@@ -1,15 +1,12 @@
 //! The settings of a run: its network and clients, timing, Raft extensions, and deliberate mistakes. Each change is a command
 //! of the run, and applies from that moment on.
 
-use recraft_protocol::mistakes::{Mistake, Mistakes};
-use recraft_protocol::rules::Rule;
+use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::settings::{Settings, Timing};
 use recraft_sim::command::Command;
 use recraft_sim::like::Like;
 use recraft_telling::words::Kind;
-use recraft_telling::words::rules::rule_question;
-use recraft_telling::words::settings::{mistake_meaning, mistake_title, mistakes_words, subject};
-use recraft_words::punctuation::signs;
+use recraft_telling::words::settings::{mistake_meaning, mistake_title, subject};
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -17,13 +14,13 @@ use crate::browser::value_of;
 use crate::features::inspector::cards::StartCard;
 use crate::features::inspector::view::network::{network, spread};
 use crate::features::inspector::view::parts::titled;
-use crate::msg::{Column, ExplorerMsg, Msg, RulesMsg, Section};
+use crate::msg::Msg;
 use crate::session::Action;
 use crate::session::acts::LOAD_CLIENTS;
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::memo::memo;
-use crate::ui::press::{act, press, send};
+use crate::ui::press::{act, send};
 use crate::ui::slider::{self, slider};
 
 use super::model::{Extension, extensions, with_election_ms};
@@ -95,40 +92,20 @@ fn programs(now: Settings, on: &Callback<Msg>) -> Html {
     div("programs").child(div("row").children(Like::ALL.map(like))).child(p("dim small").child(note)).into()
 }
 
-/// The deliberate mistakes that the user can switch on.
+/// The deliberate mistakes that the user of an embedded lab can switch on. The whole page has the rulebook instead.
 pub fn mistakes(props: &Props) -> Html {
     let now = props.settings;
     let on = &props.on;
     div("switches mistakes")
         .child(p("lead").child(t!(
-            "Each switch breaks one rule of the protocol, from this moment of the run on. The safety checks show what goes wrong. You can also search for a run in which it happens."
+            "Each switch breaks one rule of the protocol, from this moment of the run on. The safety checks show what goes wrong."
         )))
         .children(Kind::ALL.map(|asked| {
             let all = Mistake::ALL.into_iter().filter(|&mistake| subject(mistake) == asked);
             group(asked, all.map(|mistake| wrong(mistake, now, on)).collect())
         }))
-        .child(el("h3").child(t!("Change a rule yourself")))
-        .child(p("lead").child(t!("Each of these decisions is a small function. Read it, change it, and see what goes wrong.")))
-        .child(el("ul").class("suggestions").children(Rule::ALL.map(|rule| {
-            el("li").child(
-                el("button")
-                    .id(format!("rule-{}", rule.name()))
-                    .on_click(press(on, Msg::Rules(RulesMsg::Open(rule))))
-                    .child(el("code").child(rule.name()))
-                    .child(el("small").child(rule_question(rule))),
-            )
-        })))
-        .child((!now.mistakes.is_empty()).then(|| footer(on)))
+        .child((!now.mistakes.is_empty()).then(|| div("row").child(back_to_plain(on))))
         .into()
-}
-
-/// It appears with the first mistake. Above the list, it would move the switches under the pointer.
-fn footer(on: &Callback<Msg>) -> Element {
-    let find = button("button primary")
-        .id("find-broken")
-        .on_click(press(on, Msg::Explorer(ExplorerMsg::Wrong)))
-        .child(t!("Find a run that goes wrong"));
-    div("row").child(find).child(back_to_plain(on))
 }
 
 fn back_to_plain(on: &Callback<Msg>) -> Html {
@@ -272,53 +249,5 @@ fn timing(props: &Props) -> Html {
             words_for: Callback::from(in_ms),
             on_change: change(|timing, ms| Timing { retry_us: ms * 1_000, ..timing }),
         }))
-        .into()
-}
-
-/// What the nodes do differently from the papers.
-#[derive(PartialEq)]
-pub struct Broken {
-    pub mistakes: Mistakes,
-    pub rules: Vec<Rule>,
-    /// Whether the reader must find the mistake.
-    pub is_puzzle: bool,
-    pub on: Callback<Msg>,
-}
-
-/// Lists the deliberate mistakes that are switched on, and the changed rules. So the user does not think that the real
-/// protocol behaves like this.
-pub fn mistaken(props: &Broken) -> Html {
-    let Broken { mistakes, rules, is_puzzle, on } = props;
-    let secret = t!("find out which rule is broken");
-    let of_mistakes = if *is_puzzle { secret.to_owned() } else { mistakes_words(*mistakes) };
-    let way = |name: &'static str, msg| button("link").on_click(press(on, msg)).child(name);
-    let Some(&first) = rules.first() else {
-        if mistakes.is_empty() {
-            return Html::default();
-        }
-        // The list shows which mistake is switched on.
-        let to_list = if *is_puzzle {
-            None
-        } else {
-            let first = mistakes.iter().next().map(mistake_id).unwrap_or_default();
-            Some(way(t!("Break a rule…"), Msg::ShowAt(Column::Section(Section::Mistakes), first)))
-        };
-        return broken(t!("Deliberate mistakes: "), &of_mistakes, to_list);
-    };
-    let names: Vec<&str> = rules.iter().copied().map(Rule::name).collect();
-    let mut words = names.join(signs().list);
-    if !mistakes.is_empty() {
-        words = format!("{words}{}{of_mistakes}", signs().semicolon);
-    }
-    broken(t!("Changed rules: "), &words, Some(way(t!("See the rule"), Msg::Rules(RulesMsg::OfRun(first)))))
-}
-
-fn broken(title: &'static str, words: &str, way: Option<Element>) -> Html {
-    div("mistaken")
-        .id("mistaken")
-        .role("region")
-        .label(title)
-        .child(el("p").child(el("strong").child(title)).child(words.to_owned()).child(signs().full_stop))
-        .child(way)
         .into()
 }

@@ -85,9 +85,9 @@ impl<'a> OnStage<'a> {
 
     pub fn address(self, purpose: Purpose) -> Address {
         let mut address = match purpose {
-            Purpose::Link => self.at_this_moment(self.name_of_question()),
+            Purpose::Link => self.at_this_moment(self.name_before_run()),
             Purpose::Short => self.at_this_moment(self.name()),
-            Purpose::Beginning => at_the_beginning(self.name_of_question()),
+            Purpose::Beginning => at_the_beginning(self.name_before_run()),
             Purpose::ShortBeginning => at_the_beginning(self.name()),
             Purpose::Solution => self.at_the_solution(),
         };
@@ -109,7 +109,12 @@ impl<'a> OnStage<'a> {
 
     /// The code block that shows the built-in scenario on the stage as a figure. `None` for any other run, and after a change.
     pub fn code_block(self, from_the_beginning: bool) -> Option<String> {
-        let Activity::Library(name) = self.activity else { return None };
+        let name = match self.activity {
+            Activity::Library(name) => name.clone(),
+            // A figure has only its own line off.
+            Activity::Rulebook(page) => page.run()?.name(),
+            _ => return None,
+        };
         let mut options = format!("scenario={name}");
         if self.session.has_lesson() {
             // The name opens neither a side road nor an earlier version of the scenario.
@@ -204,9 +209,14 @@ impl<'a> OnStage<'a> {
         self.session.lesson().is_some_and(|card| card.lesson.script.you_at(card.place).is_some())
     }
 
-    /// The name of a level or a practice question. Their runs alone would show what the question hides.
-    fn name_of_question(self) -> Option<Address> {
-        if self.is_level() || self.activity.question().is_some() { self.name() } else { None }
+    /// The name of a level or a practice question, whose runs alone would show what the question hides, or of a page of the
+    /// rulebook, which is more than its run.
+    fn name_before_run(self) -> Option<Address> {
+        if self.is_level() || self.activity.question().is_some() || self.activity.rulebook().is_some() {
+            self.name()
+        } else {
+            None
+        }
     }
 
     /// The options that open the same run with its texts. `None` if only the run itself can do that.
@@ -231,6 +241,7 @@ impl<'a> OnStage<'a> {
             Activity::Library(name) if *scenario(name)?.run() == card.as_ref()?.lesson.script.run => {
                 address.add("scenario", name);
             }
+            Activity::Rulebook(page) if card.is_some() => address.add("rules", page.link()),
             Activity::Practice(question) if card.is_some() && question.in_quiz.is_none() => {
                 address.add("practice", &question.link);
             }
@@ -248,6 +259,7 @@ impl<'a> OnStage<'a> {
             | Activity::Written(_)
             | Activity::Work { .. }
             | Activity::FirstScreen
+            | Activity::Rulebook(_)
             | Activity::Log(_) => return None,
         }
         Some(address)

@@ -53,6 +53,9 @@ const FOR_FINGER: Sizes = Sizes {
 
 /// What is covered of a stage of this size.
 pub(super) fn covered(width: f32, height: f32, page: &Page) -> Covered {
+    if page.is_rulebook() {
+        return Covered::default();
+    }
     let sizes = if page.device.has_touch() { &FOR_FINGER } else { &FOR_MOUSE };
     let has_note = page.session.draft_by_hand().is_some() || page.session.hold_to_explain().is_some();
     Covered { corner: toolbar(width, height, sizes, page), top: if has_note { sizes.note } else { 0.0 } }

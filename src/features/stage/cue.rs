@@ -18,6 +18,7 @@ pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {
     let mut cue = match session.lesson() {
         Some(card) => of_lesson(&card, session),
         None if session.guide() == Guide::TaskByHand => of_task(session),
+        None if activity.rulebook().is_some() => return beside_rulebook(),
         None => return Cue::default(),
     };
     if matches!(theme, Theme::LightContrast | Theme::DarkContrast) {
@@ -28,6 +29,14 @@ pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {
         cue = cue.showing(*kind);
     }
     cue
+}
+
+/// A run without captions beside the rulebook shows what its lines speak of.
+fn beside_rulebook() -> Cue {
+    let shown: Kinds = [Kind::Entries, Kind::Terms, Kind::Votes, Kind::Timers, Kind::Messages, Kind::Clients]
+        .into_iter()
+        .collect();
+    Cue { shown, used: shown, is_sparing: true, ..Cue::default() }
 }
 
 /// The cue of a recording at this simulated time. A recording has no captions, so nothing is lit.

@@ -32,7 +32,8 @@ const SLOW: f64 = 0.015;
 impl Stage {
     /// Draws the stage after this much real time.
     pub fn draw(&mut self, real_ms: f64, page: &Page) {
-        let view = self.view(page);
+        // A saved picture leaves the rulebook behind, so only the canvas can do without its notes.
+        let view = View { has_rulebook: page.is_rulebook(), ..self.view(page) };
         let magnification = self.magnification(page);
         if let Some(log) = page.log() {
             self.scene = logged(&log.moment(), &view);

@@ -55,6 +55,12 @@ pub fn plain_stage(stage: &Stage, page: &Page, above: Html) -> Html {
     div("stage").id("stage").child(canvas(stage, &page.on)).child(you).child(above).into()
 }
 
+/// A stage that pointers do not act on, so a finger on it scrolls the page. `above` is shown on top of the canvas.
+pub fn still_stage(stage: &Stage, page: &Page, above: Html) -> Html {
+    let canvas = el("canvas").node_ref(stage.canvas.clone()).attr("aria-hidden", "true");
+    div("stage").id("stage").child(canvas).child(board_in_words(stage, page)).child(above).into()
+}
+
 /// The stage of a run. `above` is shown on top of the canvas.
 pub fn stage(stage: &Stage, page: &Page, above: Html) -> Html {
     let Page { on, session, .. } = page;

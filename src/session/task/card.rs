@@ -104,7 +104,7 @@ impl Session {
             instead: verdict.missing.as_ref().map(|missing| sentence(&missing.why, names)),
             faults: verdict.faults.iter().map(ToString::to_string).collect(),
             hints: task.hints.iter().map(|hint| with_node_names(hint, names)).collect(),
-            rule: task.goals.iter().find_map(|goal| goal.condition.rule()),
+            rule: self.asked_rule(),
             hint: player.progress.hints.checked_sub(1),
             is_solved: verdict.is_solved(),
             has_solution: player.progress.solution.is_some(),

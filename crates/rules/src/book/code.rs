@@ -56,7 +56,8 @@ pub fn with_function(code: &str, rule: Rule, text: &str) -> String {
 pub fn own_function(code: &ChangedRules, rule: Rule) -> Option<String> {
     code.functions[rule as usize]?;
     let is_other_rule = |name: &str| {
-        let is_called = code.program.function(name).is_some_and(|index| code.program.functions[index].is_called);
+        let is_called =
+            code.program.function(name).is_some_and(|index| code.program.functions[index].is_called);
         name != rule.name() && is_rule(name) && !is_called
     };
     Some(without_functions(code.text(), is_other_rule))
@@ -124,7 +125,11 @@ impl ChangedRules {
             Some(lex(text, &mut symbols).ok()?.into_iter().map(|lexed| lexed.token).collect())
         };
         let own = tokens(&self.text()[function.whole.from as usize..function.whole.to as usize])?;
-        let editable: LineSet = LineSet::of_function(rule).iter().filter(|line: &Line| line.edit().is_some()).collect();
-        editable.subsets().into_iter().find(|&off| tokens(&function_without(rule, off)).as_ref() == Some(&own))
+        let editable: LineSet =
+            LineSet::of_function(rule).iter().filter(|line: &Line| line.edit().is_some()).collect();
+        editable
+            .subsets()
+            .into_iter()
+            .find(|&off| tokens(&function_without(rule, off)).as_ref() == Some(&own))
     }
 }

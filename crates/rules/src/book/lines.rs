@@ -41,12 +41,32 @@ pub enum Group {
 }
 
 impl Group {
-    pub const ALL: [Self; 14] = [Self::OnDisk, Self::EveryNode, Self::RequestVote, Self::AppendEntries, Self::Followers, Self::Leader, Self::BeforeChange, Self::Membership, Self::Split, Self::Merge, Self::Epochs, Self::Clients, Self::Snapshots, Self::Lagging];
+    pub const ALL: [Self; 14] = [
+        Self::OnDisk,
+        Self::EveryNode,
+        Self::RequestVote,
+        Self::AppendEntries,
+        Self::Followers,
+        Self::Leader,
+        Self::BeforeChange,
+        Self::Membership,
+        Self::Split,
+        Self::Merge,
+        Self::Epochs,
+        Self::Clients,
+        Self::Snapshots,
+        Self::Lagging,
+    ];
 
     #[must_use]
     pub const fn part(self) -> Part {
         match self {
-            Self::OnDisk | Self::EveryNode | Self::RequestVote | Self::AppendEntries | Self::Followers | Self::Leader => Part::Raft,
+            Self::OnDisk
+            | Self::EveryNode
+            | Self::RequestVote
+            | Self::AppendEntries
+            | Self::Followers
+            | Self::Leader => Part::Raft,
             Self::BeforeChange | Self::Membership | Self::Split | Self::Merge | Self::Epochs => Part::Recraft,
             Self::Clients | Self::Snapshots | Self::Lagging => Part::More,
         }
@@ -249,7 +269,9 @@ impl Line {
             Self::LastIndex => Edit::LastStatement("return true;"),
             Self::PreviousEntry => Edit::LastStatement("return true;"),
             Self::DeleteConflicts => Edit::CommentOut("if (me.log"),
-            Self::KeepMatches => Edit::LastStatement("return message.previous.index + message.entries.length;"),
+            Self::KeepMatches => {
+                Edit::LastStatement("return message.previous.index + message.entries.length;")
+            }
             Self::CommitLimit => Edit::LastStatement("return Math.max(me.commit, message.commit);"),
             Self::HearLeader => Edit::Never("event === \"heard from leader\""),
             Self::WaitAfterVote => Edit::Never("event === \"granted vote\""),
@@ -261,11 +283,23 @@ impl Line {
             Self::OneChange => Edit::CommentOut("if (me.configuration"),
             Self::CommitFirst => Edit::LastStatement("return true;"),
             Self::LargerQuorum => Edit::LastStatement("return majority;"),
-            Self::JointCommit => Edit::Replace("step === \"C_joint\" ? members : subcluster", "/* step === \"C_joint\" ? members : */ subcluster"),
-            Self::JointElection => Edit::Replace("if (own.length <= members.length / 2) return false;\n  }\n  return true;", "// if (own.length <= members.length / 2) return false;\n  }\n  return votes.length > subclusters.reduce((all, members) => all + members.length, 0) / 2;"),
-            Self::OwnSide => Edit::Replace("  return own.length", "  if (step === \"C_new\" && have.length <= members.length / 2) return false; // added\n  return own.length"),
+            Self::JointCommit => Edit::Replace(
+                "step === \"C_joint\" ? members : subcluster",
+                "/* step === \"C_joint\" ? members : */ subcluster",
+            ),
+            Self::JointElection => Edit::Replace(
+                "if (own.length <= members.length / 2) return false;\n  }\n  return true;",
+                "// if (own.length <= members.length / 2) return false;\n  }\n  return votes.length > subclusters.reduce((all, members) => all + members.length, 0) / 2;",
+            ),
+            Self::OwnSide => Edit::Replace(
+                "  return own.length",
+                "  if (step === \"C_new\" && have.length <= members.length / 2) return false; // added\n  return own.length",
+            ),
             Self::AllYes => Edit::LastStatement("return true;"),
-            Self::NeverAlone => Edit::Replace("if (role !== \"coordinator\") return false;", "if (role !== \"coordinator\") return /* false */ true;"),
+            Self::NeverAlone => Edit::Replace(
+                "if (role !== \"coordinator\") return false;",
+                "if (role !== \"coordinator\") return /* false */ true;",
+            ),
             Self::AllSnapshots => Edit::LastStatement("return true;"),
             Self::PullLimit => Edit::LastStatement("return commit;"),
             Self::ApplyOnce => Edit::LastStatement("return true;"),

@@ -107,10 +107,14 @@ impl Protocol {
         let timing = &mut self.settings.timing;
         let shortest_us = timing.election.min_us;
         match line.switch() {
-            Switch::SameTimeouts => timing.election.max_us = if is_on { 2 * shortest_us } else { shortest_us },
+            Switch::SameTimeouts => {
+                timing.election.max_us = if is_on { 2 * shortest_us } else { shortest_us }
+            }
             Switch::RareHeartbeats if is_on => timing.heartbeat_us = (shortest_us / 3).max(1),
             Switch::RareHeartbeats => timing.heartbeat_us = RARE_HEARTBEAT_US,
-            Switch::Mistake(mistake) => self.settings.mistakes = self.settings.mistakes.switched(mistake, !is_on),
+            Switch::Mistake(mistake) => {
+                self.settings.mistakes = self.settings.mistakes.switched(mistake, !is_on)
+            }
             Switch::Code | Switch::None => {}
         }
         if let Some(rule) = line.function() {

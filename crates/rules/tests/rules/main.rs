@@ -1,5 +1,6 @@
 //! The language of the rules.
 
+mod book;
 mod browser;
 mod errors;
 mod limits;

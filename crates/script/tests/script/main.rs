@@ -32,6 +32,7 @@ mod practice;
 mod raft;
 mod recovery;
 mod round_trip;
+mod rulebook;
 mod run_rules;
 mod setups;
 mod short_ways;

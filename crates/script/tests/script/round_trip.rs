@@ -3,7 +3,7 @@
 use recraft_protocol::io::Timer;
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
-use recraft_protocol::mistakes::{Mistake, Mistakes};
+use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
 use recraft_protocol::settings::{Delay, Extensions, MembershipScheme, Reads, Settings};
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet, TxId};
@@ -91,7 +91,7 @@ fn some_settings() -> Vec<Settings> {
     vec![
         Settings { extensions: Extensions::all(), ..plain },
         Settings { extensions, mistakes: some, ..plain },
-        Settings { extensions: joint, mistakes: Mistake::ALL.into_iter().collect(), ..plain },
+        Settings { extensions: joint, mistakes: Mistakes::of(AnyMistake::all()), ..plain },
         plain,
         plain,
     ]

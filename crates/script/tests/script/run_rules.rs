@@ -31,7 +31,7 @@ fn the_event_at_which_a_mistake_acts_is_marked() {
     assert_eq!(unmarked, ["retry-without-sessions", "keep-lease-through-pause", "snapshots-for-heartbeats"]);
     let texts = marked(&end_of("elect-by-appended-split-new"));
     let won = texts.iter().find(|text| text.contains(" becomes leader in ")).expect("a marked victory");
-    assert!(won.ends_with("no election before N is committed. The right rule would have refused here"));
+    assert!(won.ends_with("joint elections until N is committed. The right rule would have refused here"));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Run files: you can read what you write, and errors have a place.
 
 use recraft_history::Moment;
+use recraft_protocol::mistakes::{AnyMistake, Mistakes};
 use recraft_script::library::{Entry, library};
 use recraft_share::file::{BYTES_MAX, RunFile, Wrong, read, write};
 use recraft_sim::presets::{Preset, figure_3_script};
@@ -21,6 +22,17 @@ fn a_written_run_file_is_read_back_unchanged() {
         let file = RunFile { title: Some(entry.title().into()), run, at };
         assert_eq!(read(&write(&file)), Ok(file));
     }
+}
+
+#[test]
+fn a_run_file_keeps_every_mistake_by_its_name() {
+    let mut file = file();
+    file.run.setup.settings.mistakes = Mistakes::of(AnyMistake::all());
+    let text = write(&file);
+    assert!(text.contains("\"lead-in-higher-term\"") && text.contains("\"accept-lower-term\""));
+    assert_eq!(read(&text), Ok(file));
+    let wrong = read(&text.replace("accept-lower-term", "accept-anything")).expect_err("it is wrong");
+    assert!(wrong.what.to_string().contains("unknown variant `accept-anything`"), "{}", wrong.what);
 }
 
 #[test]

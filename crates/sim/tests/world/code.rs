@@ -3,7 +3,7 @@
 use recraft_protocol::io::Timer;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::machine::Operation;
-use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::mistakes::{AnyMistake, Mistakes};
 use recraft_protocol::settings::{Extensions, Settings};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet, TxId};
 use recraft_search::explore::{explore, seed_of};
@@ -22,7 +22,7 @@ fn every_command() -> Vec<Command> {
     let nodes = NodeSet::from([2, 5]);
     let cas = Operation::CompareAndSet { key: "ü".into(), expected: None, value: "".into() };
     let mut settings = Settings { extensions: Extensions::all(), ..Settings::default() };
-    settings.mistakes = Mistake::ALL.into_iter().collect();
+    settings.mistakes = Mistakes::of(AnyMistake::all());
     let part = Part { members: nodes.clone(), ranges: KeyRanges::everything() };
     vec![
         Command::Crash { node },

@@ -26,7 +26,9 @@ pub fn text(line: Line) -> &'static str {
         Line::DeleteConflicts => t!("~~From the first conflict on, delete your entries.~~"),
         Line::KeepMatches => t!("Add what you lack. ~~Without a conflict, delete nothing.~~"),
         Line::CommitLimit => t!("Follow `leaderCommit`, ~~but not past this message’s last entry~~."),
-        Line::RandomTimeout => t!("After a ~~random~~ timeout, start a new term, vote for yourself and ask for votes."),
+        Line::RandomTimeout => {
+            t!("After a ~~random~~ timeout, start a new term, vote for yourself and ask for votes.")
+        }
         Line::HearLeader => t!("~~Restart the timer when you hear from the leader.~~"),
         Line::WaitAfterVote => t!("~~Restart the timer when you grant a vote.~~"),
         Line::MajorityVotes => t!("Lead once you have ~~more than~~ half of the votes."),
@@ -39,9 +41,13 @@ pub fn text(line: Line) -> &'static str {
         Line::OwnTerm => t!("Count copies ~~only for entries of `currentTerm`~~."),
         Line::OneChange => t!("~~Wait until the last change is committed~~ (P1)."),
         Line::CommitFirst => t!("~~First commit an entry of your own term~~ (P3)."),
-        Line::LargerQuorum => t!("Change many members at once, ~~with a quorum that overlaps every old one~~ (P2′). Then return to a majority."),
+        Line::LargerQuorum => t!(
+            "Change many members at once, ~~with a quorum that overlaps every old one~~ (P2′). Then return to a majority."
+        ),
         Line::JointCommit => t!("Commit `C_joint` ~~with a quorum of the whole cluster~~."),
-        Line::JointElection => t!("Once it has `C_joint`, a candidate needs a majority ~~of every subcluster~~."),
+        Line::JointElection => {
+            t!("Once it has `C_joint`, a candidate needs a majority ~~of every subcluster~~.")
+        }
         Line::JointFirst => t!("Append `C_new` ~~only after `C_joint` is committed~~."),
         Line::StayJoint => t!("~~Keep elections joint until `C_new` is committed.~~"),
         Line::OwnSide => t!("Commit `C_new` with a majority of the leader’s subcluster ~~alone~~."),
@@ -60,7 +66,7 @@ pub fn text(line: Line) -> &'static str {
         Line::SnapshotHeartbeats => t!("~~Keep sending heartbeats while a snapshot is on its way.~~"),
         Line::IgnoreRemoved => t!("~~Ignore the term of a node that was removed.~~"),
         Line::FreshMember => t!("~~Do not count what a node acknowledged before it left.~~"),
-        Line::KeepBoundary => t!("~~Keep the end of an epoch until all its members have passed it.~~"),
+        Line::KeepBoundary => t!("~~Keep an old epoch’s entries until all its members have left it.~~"),
         Line::RememberPast => t!("~~Tell new members which clusters theirs came from.~~"),
     }
 }
@@ -75,18 +81,31 @@ pub fn plain_text(line: Line) -> String {
 #[must_use]
 pub fn result(line: Line) -> Option<String> {
     let result = match line {
-        Line::KeepTerm | Line::KeepLog | Line::LastIndex | Line::KeepMatches | Line::MatchIndex | Line::MajorityCopies => t!("a confirmed write is lost"),
-        Line::KeepVote | Line::StepDown | Line::OneVote | Line::MajorityVotes | Line::StayJoint | Line::TermZero | Line::EpochVotes => t!("two leaders in one term"),
+        Line::KeepTerm
+        | Line::KeepLog
+        | Line::LastIndex
+        | Line::KeepMatches
+        | Line::MatchIndex
+        | Line::MajorityCopies => t!("a confirmed write is lost"),
+        Line::KeepVote
+        | Line::StepDown
+        | Line::OneVote
+        | Line::MajorityVotes
+        | Line::TermZero
+        | Line::EpochVotes => t!("two leaders in one term"),
         Line::FreshVote => t!("no leader after a crash"),
-        Line::OldTerm | Line::LastTerm | Line::OwnTerm => t!("a committed write is lost"),
+        Line::OldTerm | Line::LastTerm | Line::OwnTerm | Line::StayJoint => t!("a committed write is lost"),
         Line::Apply => t!("the store would never change"),
-        Line::PreviousEntry | Line::DeleteConflicts | Line::CommitLimit | Line::PullLimit => t!("nodes apply different entries"),
+        Line::PreviousEntry | Line::DeleteConflicts | Line::CommitLimit | Line::PullLimit => {
+            t!("nodes apply different entries")
+        }
         Line::RandomTimeout => t!("no leader if the timers start together"),
         Line::HearLeader | Line::SnapshotHeartbeats => t!("leaders never last"),
         Line::WaitAfterVote | Line::IgnoreRemoved => t!("an extra election, but nothing breaks"),
         Line::Heartbeats => t!("idle leaders never last"),
         Line::Answer => t!("the leader would do nothing"),
-        Line::StepBack | Line::KeepEntries => t!("a follower never catches up"),
+        Line::StepBack => t!("a follower never catches up"),
+        Line::KeepEntries => t!("a follower never catches up while writes continue"),
         Line::OneChange | Line::CommitFirst | Line::LargerQuorum => t!("a committed change is lost"),
         Line::JointCommit | Line::JointElection | Line::JointFirst => t!("a leader misses the split"),
         Line::OwnSide => t!("a partition stalls the split"),
@@ -136,19 +155,61 @@ pub fn short_name(line: Line) -> &'static str {
 pub fn caveat(line: Line) -> Option<&'static str> {
     Some(match line {
         Line::CommitLimit => t!("The harm needs a message that carries only some of the missing entries."),
-        Line::OwnTerm => t!("The harm needs a message that carries the old entry without the leader’s no-op entry."),
-        Line::RandomTimeout => t!("This comes from §5.2 of the Raft paper, not from its Figure 2. The run starts all timers at the same moment."),
+        Line::OwnTerm => {
+            t!("The harm needs a message that carries the old entry without the leader’s no-op entry.")
+        }
+        Line::RandomTimeout => t!(
+            "This comes from §5.2 of the Raft paper, not from its Figure 2. The run starts all timers at the same moment."
+        ),
         Line::WaitAfterVote => t!("The run needs specially chosen timers to show any difference."),
         Line::GiveWay => t!("The lab has no switch for this line."),
         Line::LargerQuorum => t!("The switch affects only additions, not removals."),
-        Line::StayJoint => t!("This is the lab’s own choice. The authors’ early pseudo-code lets each subcluster elect alone once it has C_new."),
+        Line::StayJoint => t!(
+            "This is the lab’s own choice. The authors’ early pseudo-code lets each subcluster elect alone once it has C_new."
+        ),
         Line::AllYes => t!("The lab cannot merge without every yes, so an early decision can only abort."),
-        Line::AllSnapshots => t!("This is the lab’s own choice of the moment at which a merged cluster resumes."),
-        Line::TermZero => t!("Term 0 is the lab’s own choice. Only the leader that appended C_new may stay leader."),
+        Line::AllSnapshots => t!(
+            "When a merged cluster resumes is the lab’s own choice. Without this line, a node loads no snapshot, not even its own."
+        ),
+        Line::TermZero => t!(
+            "Term 0 is the lab’s own choice. The authors’ etcd fork keeps the term. Here, the harm arises because only the leader keeps it."
+        ),
         Line::EpochVotes => t!("The harm arises because a node cannot record a vote for another epoch."),
-        Line::EpochEntries => t!("This is the lab’s own choice. The authors’ early pseudo-code accepts entries from later epochs."),
+        Line::EpochEntries => t!(
+            "This is the lab’s own choice. The harm arises because the lab’s nodes delete everything after C_new when they enter an epoch."
+        ),
+        Line::JointCommit => t!("The authors’ etcd fork needs a majority of every subcluster instead."),
+        Line::EndLease => t!("The lab’s leaders time their leases in heartbeats, not by a clock."),
+        Line::SnapshotHeartbeats => {
+            t!("The harm needs a snapshot that takes longer than an election timeout.")
+        }
+        Line::IgnoreRemoved => {
+            t!("The switch affects only replies. A removed node’s vote requests are still refused.")
+        }
+        Line::FreshMember => {
+            t!("The harm needs a node that loses its log in between, here by joining another cluster.")
+        }
         _ => return None,
     })
+}
+
+/// The file of the project that implements a line for which readers cannot edit a function.
+#[must_use]
+pub const fn source_file(line: Line) -> &'static str {
+    match line {
+        Line::StepDown | Line::RandomTimeout => "crates/protocol/src/node/election.rs",
+        Line::OldTerm | Line::IgnoreRemoved => "crates/protocol/src/node/dispatch.rs",
+        Line::Apply => "crates/protocol/src/node/commit.rs",
+        Line::GiveWay => "crates/protocol/src/node/append.rs",
+        Line::Heartbeats | Line::Answer | Line::FreshMember => "crates/protocol/src/node/replication.rs",
+        Line::JointFirst | Line::KeepPromise => "crates/protocol/src/node/reconfigure.rs",
+        Line::TermZero | Line::KeepBoundary => "crates/protocol/src/node/boundary.rs",
+        Line::EpochVotes | Line::EpochEntries => "crates/protocol/src/node/across.rs",
+        Line::KeepEntries => "crates/protocol/src/node/compaction.rs",
+        Line::SnapshotHeartbeats => "crates/protocol/src/node/send_snapshot.rs",
+        Line::RememberPast => "crates/protocol/src/node/catch_up.rs",
+        _ => "crates/protocol/src/node/mod.rs",
+    }
 }
 
 /// Whether the line includes a choice that the ReCraft paper does not make.

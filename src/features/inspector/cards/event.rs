@@ -1,11 +1,14 @@
 //! The inspector's card of an event: what happened, what caused it, and what it caused.
 
+use recraft_rules::book::{Line as RuleLine, LineSet};
 use recraft_sim::event::Event;
 use recraft_sim::flight::FlightId;
 use recraft_sim::traffic::Sent;
+use recraft_telling::lines::of_event;
 use recraft_telling::words::messages;
 use recraft_words::t;
 
+use crate::features::rules::rule_behind;
 use crate::session::feed::Line;
 use crate::session::past::{cause, consequences};
 use crate::session::{Selection, Session};
@@ -25,6 +28,10 @@ pub struct EventCard {
     pub more: usize,
     /// The item whose events the user steps through.
     pub along: Option<String>,
+    /// The line of the rulebook behind it, unless that would give an answer away.
+    pub rule_line: Option<RuleLine>,
+    /// Whether a task asks for the function that has decided it.
+    pub is_of_asked_rule: bool,
 }
 
 impl EventCard {
@@ -40,6 +47,8 @@ impl EventCard {
         };
         let sent: Vec<&Sent> = consequences(event, world).collect();
         Self {
+            rule_line: rule_line(event, session),
+            is_of_asked_rule: session.asked_rule().is_some_and(|asked| rule_behind(event) == Some(asked)),
             line: Line::of(event, names),
             cause: cause(event, world).map(|sent| (sent.id, from(sent))),
             sent: sent.iter().take(SENT_MAX).map(|sent| (sent.id, to(sent))).collect(),
@@ -50,4 +59,15 @@ impl EventCard {
             }),
         }
     }
+}
+
+/// Of several lines behind an event, the one that can show the values of its function is preferred.
+fn rule_line(event: &Event, session: &Session) -> Option<RuleLine> {
+    if session.why_lines_are_hidden().is_some() {
+        return None;
+    }
+    let lines = of_event(event, session.world());
+    let Some(rule) = rule_behind(event) else { return lines.iter().last() };
+    let of_function = LineSet::of_function(rule);
+    of_function.iter().find(|&line| lines.contains(line)).or(of_function.iter().next())
 }

@@ -1,6 +1,7 @@
 //! The inspector's card of a message: its name, its fields and its fate.
 
 use recraft_history::MessageFate;
+use recraft_rules::book::Line;
 use recraft_sim::delivery::{Delivery, Handling};
 use recraft_sim::event::Event;
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
@@ -8,6 +9,7 @@ use recraft_sim::world::World;
 use recraft_telling::fate::fields::{Field, fields};
 use recraft_telling::fate::last_change;
 use recraft_telling::glyph::Glyph;
+use recraft_telling::lines::of_message;
 use recraft_telling::words::fate::{FateText, FateWriter, Mood, Tense};
 use recraft_telling::words::lists::sentence;
 use recraft_telling::words::papers::{Rpc, is_in_papers, is_reply};
@@ -48,6 +50,16 @@ pub struct MessageCard {
     pub meaning: Vec<&'static str>,
     /// Whether the lab has had to make up its name.
     pub has_own_name: bool,
+    /// The lines of the rulebook under which the receiver handles it.
+    pub lines: Vec<DecidingLine>,
+    /// An event of that step, once it has happened. It leads to the values of a function.
+    pub event: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DecidingLine {
+    pub line: Line,
+    pub is_off: bool,
 }
 
 /// How far the message has come at the present moment.
@@ -101,6 +113,12 @@ impl MessageCard {
             happenings: handling.map_or_else(Vec::new, |handling| happenings(&fate.flight, handling, names)),
             rpc: body.map(Rpc::of),
             meaning: meaning(&flight.cargo),
+            lines: handling
+                .map_or_else(Vec::new, |handling| deciding_lines(&flight.cargo, handling, session)),
+            event: match handling {
+                Some(handling) if has_happened => handling.events.first().map(|event| event.seq),
+                _ => None,
+            },
             has_own_name: body.is_some_and(|body| !is_in_papers(body)),
         }
     }
@@ -120,6 +138,14 @@ impl Arrival {
             Delivery::Handled(handling) => Self::Arrived(handling.arrived_us),
         }
     }
+}
+
+fn deciding_lines(cargo: &Cargo, handling: &Handling, session: &Session) -> Vec<DecidingLine> {
+    if session.why_lines_are_hidden().is_some() {
+        return Vec::new();
+    }
+    let off = session.rulebook().off;
+    of_message(cargo, handling).iter().map(|line| DecidingLine { line, is_off: off.contains(line) }).collect()
 }
 
 /// What this kind of message is for.

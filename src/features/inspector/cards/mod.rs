@@ -25,7 +25,7 @@ pub use client::ClientCard;
 pub use cluster::{ClusterCard, Member};
 pub use entry::EntryCard;
 pub use event::EventCard;
-pub use message::{Arrival, Happening, MessageCard};
+pub use message::{Arrival, DecidingLine, Happening, MessageCard};
 pub use node::{LogCell, NodeCard, Vote};
 
 /// The selected item with its card.

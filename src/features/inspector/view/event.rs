@@ -6,8 +6,7 @@ use yew::prelude::*;
 
 use super::parts::{action_row, folded, heading, titled};
 use crate::features::inspector::cards::{EntryCard, EventCard};
-use crate::features::rules::rule_behind;
-use crate::msg::{Msg, RulesMsg};
+use crate::msg::{Msg, RulebookMsg, RulesMsg};
 use crate::session::{Action, Selection, Travel, time_fact};
 use crate::ui::element::{Element, SLOT, button, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
@@ -27,11 +26,16 @@ pub fn event_card(card: &EventCard, on: &Callback<Msg>, names: &NodeNames) -> Ht
         .title(t!("Show everything as it was at this moment"))
         .on_click(act(on, Action::Travel(Travel::ToEvent(event.seq))))
         .child(t!("Go to this moment"));
-    let see_rule = rule_behind(event).map(|_| {
+    let opens_rule = if card.is_of_asked_rule {
+        Some(Msg::Rules(RulesMsg::Decided(event.seq)))
+    } else {
+        card.rule_line.map(|line| Msg::Rulebook(RulebookMsg::See(line, Some(event.seq))))
+    };
+    let see_rule = opens_rule.map(|msg| {
         button("button")
             .id("see-rule")
             .title(t!("Show the rule that decided this, with its values"))
-            .on_click(press(on, Msg::Rules(RulesMsg::Decided(event.seq))))
+            .on_click(press(on, msg))
             .child(t!("See the rule"))
     });
     div("card event")

@@ -9,14 +9,15 @@ use recraft_words::punctuation::paragraph;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
-use super::parts::{action_row, folded, heading};
-use crate::features::inspector::cards::{Arrival, Happening, MessageCard};
-use crate::msg::{LanesMsg, Msg};
+use super::parts::{action_row, folded, heading, titled};
+use crate::features::inspector::cards::{Arrival, DecidingLine, Happening, MessageCard};
+use crate::msg::{LanesMsg, Msg, RulebookMsg};
 use crate::session::{Action, Selection};
 use crate::ui::element::{Element, button, div, el, p, span, text};
 use crate::ui::gloss::{variable, with_variables};
 use crate::ui::icon::Icon;
-use crate::ui::press::{acting, link, node_link, press_all};
+use crate::ui::press::{acting, link, node_link, press, press_all};
+use crate::ui::rule_line::numbered;
 use crate::ui::words::milliseconds;
 
 pub fn message_card(card: &MessageCard, on: &Callback<Msg>, names: &NodeNames) -> Html {
@@ -37,10 +38,33 @@ pub fn message_card(card: &MessageCard, on: &Callback<Msg>, names: &NodeNames) -
         .child(card.content.as_ref().map(|content| p("say").child(content)))
         .child((!card.fields.is_empty()).then(|| fields(card, names)))
         .child(actions(card, on))
+        .child(rules(card, on))
         .child(happenings(card, on, names))
         .child(card.has_own_name.then(|| p("dim small").child(t!("The papers do not name this message."))))
         .child(about(card))
         .into()
+}
+
+/// The lines of the rulebook that decide its fate. Each one leads to its place in the list.
+fn rules(card: &MessageCard, on: &Callback<Msg>) -> Option<Element> {
+    if card.lines.is_empty() {
+        return None;
+    }
+    let one = |deciding: &DecidingLine| {
+        let see = button("rule-text")
+            .id(format!("see-{}", deciding.line.name()))
+            .title(t!("See the rule"))
+            .on_click(press(on, Msg::Rulebook(RulebookMsg::See(deciding.line, card.event))));
+        el("li")
+            .class("rule-line")
+            .class_if("off", deciding.is_off)
+            .child(see.child(numbered(deciding.line, deciding.is_off)))
+    };
+    let list = el("ol").class("deciding-lines").id("deciding-lines").children(card.lines.iter().map(one));
+    Some(
+        titled(if card.lines.len() == 1 { t!("The rule behind this") } else { t!("The rules behind this") })
+            .child(list),
+    )
 }
 
 /// The sender, the receiver and the times.

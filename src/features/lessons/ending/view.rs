@@ -3,10 +3,12 @@
 use recraft_scene::compose::{CARD_SIZE, CardWords};
 use recraft_scene::scene::Scene;
 use recraft_sim::world::World;
+use recraft_telling::words::rulebook::short_name;
 use recraft_words::punctuation::{paragraph, signs, split_sentences};
 use recraft_words::t;
 use yew::prelude::*;
 
+use crate::activity::RulebookPage;
 use crate::features::lessons::map::{self, apple};
 use crate::features::lessons::{Course, course};
 use crate::input::Intent;
@@ -43,8 +45,10 @@ fn reward(ending: &Ending, course: &Course, page: &Page) -> Element {
         .child(p("dim").id("chapter-done").child(done))
         .child(el("h2").child(ending.title()))
         .child(learned(&ending.learned));
-    let ways =
-        div("ending-ways").child(buttons(ending, "ending", &page.on)).child(want_more(chapter, &page.on));
+    let ways = div("ending-ways")
+        .child(buttons(ending, "ending", &page.on))
+        .child(taught_lines(chapter, &page.on))
+        .child(want_more(chapter, &page.on));
     let named = |name: &'static str| button("button").child(name).child(Icon::Forward.draw());
     let onward = match course.epilogue() {
         Some(Epilogue::Methods) => named(t!("Compare the methods")),
@@ -68,6 +72,18 @@ pub(super) fn last_page(body: Element, chapters: Element, onward: Element, on: &
         .id("ending")
         .child(body)
         .child(div("ending-foot").child(chapters).child(onward))
+}
+
+/// Links to the lines of the rulebook that a chapter has taught. Each one plays the run without it.
+fn taught_lines(chapter: Chapter, on: &Callback<Msg>) -> Element {
+    let mut links = p("dim").id("taught-lines").child(t!("Switch off a rule:"));
+    for (index, &line) in course::taught_lines(chapter).iter().enumerate() {
+        let opens = Msg::Lessons(LessonsMsg::Rulebook(RulebookPage::without(line)));
+        let link = button("link").id(format!("taught-{}", line.name())).on_click(press(on, opens));
+        links =
+            links.child(if index == 0 { signs().space } else { " · " }).child(link.child(short_name(line)));
+    }
+    links
 }
 
 pub(super) fn want_more(chapter: Chapter, on: &Callback<Msg>) -> Element {

@@ -6,8 +6,8 @@ mod elections;
 mod groups;
 mod messages;
 mod nodes;
-pub(crate) mod rules;
 mod reader;
+pub(crate) mod rules;
 mod service;
 mod veil;
 
@@ -33,7 +33,6 @@ use crate::view::View;
 use super::{Harm, Role, Subject, Turn, Viewpoint};
 
 pub(crate) use groups::split_plan;
-
 
 /// A run at one moment. It keeps what the subject refers to.
 pub(crate) struct RunSource<'a> {
@@ -80,7 +79,7 @@ impl<'a> RunSource<'a> {
 
     pub(crate) fn subject(&self) -> Subject<'_> {
         let Self { world, view, facts, knowledge, cue, membership } = self;
-        let mut switched_rules = rules::switched_off(world);
+        let mut switched_rules = rules::switched_off(world, view);
         let are_rules_on = switched_rules.is_empty();
         if are_rules_on && let Some(your_move) = &cue.your_move {
             switched_rules = rules::of_mistakes(your_move.fixed_mistakes);
@@ -110,7 +109,7 @@ impl<'a> RunSource<'a> {
             // No node can see that a rule is broken.
             harm: if knowledge.is_none() { harm(facts) } else { Vec::new() },
             environment: Some(world.environment()),
-            changed_rules: rules::changed(world),
+            changed_rules: rules::changed(world, view),
             switched_rules,
             are_rules_on,
             board: self.board(),

@@ -1,0 +1,312 @@
+//! The rulebook: its page, its list in the side column, and the ways that lead to both.
+
+use recraft_protocol::message::{AppendRefusal, Body};
+use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::rules::Rule;
+use recraft_rules::book::{Line, LineSet, Protocol, function_without};
+use recraft_script::library::{Entry, course};
+use recraft_sim::flight::Cargo;
+
+use super::lab::Lab;
+use crate::activity::{Activity, Beside, RulebookPage};
+use crate::browser;
+use crate::features::lessons::course as chapters;
+use crate::features::sharing::address::{OnStage, Purpose};
+use crate::features::sharing::model::{IncomingRun, shared};
+use crate::msg::{Chapter, Msg, RulebookMsg, Tab};
+use crate::session::{Action, LessonStep, Selection, Travel};
+
+impl Lab {
+    fn rulebook_page(&self) -> RulebookPage {
+        self.app.page.activity().rulebook().expect("the rulebook is open")
+    }
+
+    fn off_in_run(&self) -> LineSet {
+        self.session().rulebook().off
+    }
+
+    fn is_safe(&self) -> bool {
+        self.session().world().checks().first_violation().is_none()
+    }
+
+    /// Presses Next until the last caption is shown.
+    fn read_captions(&mut self) {
+        while self.text("lesson-next") == "Next" {
+            self.run("#lesson-next");
+        }
+    }
+
+    fn lit(&self) -> Vec<usize> {
+        self.app.live_lines().lights.iter().map(|(line, _)| line.number()).collect()
+    }
+
+    /// What Search would offer about rules.
+    fn offered_rules(&self) -> Vec<Msg> {
+        let entries = self.app.entries(&[]).into_iter().filter(|entry| entry.kind == "Rule");
+        entries.map(|entry| entry.does).collect()
+    }
+}
+
+#[test]
+fn one_press_starts_a_failing_run_and_one_more_at_its_end_replays_it_safely() {
+    let mut lab = Lab::open("?rules");
+    assert!(lab.session().playback().is_playing());
+    lab.run("#line-last-term");
+    assert_eq!(browser::place(), "?rules=last-term");
+    assert!(lab.is_safe());
+    lab.read_captions();
+    assert!(!lab.is_safe() && lab.text("run-verdict").starts_with("Violated: Leader completeness."));
+    assert_eq!(lab.text("lesson-next"), "Replay with line 9 on");
+
+    lab.run("Enter");
+    assert_eq!(browser::place(), "?rules=with-last-term");
+    lab.read_captions();
+    assert!(lab.is_safe() && lab.off_in_run().is_empty());
+    assert_eq!(lab.text("run-verdict"), "The same commands, and every safety check holds.");
+    lab.run("#lesson-next");
+    assert_eq!(lab.rulebook_page(), RulebookPage::without(Line::LastIndex));
+    lab.run("back");
+    assert_eq!((lab.rulebook_page(), browser::place().as_str()), (RulebookPage::default(), "?rules"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_main_button_leads_through_every_line_and_says_what_each_run_shows() {
+    let mut lab = Lab::open("?rules=keep-term");
+    for line in Line::ALL.into_iter().filter(|line| line.has_switch()) {
+        for is_on in [false, true] {
+            assert_eq!(lab.rulebook_page().run().map(|run| (run.line, run.is_on)), Some((line, is_on)));
+            lab.read_captions();
+            assert_eq!(lab.text("run-verdict").starts_with("Violated"), !lab.is_safe(), "{line:?}");
+            assert!(is_on || !lab.lit().contains(&line.number()), "{line:?}");
+            lab.run("#lesson-next");
+        }
+    }
+    assert_eq!(lab.rulebook_page(), RulebookPage::default());
+}
+
+#[test]
+fn a_line_that_only_costs_time_says_so() {
+    let mut lab = Lab::open("?rules=wait-after-vote");
+    lab.read_captions();
+    assert!(lab.text("run-verdict").starts_with("This run stays safe. The line only saves time."));
+}
+
+#[test]
+pub(super) fn a_link_restores_the_lines_the_run_and_its_step() {
+    let mut lab = Lab::open("?rules");
+    lab.run("#line-last-term #part-2 #line-joint-election #lesson-next");
+    let stage = OnStage::of(&lab.app.page);
+    let link = stage.address(Purpose::Short).place("");
+    assert_eq!(link, "?rules=last-term,joint-election&step=2");
+    assert_eq!(stage.code_block(true).unwrap(), "```recraft scenario=without-joint-election\n```\n");
+    let seen = |lab: &Lab| (lab.rulebook_page(), lab.text("lesson-says"), lab.session().world().state_hash());
+    let before = seen(&lab);
+    lab.run("reload");
+    assert_eq!(seen(&lab), before);
+    for url in [link.clone(), link.replace(',', "%2C")] {
+        let opened = Lab::open(&url);
+        assert_eq!(seen(&opened), before);
+        assert!(opened.has("line-joint-election"));
+    }
+}
+
+#[test]
+fn a_wrong_name_in_a_link_opens_the_list_and_suggests_a_line() {
+    let lab = Lab::open("?rules=last-trem");
+    assert_eq!(lab.rulebook_page(), RulebookPage::default());
+    lab.assert_says("such as last-term");
+}
+
+#[test]
+fn a_run_that_needs_another_line_plays_with_that_line_on_and_says_so() {
+    let lab = Lab::open("?rules=keep-term,last-term");
+    assert_eq!(lab.off_in_run(), [Line::KeepTerm, Line::LastTerm].into());
+    assert!(lab.text("other-lines").starts_with("Line 1 is off in this run, too."));
+
+    let mut lab = Lab::open("?rules=fresh-vote,last-term");
+    assert_eq!(lab.off_in_run(), [Line::LastTerm].into());
+    assert!(lab.text("other-lines").starts_with("This example needs line 5"));
+    lab.run("#search-without");
+    assert_eq!(lab.off_in_run(), [Line::FreshVote, Line::LastTerm].into());
+    assert!(lab.app.page.is_sandbox());
+    assert_eq!(lab.text("variant"), "With your changes to lines 5, 9.");
+}
+
+#[test]
+fn on_a_phone_the_way_back_to_the_list_keeps_the_switch() {
+    let mut lab = Lab::open("?rules");
+    lab.run("narrow #line-one-vote #all-rules");
+    assert_eq!(lab.rulebook_page(), RulebookPage { off: [Line::OneVote].into(), beside: Beside::Cluster });
+    assert!(!lab.session().playback().is_playing());
+}
+
+#[test]
+fn the_page_leaves_the_users_own_run_as_it_was() {
+    let mut lab = Lab::led("three");
+    lab.run("1 c");
+    let own = lab.session().world().state_hash();
+    lab.run("#rules-button #line-keep-log 1 c v");
+    assert!(!lab.session().is_changed() && !lab.has("side"));
+    lab.run("#sandbox-button");
+    assert_eq!((lab.session().world().state_hash(), lab.off_in_run()), (own, LineSet::EMPTY));
+}
+
+#[test]
+fn the_editor_opens_with_the_switch_applied_and_stays_on_the_page() {
+    let mut lab = Lab::open("?rules=one-vote,last-term");
+    lab.run("#edit-line");
+    assert_eq!(lab.value("rule-code"), function_without(Rule::Vote, [Line::OneVote, Line::LastTerm].into()));
+    lab.run("#rule-empty");
+    assert_eq!(lab.rulebook_page().beside, Beside::Code);
+    assert_eq!(lab.text("line-last-index"), "edited");
+    lab.run("#rule-close");
+    assert!(lab.rulebook_page().beside == Beside::Cluster && !lab.has("rule-code"));
+}
+
+#[test]
+fn a_run_of_a_line_is_a_built_in_scenario_that_loads_on_request() {
+    for url in ["embed?scenario=without-last-term", "?scenario=without-last-term"] {
+        let mut lab = Lab::open(url);
+        assert!(matches!(lab.app.page.activity(), Activity::Library(_)) && lab.session().has_lesson());
+        lab.run("#lesson-next #lesson-next");
+        assert_eq!(lab.text("mistaken").split('.').next(), Some("Rules off: compare the last terms"));
+    }
+    assert!(Lab::open("embed?scenario=with-last-term").session().has_lesson());
+}
+
+#[test]
+fn a_switch_in_the_column_changes_the_run_and_one_undo_takes_it_back() {
+    let mut lab = Lab::led("three");
+    lab.run("#details #tab-rules #line-keep-vote #line-keep-term");
+    assert_eq!(lab.session().protocol(), Protocol::without([Line::KeepTerm, Line::KeepVote].into()));
+    lab.run("#line-keep-log");
+    assert_eq!(lab.off_in_run(), LineSet::of_function(Rule::Survives));
+    lab.run("Undo");
+    assert_eq!(lab.off_in_run(), [Line::KeepTerm, Line::KeepVote].into());
+    lab.run("#all-on");
+    assert_eq!(lab.session().protocol(), Protocol::default());
+}
+
+#[test]
+fn lines_4_and_6_stay_off_in_a_link_a_reload_and_a_new_run() {
+    let off = LineSet::from([Line::StepDown, Line::OldTerm, Line::LastTerm]);
+    let mut lab = Lab::led("three");
+    lab.run("#details #tab-rules #line-step-down #line-old-term #line-last-term");
+    let mut incoming = IncomingRun::read(&shared(lab.session(), false, None).unwrap(), &[]).unwrap();
+    while !incoming.go_on() {}
+    let mut opened = lab.session().blank();
+    assert!(incoming.open_in(&mut opened));
+    assert_eq!(opened.rulebook().off, off);
+    lab.run("reload");
+    assert_eq!(lab.off_in_run(), off);
+    lab.send(Msg::Start { preset: lab.session().preset(), seed: None });
+    assert_eq!(lab.off_in_run(), off);
+}
+
+#[test]
+fn the_readers_own_function_joins_the_switches_and_marks_its_lines() {
+    let mut lab = Lab::led("three");
+    lab.run("#details #tab-rules #line-keep-term #line-one-vote-text #code-one-vote");
+    lab.fill("rule-code", "function vote(me, candidate) { return candidate.id === 1; }");
+    lab.run("#rule-use #rule-close");
+    assert_eq!(lab.session().rulebook().edited, LineSet::of_function(Rule::Vote));
+    assert_eq!((lab.off_in_run(), lab.text("line-last-term").as_str()), ([Line::KeepTerm].into(), "edited"));
+    lab.run("#line-last-term #rule-restore #rule-close");
+    assert_eq!(lab.session().protocol(), Protocol::without([Line::KeepTerm].into()));
+}
+
+#[test]
+fn the_lights_show_the_last_step_or_what_has_led_to_a_caption() {
+    let mut lab = Lab::open("?preset=three&seed=3");
+    lab.run("#details #tab-rules");
+    assert_eq!(lab.lit(), [0; 0]);
+    lab.run("ArrowRight");
+    assert_eq!(lab.lit(), [15]);
+
+    let mut lab = Lab::open("?rules=with-last-term");
+    assert_eq!(lab.lit(), [0; 0]);
+    lab.run("#lesson-next");
+    assert!(lab.lit().contains(&9), "{:?}", lab.lit());
+}
+
+#[test]
+fn a_message_that_is_refused_for_its_epoch_leads_to_line_40() {
+    let mut lab = Lab::open("?rules=with-epoch-entries");
+    lab.read_captions();
+    lab.run("#to-sandbox");
+    let traffic = lab.session().world().traffic().clone();
+    let refusal = traffic.iter().find(|sent| {
+        matches!(&sent.cargo, Cargo::Message(message)
+            if matches!(message.body, Body::AppendRefused { reason: AppendRefusal::HigherEpoch { .. } }))
+    });
+    let refusal = refusal.unwrap();
+    let refused = traffic
+        .iter()
+        .find(|sent| sent.to == refusal.from && sent.arrived().is_some_and(|at| at.us == refusal.at.us));
+    lab.send(Msg::Inspect(Selection::Flight(refused.unwrap().id)));
+    assert_eq!(lab.text("deciding-lines"), "40 Refuse entries from other epochs. our choice");
+    lab.run("#see-epoch-entries");
+    assert!(lab.has("needed-epoch-entries"));
+}
+
+#[test]
+fn a_refused_vote_leads_to_its_line_with_the_values() {
+    let mut lab = Lab::open("?rules=with-last-term");
+    lab.read_captions();
+    lab.run("#to-sandbox");
+    let seq = lab.session().world().events().find(|event| event.name() == "vote-refused").unwrap().seq;
+    lab.send(Msg::Act(Action::Select(Some(Selection::Event(seq)))));
+    lab.run("#see-rule");
+    assert!(lab.text("row-last-term").contains("candidate.last.term = 1"), "{}", lab.text("row-last-term"));
+}
+
+#[test]
+fn the_name_of_a_mistake_in_search_opens_its_line() {
+    let mut lab = Lab::led("three");
+    let title = recraft_telling::words::settings::mistake_title(Mistake::DecideAlone);
+    let entry = lab.app.entries(&[]).into_iter().find(|entry| entry.kind == "Rule" && entry.title == title);
+    lab.send(entry.unwrap().does);
+    assert!(lab.has("needed-never-alone") && lab.app.page.places.dialog.is_none());
+    lab.run("#needed-never-alone");
+    assert_eq!(lab.rulebook_page(), RulebookPage::without(Line::NeverAlone));
+}
+
+#[test]
+#[ignore = "slow"]
+fn puzzles_levels_rule_tasks_and_quizzes_show_no_line() {
+    let mut urls = vec!["?practice=10".to_owned()];
+    for entry in course(Entry::all()) {
+        if ["puzzle", "level-", "write-the"].iter().any(|kind| entry.name().contains(kind)) {
+            urls.push(format!("?lesson={}", entry.name()));
+        }
+    }
+    assert_eq!(urls.len(), 1 + 4 + 6 + 3);
+    for url in urls {
+        let mut lab = Lab::open(&url);
+        lab.send(Msg::Details(true));
+        lab.send(Msg::Show(Tab::Rules));
+        assert!(lab.offered_rules().is_empty() && !lab.has("live-lines"), "{url}");
+        assert_eq!(lab.has("rule-code"), url.contains("write-the"), "{url}");
+        lab.send(Msg::Rulebook(RulebookMsg::See(Line::KeepVote, None)));
+        assert!(!lab.has("live-lines"), "{url}");
+        lab.send(Msg::Act(Action::Travel(Travel::ToEvent(lab.session().world().last_seq()))));
+        for seq in 1..=lab.session().world().last_seq().min(30) {
+            lab.send(Msg::Act(Action::Select(Some(Selection::Event(seq)))));
+            assert!(!lab.has("see-rule") || url.contains("write-the"), "{url}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_end_of_each_chapter_leads_to_the_lines_that_it_has_taught() {
+    for chapter in Chapter::ALL {
+        let mut lab = Lab::open(&format!("?scenario={}", chapters::story(chapter)));
+        let end = lab.session().lesson().unwrap().lesson.script.beats.len();
+        lab.send(Msg::Act(Action::Lesson(LessonStep::To(end))));
+        let line = chapters::taught_lines(chapter)[0];
+        lab.run(&format!("#taught-{}", line.name()));
+        assert_eq!(lab.rulebook_page(), RulebookPage::without(line));
+    }
+}

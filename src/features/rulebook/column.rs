@@ -1,0 +1,94 @@
+//! The rulebook in the side column. A switch changes the run from this moment on, and one Undo takes it back.
+
+use recraft_rules::book::Line;
+use recraft_telling::words::rulebook::source_file;
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::activity::RulebookPage;
+use crate::features::help::source_url;
+use crate::features::rules::view::decision;
+use crate::msg::{ExplorerMsg, Msg, RulebookMsg};
+use crate::page::Page;
+use crate::ui::element::{Element, button, div, el, fragment, p};
+use crate::ui::press::press;
+
+use super::list::{List, parts};
+use super::page::opening;
+use super::{LiveLines, Rulebook};
+
+pub fn lines(state: &Rulebook, live: &LiveLines, page: &Page) -> Element {
+    let Page { session, on, .. } = page;
+    let list = List {
+        live,
+        unfolded: state.unfolded,
+        current: state.seen(),
+        text_unfolds: true,
+        on_switch: &|line, is_on| press(on, Msg::Rulebook(RulebookMsg::Switch(line, is_on))),
+        more: &|line| more(line, state, live, on).into(),
+        names: session.names(),
+        on,
+    };
+    let full_page = button("link small")
+        .id("rules-page")
+        .on_click(press(on, opening(RulebookPage::default())))
+        .child(t!("Full page"));
+    let has_changes = !live.book.off.is_empty() || session.world().changed_rules().is_some();
+    div("live-lines")
+        .id("live-lines")
+        .attr("data-part", (state.part as usize + 1).to_string())
+        .child(div("live-head").child(parts(state.part, live.book, on)).child(full_page))
+        .children(state.part.groups().map(|group| list.group(group)))
+        .child(has_changes.then(|| foot(on)))
+}
+
+/// It stays in view at the bottom. Above the list, it would move the switches under the pointer.
+fn foot(on: &Callback<Msg>) -> Element {
+    let find = button("button primary")
+        .id("find-broken")
+        .on_click(press(on, Msg::Explorer(ExplorerMsg::Wrong)))
+        .child(t!("Find a failure"));
+    let all_on = button("button")
+        .id("all-on")
+        .on_click(press(on, Msg::Rulebook(RulebookMsg::AllOn)))
+        .child(t!("Switch all on"));
+    div("row live-foot").child(find).child(all_on)
+}
+
+fn more(line: Line, state: &Rulebook, live: &LiveLines, on: &Callback<Msg>) -> Element {
+    let values = match &state.seen {
+        Some((seen, Some(decided))) if *seen == line => Some(decision(decided)),
+        _ => None,
+    };
+    let why = button("button")
+        .id(format!("needed-{}", line.name()))
+        .on_click(press(on, opening(RulebookPage::without(line))))
+        .child(t!("Why is it needed?"));
+    let is_off = live.book.off.contains(line);
+    fragment().child(is_off.then(|| p("bad").child(t!("This line is off in your run.")))).child(values).child(
+        div("row")
+            .child(line.has_switch().then_some(why))
+            .child(code_button(line, on).id(format!("code-{}", line.name()))),
+    )
+}
+
+/// Opens the editor. A line without a function leads to its Rust code instead.
+pub(super) fn code_button(line: Line, on: &Callback<Msg>) -> Element {
+    if line.function().is_some() {
+        return button("button")
+            .on_click(press(on, Msg::Rulebook(RulebookMsg::Edit(line))))
+            .child(t!("Edit the code"));
+    }
+    let file = source_file(line);
+    match source_url(file) {
+        Some(url) => el("a")
+            .class("button")
+            .attr("href", url)
+            .attr("target", "_blank")
+            .attr("rel", "noopener noreferrer")
+            .child(t!("Read the source")),
+        None => p("dim small rule-source")
+            .title(file)
+            .child(t!("Rust code: {file}", file = file.rsplit('/').next().unwrap_or(file))),
+    }
+}

@@ -1,0 +1,59 @@
+//! What the page of the rulebook prints: the lines of Raft and ReCraft on one sheet, each with what goes wrong without it.
+
+use recraft_rules::book::{Group, Line, Part};
+use recraft_telling::words::rulebook::result;
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::page::public_url::others_can_open;
+use crate::ui::element::{Element, div, el, p, section};
+use crate::ui::rule_line::numbered;
+
+use super::list::group_heading;
+
+/// The group that begins the second column.
+const SECOND_COLUMN: Group = Group::Leader;
+
+/// `address` is the URL of the lab.
+#[expect(clippy::ptr_arg, reason = "`memo` passes a reference to its props")]
+pub(super) fn handout(address: &String) -> Html {
+    let groups: Vec<Group> = Part::Raft.groups().chain(Part::Recraft.groups()).collect();
+    let middle = groups.iter().position(|&group| group == SECOND_COLUMN).unwrap_or(groups.len());
+    let (first, second) = groups.split_at(middle);
+    let column = |groups: &[Group]| div("rule-column").children(groups.iter().copied().map(group));
+    let lead = if others_can_open(address) {
+        t!("Switch off the underlined words at {url}", url = format!("{address}?rules"))
+    } else {
+        t!("In ReCraft Lab, you can switch off the underlined words.").to_owned()
+    };
+    let source = p("dim").child(t!(
+        "ReCraft Lab. After Ongaro and Ousterhout (2014), Figure 2, and Xiong et al. (2025). “Our choice” marks the lab’s own choices."
+    ));
+    div("handout")
+        .child(
+            div("rulebook-head")
+                .child(el("h2").child(t!("The rules of Raft and ReCraft")))
+                .child(p("dim").child(lead)),
+        )
+        .child(
+            div("rule-columns")
+                .child(div("rule-column").child(column(first)).child(source))
+                .child(column(second)),
+        )
+        .into()
+}
+
+fn group(group: Group) -> Element {
+    section("rule-group")
+        .class_if("of-recraft", group.part() == Part::Recraft)
+        .child(group_heading(group))
+        .child(el("ol").children(group.lines().map(row)))
+}
+
+fn row(line: Line) -> Element {
+    let without = if line.has_switch() { result(line) } else { None };
+    el("li")
+        .class("rule-line")
+        .child(div("rule-text").child(numbered(line, false)))
+        .child(without.map(|result| p("dim").child(result)))
+}

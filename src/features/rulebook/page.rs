@@ -1,0 +1,106 @@
+//! The page of the rulebook: the list, and beside it a run.
+
+use recraft_rules::book::{Group, Line, Part};
+use recraft_words::punctuation::signs;
+use recraft_words::t;
+use yew::prelude::*;
+
+use crate::activity::{Beside, RulebookPage};
+use crate::browser;
+use crate::msg::{LessonsMsg, Msg};
+use crate::page::Page;
+use crate::ui::element::{Element, button, div, el, p, section, span};
+use crate::ui::memo::memo;
+use crate::ui::press::press;
+
+use super::handout::handout;
+use super::list::{List, parts};
+use super::{LiveLines, Rulebook};
+
+/// The groups that begin the second column of their part.
+const SECOND_COLUMNS: [Group; 3] = [Group::Followers, Group::Merge, Group::Lagging];
+
+/// The message that opens the page like this.
+pub const fn opening(shown: RulebookPage) -> Msg {
+    Msg::Lessons(LessonsMsg::Rulebook(shown))
+}
+
+/// On a narrow page, the run of a line covers the list. The list stays below it, so that it keeps its scroll position.
+pub fn rulebook(
+    state: &Rulebook,
+    shown: RulebookPage,
+    live: &LiveLines,
+    run: Element,
+    page: &Page,
+) -> Element {
+    el("main")
+        .class("rulebook")
+        .id("rulebook")
+        .class_if("shows-run", shown.beside != Beside::Cluster || state.edited.is_some())
+        .child(lines(state, shown, live, page))
+        .child(run)
+        .child(memo(handout, browser::address()))
+}
+
+fn lines(state: &Rulebook, shown: RulebookPage, live: &LiveLines, page: &Page) -> Element {
+    let on = &page.on;
+    // The run can have fewer lines off than the page: see `RulebookPage::begin`.
+    let mut live = live.clone();
+    live.book.off = shown.off;
+    live.lights.retain(|(line, _)| !shown.off.contains(*line));
+    let list = List {
+        live: &live,
+        unfolded: state.unfolded.iter().filter(|line| !line.has_switch()).collect(),
+        current: shown.run().map(|run| run.line),
+        text_unfolds: false,
+        on_switch: &|line: Line, is_on| press(on, opening(shown.switched(line, is_on))),
+        more: &|_| Html::default(),
+        names: page.session.names(),
+        on,
+    };
+    let groups: Vec<Group> = state.part.groups().collect();
+    let middle = groups.iter().position(|group| SECOND_COLUMNS.contains(group)).unwrap_or(groups.len());
+    let (first, second) = groups.split_at(middle);
+    let column =
+        |groups: &[Group]| div("rule-column").children(groups.iter().map(|&group| list.group(group)));
+    let (title, lead) = heading(state.part);
+    let head = div("rulebook-head")
+        .child(div("").child(el("h2").id("rulebook-title").child(title)).child(p("dim").child(lead)))
+        .child(parts(state.part, live.book, on));
+    let columns = div("rule-columns")
+        .child(column(first))
+        .child(div("rule-column").child(column(second)).child(foot(state.part)));
+    section("rulebook-list")
+        .id("rulebook-list")
+        .attr("aria-labelledby", "rulebook-title")
+        .attr("data-part", (state.part as usize + 1).to_string())
+        .child(head)
+        .child(columns)
+}
+
+fn heading(part: Part) -> (&'static str, &'static str) {
+    match part {
+        Part::Raft => (t!("The rules of Raft"), t!("Switch off a line, and watch what goes wrong.")),
+        Part::Recraft => (
+            t!("The rules of ReCraft"),
+            t!("Raft’s rules still hold. These let a cluster grow, split and merge."),
+        ),
+        Part::More => (t!("More rules"), t!("A real implementation needs these, too.")),
+    }
+}
+
+fn foot(part: Part) -> Element {
+    let source = match part {
+        Part::Raft => t!("After Figure 2 of the Raft paper, in our own words."),
+        Part::Recraft => t!("After the ReCraft paper, in our own words."),
+        Part::More => t!("Some come from the Raft papers, and others are the lab’s own."),
+    };
+    let print = button("link")
+        .id("print-rules")
+        .on_click(Callback::from(|_: MouseEvent| browser::print()))
+        .child(t!("Print the handout"));
+    let light = p("rule-legend")
+        .child(span("rule-light").attr("aria-hidden", "true").child("n2"))
+        .child(t!("A line lights up when a node uses it."));
+    div("rulebook-foot dim").child(light).child(p("").child(source).child(signs().space).child(print))
+}

@@ -1,0 +1,31 @@
+//! The words of a line of the rulebook.
+
+use recraft_rules::book::Line;
+use recraft_telling::words::rulebook::{STRUCK, is_own_choice, text};
+use recraft_words::punctuation::signs;
+use recraft_words::t;
+
+use super::element::{Element, el, fragment, span};
+
+/// The number and the words of a line. If it is off, the words that its switch removes are struck out.
+pub fn numbered(line: Line, is_off: bool) -> Element {
+    let mut words = span("rule-words");
+    for (index, piece) in text(line).split(STRUCK).enumerate() {
+        words = match index % 2 {
+            1 if is_off => words.child(el("s").child(with_code(piece))),
+            1 => words.child(span("removable").child(with_code(piece))),
+            _ => words.child(with_code(piece)),
+        };
+    }
+    if is_own_choice(line) {
+        words = words.child(signs().space).child(span("own-choice").child(t!("our choice")));
+    }
+    fragment().child(span("rule-number").child(line.number())).child(" ").child(words)
+}
+
+fn with_code(text: &'static str) -> Element {
+    let piece = |(index, piece): (usize, &'static str)| {
+        if index % 2 == 1 { el("code").child(piece) } else { fragment().child(piece) }
+    };
+    fragment().children(text.split('`').enumerate().map(piece))
+}
