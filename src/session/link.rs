@@ -115,7 +115,9 @@ pub fn parse(query: &str) -> (Start, Vec<String>) {
     let mut problems = Vec::new();
     for pair in query.split('&').filter(|pair| !pair.is_empty()) {
         let (name, value) = pair.split_once('=').unwrap_or((pair, "1"));
-        if let Err(expected) = start.set(name, value) {
+        if name == "rules" {
+            problems.extend(start.set_rules(value).err());
+        } else if let Err(expected) = start.set(name, value) {
             start.is_unclear |= matches!(name, "preset" | "seed" | "chance");
             let value: String = value.chars().take(40).collect();
             problems.push(t!(
@@ -144,24 +146,29 @@ impl Start {
         }
     }
 
-    /// Reads names such as `last-term,joint-election`. `with-NAME` asks for the replay with that line on. The page opens even
-    /// if a name is wrong.
+    /// Reads names such as `last-term,joint-election`. `with-NAME` asks for the replay with that line on. A wrong name is
+    /// reported, and the others count.
     fn set_rules(&mut self, value: &str) -> Result<(), String> {
-        self.rules = Some(Vec::new());
         let value = value.replace("%2C", ",").replace("%2c", ",");
         let mut runs = Vec::new();
+        let mut wrong = None;
         // An option without a value has the value 1.
         for name in value.split(',').filter(|name| !matches!(*name, "" | "1")) {
-            let Some(run) = LineRun::named(name).or_else(|| LineRun::named(&format!("without-{name}")))
-            else {
-                let names = Line::ALL.into_iter().filter(|line| line.has_switch()).map(Line::name);
-                let example = most_similar(name, names).unwrap_or(Line::LastTerm.name());
-                return Err(t!("each value must name a line with a switch, such as {example}", example));
-            };
-            runs.push(run);
+            match LineRun::named(name).or_else(|| LineRun::named(&format!("without-{name}"))) {
+                Some(run) => runs.push(run),
+                None => wrong = wrong.or(Some(name)),
+            }
         }
         self.rules = Some(runs);
-        Ok(())
+        let Some(name) = wrong else { return Ok(()) };
+        let name: String = name.chars().take(40).collect();
+        let names = Line::ALL.into_iter().filter(|line| line.has_switch()).map(Line::name);
+        let example = most_similar(&name, names).unwrap_or(Line::LastTerm.name());
+        Err(t!(
+            "This link names “{name}”, but no line with a switch is called that. Use a name such as “{example}”.",
+            name,
+            example
+        ))
     }
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
@@ -196,7 +203,6 @@ impl Start {
             "lesson" => self.lesson = Some(value.chars().take(80).collect()),
             "practice" => self.practice = Some(value.chars().take(80).collect()),
             "lecture" => self.lecture = Some(value.chars().take(80).collect()),
-            "rules" => self.set_rules(value)?,
             "step" => self.step = Some(step(value)?),
             "slide" => {
                 self.slide = Some(step(value).map_err(|_| t!("the slide must be a whole number from 1"))?);

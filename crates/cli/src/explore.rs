@@ -12,7 +12,7 @@ use std::time::Instant;
 use clap::Args;
 use recraft_checks::Property;
 use recraft_protocol::edition::Edition;
-use recraft_protocol::mistakes::Mistake;
+use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::observation::Observation;
 use recraft_rules::{ChangedRules, Flaw};
 use recraft_search::editions::Comparison;
@@ -48,7 +48,7 @@ pub(crate) struct Options {
     /// Let every node make this deliberate mistake, and choose runs in which it is likely to cause a
     /// violation
     #[arg(long, value_name = "NAME", value_parser = mistake)]
-    mistake: Option<Mistake>,
+    mistake: Option<AnyMistake>,
     /// Let every node decide by the rules in this file. The manual explains how to write them. Short runs with few nodes
     /// come first
     #[arg(long, value_name = "FILE.js", conflicts_with_all = ["mistake", "baseline", "no_pauses"])]
@@ -166,9 +166,9 @@ fn chance(text: &str) -> Result<Chance, String> {
     Chance::named(text).ok_or_else(|| "write shared or keyed".into())
 }
 
-fn mistake(text: &str) -> Result<Mistake, String> {
-    Mistake::named(text).ok_or_else(|| {
-        let names = Mistake::ALL.map(|mistake| mistake.to_string());
+fn mistake(text: &str) -> Result<AnyMistake, String> {
+    AnyMistake::named(text).ok_or_else(|| {
+        let names: Vec<String> = AnyMistake::all().map(|mistake| mistake.to_string()).collect();
         format!("the mistakes are {}", names.join(", "))
     })
 }

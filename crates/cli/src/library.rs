@@ -1,14 +1,17 @@
 //! The scenarios and lessons inside the program, and `recraft list`.
 
+use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::LazyLock;
 
 use clap::Args;
 use recraft_marks::Assignment;
 use recraft_protocol::edition::Edition;
-use recraft_script::library::{EXPERIMENTS, Entry, PRACTICE, SCENARIOS};
+use recraft_script::library::{EXPERIMENTS, Entry, PRACTICE, SCENARIOS, line_runs};
 use recraft_script::model::Scenario;
 use recraft_script::parse;
 use recraft_script::practice::quiz::{self, Quiz};
+use recraft_script::rulebook::LineRun;
 
 use crate::files::print;
 use crate::verdict::Verdict;
@@ -26,7 +29,17 @@ pub(crate) fn text(path: &Path) -> Option<&'static str> {
     let asked = path.to_str()?.replace('\\', "/");
     let asked = if asked == EARLIER_PATH { PRESENT_NAME } else { &asked };
     let is_asked = |(path, _): &&(&str, &str)| *path == asked || name(path) == asked || title(path) == asked;
-    SCENARIOS.iter().chain(EXPERIMENTS).find(is_asked).map(|(_, text)| *text)
+    SCENARIOS.iter().chain(EXPERIMENTS).find(is_asked).map(|(_, text)| *text).or_else(|| replay(asked))
+}
+
+/// The text of a run of the rulebook with its line on, such as `with-last-term`. It has no file.
+fn replay(name: &str) -> Option<&'static str> {
+    static REPLAYS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
+        let runs = line_runs(Entry::all());
+        runs.iter().map(|entry| (entry.name().to_owned(), entry.source().to_owned())).collect()
+    });
+    LineRun::named(name)?;
+    REPLAYS.get(name).map(String::as_str)
 }
 
 /// The name of a lesson of the course, if this names one.
@@ -110,7 +123,7 @@ pub(crate) fn list(_: &Options) -> Verdict {
 mod tests {
     use std::path::Path;
 
-    use recraft_script::library::{Entry, SCENARIOS, course, experiments, library};
+    use recraft_script::library::{Entry, SCENARIOS, course, experiments, library, line_runs};
     use recraft_translations::scenarios::{COURSE, LIBRARY, Translations, file};
 
     use super::{listed, name, text};
@@ -122,6 +135,7 @@ mod tests {
         let mut on_page = library(read(&LIBRARY));
         on_page.extend(course(read(&COURSE)));
         on_page.extend(experiments(read(&COURSE)));
+        on_page.extend(line_runs(read(&COURSE)));
         for (path, own) in listed() {
             assert_eq!(text(Path::new(name(path))), Some(*own), "{path}");
             assert_eq!(on_page.iter().filter(|entry| entry.name() == name(path)).count(), 1, "{path}");
@@ -136,6 +150,7 @@ mod tests {
             text(Path::new("leader-election")),
             text(Path::new("lessons/02-leader-election.scenario"))
         );
+        assert!(!text(Path::new("with-last-term")).unwrap().contains("function vote"));
         assert!(text(Path::new("merge")).is_some() && text(Path::new("merg")).is_none());
     }
 

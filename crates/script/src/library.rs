@@ -208,7 +208,8 @@ impl Entry {
         Self::of_files(file.split(ENDS).filter_map(|part| part.split_once('\n')))
     }
 
-    /// Takes paths and texts. An earlier text is no entry of its own, and comes after the present one.
+    /// Takes paths and texts. An earlier text is no entry of its own, and comes after the present one. The replays of the
+    /// rulebook's runs have no files, and are added at the end.
     fn of_files<'a>(files: impl Iterator<Item = (&'a str, &'a str)>) -> Vec<Self> {
         let mut entries: Vec<Self> = Vec::new();
         for (path, text) in files {
@@ -219,16 +220,16 @@ impl Entry {
                 continue;
             }
             let Some((present, edition)) = of_earlier_text(path) else {
-                let entry = Self::new(path, text);
-                let with_line_on = entry.with_lines_off(LineSet::EMPTY);
-                entries.push(entry);
-                entries.extend(with_line_on);
+                entries.push(Self::new(path, text));
                 continue;
             };
             if let Some(entry) = entries.iter_mut().find(|entry| entry.path == present) {
                 entry.earlier.push((edition, text.into()));
             }
         }
+        let replays: Vec<Self> =
+            entries.iter().filter_map(|entry| entry.with_lines_off(LineSet::EMPTY)).collect();
+        entries.extend(replays);
         entries
     }
 

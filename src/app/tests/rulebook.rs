@@ -112,10 +112,10 @@ pub(super) fn a_link_restores_the_lines_the_run_and_its_step() {
 }
 
 #[test]
-fn a_wrong_name_in_a_link_opens_the_list_and_suggests_a_line() {
-    let lab = Lab::open("?rules=last-trem");
-    assert_eq!(lab.rulebook_page(), RulebookPage::default());
-    lab.assert_says("such as last-term");
+fn a_wrong_name_in_a_link_is_reported_and_the_others_count() {
+    let lab = Lab::open("?rules=one-vote,last-trem");
+    assert_eq!(lab.rulebook_page(), RulebookPage::without(Line::OneVote));
+    lab.assert_says("such as “last-term”");
 }
 
 #[test]

@@ -17,7 +17,7 @@ const RELEASED: [(&str, u32, &str); 9] = [
     ("charts", 10, "Measure hundreds of runs"),
     ("checks", 8, "Election safety"),
     ("explore", 9, ""),
-    ("rules", 11, "function vote"),
+    ("rules", 11, "Vote for at most one candidate"),
     ("lineage", 5, ""),
 ];
 

@@ -31,6 +31,15 @@ pub fn banner(page: &Page) -> Option<Element> {
             words.insert(0, own.join(signs().list));
         }
     }
+    // Lessons and figures set equal timers for their own purposes, and say so themselves.
+    if page.is_sandbox() && page.embedded.is_none() {
+        for line in [Line::RandomTimeout, Line::Heartbeats] {
+            if session.rulebook().off.contains(line) {
+                title = if words.is_empty() { t!("Rules off: ") } else { title };
+                words.push(short_name(line).to_owned());
+            }
+        }
+    }
     if mistakes != Mistakes::NONE {
         let secret = t!("find out which rule is broken");
         words.push(if session.is_puzzle() { secret.to_owned() } else { mistakes_words(mistakes) });

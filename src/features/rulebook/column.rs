@@ -25,7 +25,7 @@ pub fn lines(state: &Rulebook, live: &LiveLines, page: &Page) -> Element {
         current: state.seen(),
         text_unfolds: true,
         on_switch: &|line, is_on| press(on, Msg::Rulebook(RulebookMsg::Switch(line, is_on))),
-        more: &|line| more(line, state, live, on).into(),
+        more: &|line| more(line, state, on).into(),
         names: session.names(),
         on,
     };
@@ -55,7 +55,7 @@ fn foot(on: &Callback<Msg>) -> Element {
     div("row live-foot").child(find).child(all_on)
 }
 
-fn more(line: Line, state: &Rulebook, live: &LiveLines, on: &Callback<Msg>) -> Element {
+fn more(line: Line, state: &Rulebook, on: &Callback<Msg>) -> Element {
     let values = match &state.seen {
         Some((seen, Some(decided))) if *seen == line => Some(decision(decided)),
         _ => None,
@@ -64,8 +64,7 @@ fn more(line: Line, state: &Rulebook, live: &LiveLines, on: &Callback<Msg>) -> E
         .id(format!("needed-{}", line.name()))
         .on_click(press(on, opening(RulebookPage::without(line))))
         .child(t!("Why is it needed?"));
-    let is_off = live.book.off.contains(line);
-    fragment().child(is_off.then(|| p("bad").child(t!("This line is off in your run.")))).child(values).child(
+    fragment().child(values).child(
         div("row")
             .child(line.has_switch().then_some(why))
             .child(code_button(line, on).id(format!("code-{}", line.name()))),

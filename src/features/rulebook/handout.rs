@@ -1,7 +1,7 @@
 //! What the page of the rulebook prints: the lines of Raft and ReCraft on one sheet, each with what goes wrong without it.
 
 use recraft_rules::book::{Group, Line, Part};
-use recraft_telling::words::rulebook::result;
+use recraft_telling::words::rulebook::{part_name, result};
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -11,16 +11,12 @@ use crate::ui::rule_line::numbered;
 
 use super::list::group_heading;
 
-/// The group that begins the second column.
-const SECOND_COLUMN: Group = Group::Leader;
-
 /// `address` is the URL of the lab.
 #[expect(clippy::ptr_arg, reason = "`memo` passes a reference to its props")]
 pub(super) fn handout(address: &String) -> Html {
-    let groups: Vec<Group> = Part::Raft.groups().chain(Part::Recraft.groups()).collect();
-    let middle = groups.iter().position(|&group| group == SECOND_COLUMN).unwrap_or(groups.len());
-    let (first, second) = groups.split_at(middle);
-    let column = |groups: &[Group]| div("rule-column").children(groups.iter().copied().map(group));
+    let column = |part: Part| {
+        div("rule-column").child(el("h3").child(part_name(part))).children(part.groups().map(group))
+    };
     let lead = if others_can_open(address) {
         t!("Switch off the underlined words at {url}", url = format!("{address}?rules"))
     } else {
@@ -35,11 +31,7 @@ pub(super) fn handout(address: &String) -> Html {
                 .child(el("h2").child(t!("The rules of Raft and ReCraft")))
                 .child(p("dim").child(lead)),
         )
-        .child(
-            div("rule-columns")
-                .child(div("rule-column").child(column(first)).child(source))
-                .child(column(second)),
-        )
+        .child(div("rule-columns").child(column(Part::Raft)).child(column(Part::Recraft).child(source)))
         .into()
 }
 

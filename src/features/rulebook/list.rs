@@ -3,7 +3,7 @@
 use recraft_rules::book::{self, Group, Line, LineSet, Part};
 use recraft_telling::words::rulebook::{caveat, group_title, part_name, result};
 use recraft_words::punctuation::signs;
-use recraft_words::{NodeNames, t};
+use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
 use crate::msg::{Msg, RulebookMsg};
@@ -139,15 +139,21 @@ fn explanation(line: Line, is_edited: bool) -> Element {
 /// The buttons Raft, ReCraft and More. Each counts its lines that do not apply.
 pub(super) fn parts(shown: Part, book: book::Rulebook, on: &Callback<Msg>) -> Element {
     let one = |part: Part| {
-        let count = book.off.union(book.edited).iter().filter(|line| line.group().part() == part).count();
+        let count_of = |lines: LineSet| lines.iter().filter(|line| line.group().part() == part).count();
+        let count = count_of(book.off);
+        let note = if count > 0 {
+            Some(tn!(count, "{count} off", "{count} off"))
+        } else if count_of(book.edited) > 0 {
+            Some(t!(in "line": "edited").to_owned())
+        } else {
+            None
+        };
         button("rule-part")
             .id(part_id(part))
             .truth("aria-pressed", part == shown)
             .on_click(press(on, Msg::Rulebook(RulebookMsg::Part(part))))
             .child(part_name(part))
-            .child(
-                (count > 0).then(|| fragment().child(" ").child(span("bad").child(t!("{count} off", count)))),
-            )
+            .child(note.map(|note| fragment().child(" ").child(span("bad").child(note))))
     };
     div("rule-parts").role("group").label(t!("Parts of the rulebook")).children(Part::ALL.map(one))
 }

@@ -146,7 +146,7 @@ fn editor(rules: &Rules, on: &Callback<Msg>) -> Html {
         .child(
             div("flaws").id("rule-flaw").role("status").child(flaw.map(|flaw| flaw_line(&flaw, rules, on))),
         )
-        .child(p("small dim values").child(t!("You can use: ")).children(
+        .child(p("small dim usable").child(t!("You can use: ")).children(
             rule_values(rules.rule).iter().map(|value| fragment().child(el("code").child(*value)).child(" ")),
         ))
         .into()

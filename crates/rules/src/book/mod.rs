@@ -61,6 +61,8 @@ impl Rulebook {
 fn is_set_off(line: Line, settings: &Settings) -> bool {
     let timing = settings.timing;
     match line.switch() {
+        // Without sessions, a node cannot recognise a repeated command.
+        _ if line == Line::ApplyOnce && !settings.extensions.sessions => true,
         Switch::Mistake(mistake) => settings.mistakes.has(mistake),
         Switch::SameTimeouts => timing.election.min_us == timing.election.max_us,
         Switch::RareHeartbeats => timing.heartbeat_us >= RARE_HEARTBEAT_US,
@@ -116,6 +118,9 @@ impl Protocol {
                 self.settings.mistakes = self.settings.mistakes.switched(mistake, !is_on)
             }
             Switch::Code | Switch::None => {}
+        }
+        if line == Line::ApplyOnce && is_on {
+            self.settings.extensions.sessions = true;
         }
         if let Some(rule) = line.function() {
             self.rewrite(rule, off);

@@ -120,3 +120,12 @@ fn comments_and_spaces_do_not_make_a_function_the_readers_own() {
     let hidden = "/* function accepts(me, message) { return true; } */ function accepts(me, message) { return false; }";
     assert_eq!(book(hidden), Rulebook { off: LineSet::EMPTY, edited: [Line::PreviousEntry].into() });
 }
+
+#[test]
+fn without_sessions_a_repeated_command_is_applied_again() {
+    let mut protocol = Protocol::default();
+    protocol.settings.extensions.sessions = false;
+    assert_eq!(protocol.rulebook(), only_off([Line::ApplyOnce]));
+    protocol.switch(Line::ApplyOnce, true);
+    assert_eq!(protocol, Protocol::default());
+}

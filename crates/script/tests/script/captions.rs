@@ -125,7 +125,8 @@ fn texts_are_right_about_the_roles_of_nodes() {
 type IsMeant = fn(&Body) -> bool;
 
 /// Words for messages, and the messages that they stand for.
-const MESSAGES: [(&str, IsMeant); 3] = [
+const MESSAGES: [(&str, IsMeant); 4] = [
+    ("snapshot", |body| matches!(body, Body::InstallSnapshot { .. })),
     ("vote", |body| matches!(body, Body::VoteGranted)),
     ("answer", |body| matches!(body, Body::AppendAccepted { .. } | Body::AppendRefused { .. })),
     (

@@ -7,6 +7,7 @@ use recraft_history::{History, Moment};
 use recraft_script::library::{Entry, course, library, line_runs};
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::player::{Player, Telling};
+use recraft_script::rulebook::LineRun;
 use recraft_script::{holds, play};
 use recraft_sim::world::World;
 
@@ -242,7 +243,12 @@ fn links_in_captions_lead_to_existing_targets() {
                 links += 1;
             }
         }
-        assert!(lesson.part.is_some() || own > 0, "the scenario {} does not name its lesson", lesson.name);
+        let is_of_rulebook = LineRun::named(&lesson.name).is_some();
+        assert!(
+            lesson.part.is_some() || is_of_rulebook || own > 0,
+            "the scenario {} does not name its lesson",
+            lesson.name
+        );
     }
     assert!(links > 40, "{links}");
 }

@@ -5,7 +5,7 @@
 //! that the caller can show it. To end a hunt early, the caller ends the worker in which the hunt runs.
 
 use recraft_checks::Property;
-use recraft_protocol::mistakes::{Mistake, Mistakes};
+use recraft_protocol::mistakes::{AnyMistake, Mistakes};
 use recraft_protocol::settings::Extensions;
 use recraft_sim::run::Run;
 
@@ -221,6 +221,6 @@ impl Hunt {
     }
 }
 
-fn the_only(mistakes: Mistakes) -> Option<Mistake> {
-    mistakes.iter().next().filter(|&mistake| mistakes == Mistakes::only(mistake))
+fn the_only(mistakes: Mistakes) -> Option<AnyMistake> {
+    mistakes.iter_all().next().filter(|&mistake| mistakes == Mistakes::of([mistake]))
 }

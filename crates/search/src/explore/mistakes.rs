@@ -5,7 +5,7 @@
 //! and the comments below say how. But the runs are still random, and the normal checks find the violation.
 //! For mistakes that are easy to find, the default knobs are enough, without pauses.
 
-use recraft_protocol::mistakes::{Mistake, Mistakes};
+use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
 use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::{Extensions, Reads};
 use recraft_rules::ChangedRules;
@@ -15,8 +15,17 @@ use super::random_action::RandomAction;
 
 /// The knobs with which a mistake is likely to have an effect.
 #[must_use]
-pub fn knobs_for(mistake: Mistake) -> Knobs {
+pub fn knobs_for(mistake: impl Into<AnyMistake>) -> Knobs {
+    let mistake = mistake.into();
     let knobs = match mistake {
+        AnyMistake::Listed(listed) => knobs_for_listed(listed),
+        _ => Knobs::default().without_pauses(),
+    };
+    Knobs { mistakes: Mistakes::of([mistake]), ..knobs }
+}
+
+fn knobs_for_listed(mistake: Mistake) -> Knobs {
+    match mistake {
         Mistake::CommitOldTermByCounting => figure_8(),
         Mistake::ForgetVoteAtRestart => restarts_in_elections(),
         Mistake::ChangeBeforeCommitInTerm => hasty_changes(),
@@ -33,8 +42,7 @@ pub fn knobs_for(mistake: Mistake) -> Knobs {
         Mistake::ForgetPast => new_generations(),
         Mistake::FollowRemovedNode => returning_followers(),
         _ => Knobs::default().without_pauses(),
-    };
-    Knobs { mistakes: Mistakes::only(mistake), ..knobs }
+    }
 }
 
 /// The knobs with which changed rules are likely to have an effect, if they are wrong.

@@ -39,7 +39,7 @@ pub fn text(line: Line) -> &'static str {
         Line::MatchIndex => t!("Raise `matchIndex`, ~~but only to the end of the accepted message~~."),
         Line::MajorityCopies => t!("Commit an entry ~~once a majority has it~~."),
         Line::OwnTerm => t!("Count copies ~~only for entries of `currentTerm`~~."),
-        Line::OneChange => t!("~~Wait until the last change is committed~~ (P1)."),
+        Line::OneChange => t!("~~Wait until the previous change is committed~~ (P1)."),
         Line::CommitFirst => t!("~~First commit an entry of your own term~~ (P3)."),
         Line::LargerQuorum => t!(
             "Change many members at once, ~~with a quorum that overlaps every old one~~ (P2′). Then return to a majority."
@@ -50,7 +50,9 @@ pub fn text(line: Line) -> &'static str {
         }
         Line::JointFirst => t!("Append `C_new` ~~only after `C_joint` is committed~~."),
         Line::StayJoint => t!("~~Keep elections joint until `C_new` is committed.~~"),
-        Line::OwnSide => t!("Commit `C_new` with a majority of the leader’s subcluster ~~alone~~."),
+        Line::OwnSide => {
+            t!("Commit `C_new` with a majority of the leader’s subcluster. ~~Wait for no other nodes.~~")
+        }
         Line::KeepPromise => t!("Promise by committing `C_TX`, ~~then start no other change~~."),
         Line::AllYes => t!("The coordinator decides ~~after a no, or once all have said yes~~."),
         Line::NeverAlone => t!("After promising, ask for the outcome. ~~Never decide alone.~~"),
@@ -67,7 +69,7 @@ pub fn text(line: Line) -> &'static str {
         Line::IgnoreRemoved => t!("~~Ignore the term of a node that was removed.~~"),
         Line::FreshMember => t!("~~Do not count what a node acknowledged before it left.~~"),
         Line::KeepBoundary => t!("~~Keep an old epoch’s entries until all its members have left it.~~"),
-        Line::RememberPast => t!("~~Tell new members which clusters theirs came from.~~"),
+        Line::RememberPast => t!("~~Tell new members which clusters their cluster came from.~~"),
     }
 }
 
