@@ -271,9 +271,7 @@ impl Activity {
             (Self::Written(old), Self::Written(new)) => [old.asker, new.asker] == [Asker::Author; 2],
             (Self::Course(old), Self::Course(new)) | (Self::Library(old), Self::Library(new)) => old == new,
             // Back leads from the run of any line to the list alone.
-            (Self::Rulebook(old), Self::Rulebook(new)) => {
-                old.beside != Beside::Cluster || new.beside == Beside::Cluster
-            }
+            (Self::Rulebook(old), Self::Rulebook(new)) => !old.beside.is_of_part() || new.beside.is_of_part(),
             _ => false,
         }
     }

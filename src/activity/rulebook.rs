@@ -2,25 +2,30 @@
 
 use std::rc::Rc;
 
-use recraft_protocol::machine::Operation;
-use recraft_protocol::types::ClientId;
-use recraft_rules::book::{Line, LineSet, Protocol};
+use recraft_rules::book::{Line, LineSet, Part};
 use recraft_script::library::Entry;
-use recraft_script::play;
-use recraft_script::rulebook::LineRun;
+use recraft_script::rulebook::{LineRun, switches};
+use recraft_script::{parse, play};
 use recraft_sim::code::{Codec, Reader, Unreadable};
-use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
-use recraft_sim::setup::Setup;
 use recraft_words::t;
 
 use crate::session::{Action, Session};
 
-/// With this seed, the first election has a winner at once.
-const SEED: u64 = 3;
-/// How often the client of the cluster writes, and the time between its writes.
-const WRITES: usize = 30;
-const WRITE_EVERY_US: u64 = 300_000;
+/// The runs that play while no line has its run on the stage. Each is the setup, and what follows the switches.
+const CLUSTER: [&str; 2] = [
+    "seed 3\nnodes 3",
+    "repeat 10 times
+       after 300ms try k1 puts apple = red
+       after 300ms try k1 puts apple = green
+       after 300ms try k1 puts apple = yellow
+     end",
+];
+const SPLIT_AND_MERGE: [&str; 2] = [
+    "seed 3\nnodes 4",
+    "after 300ms try split c1 into n1 n2 with keys up to m | n3 n4 with keys from m
+     after 600ms try merge c2 with c3",
+];
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RulebookPage {
@@ -34,10 +39,27 @@ pub enum Beside {
     /// A cluster that elects a leader and serves a client.
     #[default]
     Cluster,
+    /// A cluster that splits, and merges again.
+    SplitAndMerge,
     /// The run of this line. It fails if the line is off.
     Line(Line),
     /// A run with the code from the editor.
     Code,
+}
+
+impl Beside {
+    /// The run that shows the lines of a part at work.
+    pub const fn of_part(part: Part) -> Self {
+        match part {
+            Part::Raft | Part::More => Self::Cluster,
+            Part::Recraft => Self::SplitAndMerge,
+        }
+    }
+
+    /// Whether it is such a run. A narrow page shows only the list then.
+    pub const fn is_of_part(self) -> bool {
+        matches!(self, Self::Cluster | Self::SplitAndMerge)
+    }
 }
 
 impl RulebookPage {
@@ -62,7 +84,7 @@ impl RulebookPage {
     pub const fn run(self) -> Option<LineRun> {
         match self.beside {
             Beside::Line(line) => Some(LineRun { line, is_on: !self.off.contains(line) }),
-            Beside::Cluster | Beside::Code => None,
+            Beside::Cluster | Beside::SplitAndMerge | Beside::Code => None,
         }
     }
 
@@ -71,7 +93,8 @@ impl RulebookPage {
         if !is_on {
             return Self { off: self.off.with(line), beside: Beside::Line(line) };
         }
-        let beside = if self.beside == Beside::Code { Beside::Cluster } else { self.beside };
+        let beside =
+            if self.beside == Beside::Code { Beside::of_part(line.group().part()) } else { self.beside };
         Self { off: self.off.without(line), beside }
     }
 
@@ -98,12 +121,16 @@ impl RulebookPage {
 
     /// Opens its run. `file` is the scenario with the name [`Self::file`].
     pub(super) fn begin(self, file: Option<&Entry>, session: &mut Session) -> Result<Rc<str>, String> {
-        let Some(run) = self.run() else {
-            session.load(cluster(self.off), 0);
-            session.act(Action::SetAutoSpeed);
-            return Ok(t!("A cluster of three nodes").into());
-        };
         let missing = || t!("The run of this line is missing. Reload the page, and try again.").to_owned();
+        let Some(run) = self.run() else {
+            let (text, title) = match self.beside {
+                Beside::SplitAndMerge => (SPLIT_AND_MERGE, t!("A split, and a merge")),
+                _ => (CLUSTER, t!("A cluster of three nodes")),
+            };
+            session.load(run_without(self.off, text).ok_or_else(missing)?, 0);
+            session.act(Action::SetAutoSpeed);
+            return Ok(title.into());
+        };
         let file = file.ok_or_else(missing)?;
         let mut entry = file.with_lines_off(self.off).ok_or_else(missing)?;
         // The captions are true only if the run goes as it expects.
@@ -116,19 +143,9 @@ impl RulebookPage {
     }
 }
 
-/// Three nodes without these lines, and a client that keeps them busy.
-fn cluster(off: LineSet) -> Run {
-    let Protocol { settings, code } = Protocol::without(off);
-    let mut run = Run::new(Setup { settings, ..Setup::one_cluster(3, SEED) });
-    if !code.is_empty() {
-        run.commands.push(TimedCommand { at_us: 0, command: Command::SetRules { text: code } });
-    }
-    for (colour, nth) in ["red", "green", "yellow"].into_iter().cycle().take(WRITES).zip(1..) {
-        let operation = Operation::Put { key: "apple".into(), value: colour.into() };
-        let command = Command::Request { client: ClientId(1), operation };
-        run.commands.push(TimedCommand { at_us: nth * WRITE_EVERY_US, command });
-    }
-    run
+fn run_without(off: LineSet, [setup, steps]: [&str; 2]) -> Option<Run> {
+    let text = format!("recraft scenario 1\n{setup}\n{}\n{steps}\n", switches(off).join("\n"));
+    Some(play(&parse(&text).ok()?).run)
 }
 
 /// Lines are stored by name, because their numbers can change. A line that no longer exists is left out.
@@ -137,15 +154,18 @@ impl Codec for RulebookPage {
         self.off.iter().map(|line| line.name().to_owned()).collect::<Vec<String>>().write(out);
         self.run().map(|run| run.line.name().to_owned()).write(out);
         (self.beside == Beside::Code).write(out);
+        (self.beside == Beside::SplitAndMerge).write(out);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let off = Vec::<String>::read(from)?.iter().filter_map(|name| Line::named(name)).collect();
         let line = Option::<String>::read(from)?.and_then(|name| Line::named(&name));
         let has_code = bool::read(from)?;
+        let splits = bool::read(from)?;
         let beside = match line {
             Some(line) => Beside::Line(line),
             None if has_code => Beside::Code,
+            None if splits => Beside::SplitAndMerge,
             None => Beside::Cluster,
         };
         Ok(Self { off, beside })

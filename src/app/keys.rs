@@ -42,7 +42,16 @@ impl App {
         if self.page.is_chart_figure() {
             return;
         }
-        let key = press.key.to_ascii_lowercase();
+        let mut key = press.key.to_ascii_lowercase();
+        // Beside the rulebook, nothing says that the run stands between two captions.
+        if self.page.is_rulebook() && self.page.session.has_lesson() {
+            match key.as_str() {
+                "arrowright" | "." => key = "n".into(),
+                "arrowleft" | "," => key = "b".into(),
+                "home" | "end" | "undo" | "redo" => return,
+                _ => {}
+            }
+        }
         if self.page.is_first_screen() && self.page.places.dialog.is_none() {
             match key.as_str() {
                 " " | "escape" | "?" | "search" | "o" => {}

@@ -18,6 +18,7 @@ pub struct Rendered {
     column: Option<Column>,
     is_kept_open: bool,
     line: Option<Line>,
+    edited_line: Option<Line>,
     has_task_result: bool,
 }
 
@@ -35,6 +36,7 @@ impl App {
                 .activity()
                 .rulebook()
                 .and_then(|shown| Some(shown.run()?.line))),
+            edited_line: self.rulebook.edited(),
             has_task_result: self
                 .panels
                 .task
@@ -57,7 +59,7 @@ impl App {
             browser::show_section(section.id());
         }
         if let Some(line) = now.line
-            && now.line != before.line
+            && (now.line != before.line || now.edited_line != before.edited_line)
         {
             browser::show(&row_id(line));
         }

@@ -18,6 +18,8 @@ pub enum Doing {
     /// Its leader has not yet committed an entry of its own term, so it has not answered any client.
     HasLeader,
     LacksLeader,
+    /// A rule is broken, and two of its nodes lead the same term.
+    HasTwoLeaders,
     /// It has a leader, but this leader cannot answer.
     ClientsWait,
     /// `C_joint` is not committed yet.
@@ -54,6 +56,9 @@ impl Doing {
         let Some(cluster) = facts.cluster(cluster) else { return Self::IsUnknown };
         if facts.is_end_disputed(cluster.id) {
             return Self::IsDisputed;
+        }
+        if has_two_leaders(facts, cluster) {
+            return Self::HasTwoLeaders;
         }
         if facts.refused.contains(&cluster.id) {
             return Self::VotesNo;
@@ -98,6 +103,7 @@ impl Doing {
             Self::Answers => all(&[t!("answers clients"), t!("answers")]),
             Self::HasLeader => all(&[t!("has a leader")]),
             Self::LacksLeader => all(&[t!("has no leader"), t!("no leader")]),
+            Self::HasTwoLeaders => all(&[t!(in "status": "has two leaders"), t!(in "status": "two leaders")]),
             Self::ClientsWait => all(&[t!("clients wait")]),
             Self::PlansSplit => all(&[t!("plans a split")]),
             Self::Splits => all(&[t!("is splitting")]),
@@ -132,6 +138,12 @@ fn at_its_start(facts: &Facts, cluster: &ClusterFacts) -> Option<Doing> {
         return Some(Doing::IsKnownToFew { entered, members });
     }
     None
+}
+
+fn has_two_leaders(facts: &Facts, cluster: &ClusterFacts) -> bool {
+    let running = cluster.nodes.iter().filter_map(|node| facts.node(node)?.node);
+    let terms: Vec<_> = running.filter(|node| node.is_leader()).map(Node::at).collect();
+    terms.iter().enumerate().any(|(index, term)| terms[..index].contains(term))
 }
 
 fn has_committed_in_own_term(facts: &Facts, cluster: &ClusterFacts) -> bool {

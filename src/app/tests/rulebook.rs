@@ -62,7 +62,7 @@ fn one_press_starts_a_failing_run_and_one_more_at_its_end_replays_it_safely() {
     assert_eq!(browser::place(), "?rules=with-last-term");
     lab.read_captions();
     assert!(lab.is_safe() && lab.off_in_run().is_empty());
-    assert_eq!(lab.text("run-verdict"), "The same commands, and every safety check holds.");
+    assert_eq!(lab.text("run-verdict"), "This time, every safety check holds.");
     lab.run("#lesson-next");
     assert_eq!(lab.rulebook_page(), RulebookPage::without(Line::LastIndex));
     lab.run("back");
@@ -83,6 +83,25 @@ fn the_main_button_leads_through_every_line_and_says_what_each_run_shows() {
         }
     }
     assert_eq!(lab.rulebook_page(), RulebookPage::default());
+}
+
+#[test]
+fn each_part_has_a_run_that_shows_its_lines_at_work() {
+    let mut lab = Lab::open("?rules");
+    let end_of_run = |lab: &Lab| lab.session().history().run().play(10_000_000);
+    assert_eq!(end_of_run(&lab).clusters()[0].commit, 31);
+    lab.run("#part-2 reload");
+    let end = end_of_run(&lab);
+    assert_eq!(end.clusters().iter().map(|view| view.cluster.0).collect::<Vec<_>>(), [4]);
+    assert!(lab.has("line-joint-commit"));
+}
+
+#[test]
+fn the_arrow_keys_go_from_caption_to_caption() {
+    let mut lab = Lab::open("?rules=keep-term");
+    lab.run("ArrowRight ArrowRight ArrowLeft");
+    let card = lab.session().lesson().unwrap();
+    assert_eq!((card.place, lab.session().history().moment()), (1, card.lesson.script.beats[1].at));
 }
 
 #[test]
@@ -126,7 +145,7 @@ fn a_run_that_needs_another_line_plays_with_that_line_on_and_says_so() {
 
     let mut lab = Lab::open("?rules=fresh-vote,last-term");
     assert_eq!(lab.off_in_run(), [Line::LastTerm].into());
-    assert!(lab.text("other-lines").starts_with("This example needs line 5"));
+    assert!(lab.text("other-lines").starts_with("You have also switched off line 5."));
     lab.run("#search-without");
     assert_eq!(lab.off_in_run(), [Line::FreshVote, Line::LastTerm].into());
     assert!(lab.app.page.is_sandbox());

@@ -1,16 +1,16 @@
 //! The rulebook in the side column. A switch changes the run from this moment on, and one Undo takes it back.
 
-use recraft_rules::book::Line;
+use recraft_rules::book::{Line, LineSet};
 use recraft_telling::words::rulebook::source_file;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::RulebookPage;
+use crate::activity::{Beside, RulebookPage};
 use crate::features::help::source_url;
 use crate::features::rules::view::decision;
 use crate::msg::{ExplorerMsg, Msg, RulebookMsg};
 use crate::page::Page;
-use crate::ui::element::{Element, button, div, el, fragment, p};
+use crate::ui::element::{Element, button, div, el, fragment};
 use crate::ui::press::press;
 
 use super::list::{List, parts};
@@ -31,7 +31,10 @@ pub fn lines(state: &Rulebook, live: &LiveLines, page: &Page) -> Element {
     };
     let full_page = button("link small")
         .id("rules-page")
-        .on_click(press(on, opening(RulebookPage::default())))
+        .on_click(press(
+            on,
+            opening(RulebookPage { off: LineSet::EMPTY, beside: Beside::of_part(state.part) }),
+        ))
         .child(t!("Full page"));
     let has_changes = !live.book.off.is_empty() || session.world().changed_rules().is_some();
     div("live-lines")
@@ -66,28 +69,17 @@ fn more(line: Line, state: &Rulebook, on: &Callback<Msg>) -> Element {
         .child(t!("Why is it needed?"));
     fragment().child(values).child(
         div("row")
-            .child(line.has_switch().then_some(why))
-            .child(code_button(line, on).id(format!("code-{}", line.name()))),
+            .child(if line.has_switch() { Some(why) } else { None })
+            .child(code_button(line, on).map(|code| code.id(format!("code-{}", line.name())))),
     )
 }
 
-/// Opens the editor. A line without a function leads to its Rust code instead.
-pub(super) fn code_button(line: Line, on: &Callback<Msg>) -> Element {
+/// Opens the editor. A line without a function leads to its Rust code instead, if that is published.
+pub(super) fn code_button(line: Line, on: &Callback<Msg>) -> Option<Element> {
     if line.function().is_some() {
-        return button("button")
-            .on_click(press(on, Msg::Rulebook(RulebookMsg::Edit(line))))
-            .child(t!("Edit the code"));
+        let edit = press(on, Msg::Rulebook(RulebookMsg::Edit(line)));
+        return Some(button("button").on_click(edit).child(t!("Edit the code")));
     }
-    let file = source_file(line);
-    match source_url(file) {
-        Some(url) => el("a")
-            .class("button")
-            .attr("href", url)
-            .attr("target", "_blank")
-            .attr("rel", "noopener noreferrer")
-            .child(t!("Read the source")),
-        None => p("dim small rule-source")
-            .title(file)
-            .child(t!("Rust code: {file}", file = file.rsplit('/').next().unwrap_or(file))),
-    }
+    let link = el("a").class("button").attr("href", source_url(source_file(line))?);
+    Some(link.attr("target", "_blank").attr("rel", "noopener noreferrer").child(t!("Read the source")))
 }

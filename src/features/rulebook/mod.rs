@@ -58,7 +58,7 @@ pub struct Rulebook {
 impl Rulebook {
     pub fn update(&mut self, msg: RulebookMsg, page: &mut Page) {
         match msg {
-            RulebookMsg::Part(part) => self.part = part,
+            RulebookMsg::Part(part) => self.turn_to(part, page),
             RulebookMsg::Unfold(line) if self.unfolded.contains(line) => {
                 self.unfolded = self.unfolded.without(line);
                 self.seen.take_if(|(seen, _)| *seen == line);
@@ -86,11 +86,20 @@ impl Rulebook {
 
     /// Opens the page. Without a run, the keyboard focus goes back to the line that has played last.
     pub fn open(&mut self, shown: RulebookPage, page: &mut Page) {
-        let was_open = page.is_rulebook();
+        let had_run = page.activity().rulebook().is_some_and(|before| before.run().is_some());
         self.edited = None;
         page.open_rulebook(shown);
-        if shown.run().is_none() && was_open && page.device.is_narrow() {
+        if shown.run().is_none() && had_run {
             self.focus_played(page);
+        }
+    }
+
+    /// The page without the run of a line has one for each part.
+    fn turn_to(&mut self, part: Part, page: &mut Page) {
+        self.part = part;
+        let Some(shown) = page.activity().rulebook() else { return };
+        if shown.beside.is_of_part() && shown.beside != Beside::of_part(part) {
+            self.open(RulebookPage { beside: Beside::of_part(part), ..shown }, page);
         }
     }
 
@@ -105,6 +114,14 @@ impl Rulebook {
                 self.edited = None;
             }
             Some(Beside::Code) => {}
+            Some(Beside::SplitAndMerge) => {
+                self.part = Part::Recraft;
+                self.edited = None;
+            }
+            Some(Beside::Cluster) if self.part == Part::Recraft => {
+                self.part = Part::Raft;
+                self.edited = None;
+            }
             Some(Beside::Cluster) | None => self.edited = None,
         }
     }
@@ -167,16 +184,16 @@ impl Rulebook {
     /// A wide page keeps its run, because the list is beside it.
     fn return_to_list(&mut self, page: &mut Page) {
         let Some(shown) = page.activity().rulebook() else { return };
-        if shown.beside == Beside::Code || (page.device.is_narrow() && shown.beside != Beside::Cluster) {
-            self.open(RulebookPage { beside: Beside::Cluster, ..shown }, page);
+        if shown.beside == Beside::Code || (page.device.is_narrow() && !shown.beside.is_of_part()) {
+            self.open(RulebookPage { beside: Beside::of_part(self.part), ..shown }, page);
         }
         self.focus_played(page);
     }
 
-    fn focus_played(&mut self, page: &mut Page) {
-        if let Some(line) = self.played {
-            self.part = line.group().part();
-            page.places.focus(list::switch_id(line));
+    fn focus_played(&self, page: &mut Page) {
+        match self.played {
+            Some(line) if line.group().part() == self.part => page.places.focus(list::switch_id(line)),
+            _ => page.places.focus(list::part_id(self.part)),
         }
     }
 }

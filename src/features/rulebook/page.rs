@@ -1,15 +1,17 @@
 //! The page of the rulebook: the list, and beside it a run.
 
 use recraft_rules::book::{Group, Line, Part};
+use recraft_telling::words::rulebook::caveat;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::{Beside, RulebookPage};
+use crate::activity::RulebookPage;
 use crate::browser;
-use crate::msg::{LessonsMsg, Msg};
+use crate::features::lessons::course;
+use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::Page;
-use crate::ui::element::{Element, button, div, el, p, section, span};
+use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::memo::memo;
 use crate::ui::press::press;
 
@@ -36,7 +38,7 @@ pub fn rulebook(
     el("main")
         .class("rulebook")
         .id("rulebook")
-        .class_if("shows-run", shown.beside != Beside::Cluster || state.edited.is_some())
+        .class_if("shows-run", !shown.beside.is_of_part() || state.edited.is_some())
         .child(lines(state, shown, live, page))
         .child(run)
         .child(memo(handout, browser::address()))
@@ -67,9 +69,12 @@ fn lines(state: &Rulebook, shown: RulebookPage, live: &LiveLines, page: &Page) -
     let head = div("rulebook-head")
         .child(div("").child(el("h2").id("rulebook-title").child(title)).child(p("dim").child(lead)))
         .child(parts(state.part, live.book, on));
-    let columns = div("rule-columns")
-        .child(column(first))
-        .child(div("rule-column").child(column(second)).child(foot(state.part)));
+    let columns = div("rule-columns").child(column(first)).child(
+        div("rule-column")
+            .child(column(second))
+            .child(caveat_of_run(shown, state.part))
+            .child(foot(state.part, on)),
+    );
     section("rulebook-list")
         .id("rulebook-list")
         .attr("aria-labelledby", "rulebook-title")
@@ -89,7 +94,38 @@ fn heading(part: Part) -> (&'static str, &'static str) {
     }
 }
 
-fn foot(part: Part) -> Element {
+/// What the line whose run plays must admit. Beside the stage, it would take room from the picture.
+fn caveat_of_run(shown: RulebookPage, part: Part) -> Option<Element> {
+    let line = shown.run()?.line;
+    if line.group().part() != part {
+        return None;
+    }
+    let title = el("strong").child(t!("About line {number}:", number = line.number()));
+    Some(p("note line-caveat").id("line-caveat").child(title).child(signs().space).child(caveat(line)?))
+}
+
+/// The words that the lines of ReCraft use without explaining them.
+fn recraft_terms(on: &Callback<Msg>) -> Element {
+    let terms = [
+        ("C_joint", t!("J in the pictures: the entry that plans a split into subclusters.")),
+        ("C_TX", t!("P in the pictures: the entry with which a cluster promises to merge.")),
+        (
+            "C_new",
+            t!("N in the pictures: the entry that ends a split or a merge. The next epoch begins after it."),
+        ),
+        ("P1–P3", t!("The paper’s three conditions for any change.")),
+    ];
+    let chapter = button("link")
+        .id("learn-recraft")
+        .on_click(press(on, Msg::Lessons(LessonsMsg::Begin(course::story(Chapter::Split).into()))))
+        .child(t!("Learn how a cluster splits"));
+    let term = |(name, meaning)| {
+        div("").child(el("dt").child(el("code").child(name))).child(el("dd").child(meaning))
+    };
+    fragment().child(el("dl").class("recraft-terms").children(terms.map(term))).child(p("").child(chapter))
+}
+
+fn foot(part: Part, on: &Callback<Msg>) -> Element {
     let source = match part {
         Part::Raft => t!("After Figure 2 of the Raft paper, in our own words."),
         Part::Recraft => t!("After the ReCraft paper, in our own words."),
@@ -102,5 +138,8 @@ fn foot(part: Part) -> Element {
     let light = p("rule-legend")
         .child(span("rule-light").attr("aria-hidden", "true").child("n2"))
         .child(t!("A line lights up when a node uses it."));
-    div("rulebook-foot dim").child(light).child(p("").child(source).child(signs().space).child(print))
+    div("rulebook-foot dim")
+        .child((part == Part::Recraft).then(|| recraft_terms(on)))
+        .child(light)
+        .child(p("").child(source).child(signs().space).child(print))
 }

@@ -4,8 +4,8 @@ use recraft_checks::Property;
 use recraft_history::lesson::Says;
 use recraft_rules::book::{Harm, LineSet};
 use recraft_script::rulebook::{LineRun, main_violation};
-use recraft_telling::words::checks::{meaning, title};
-use recraft_telling::words::rulebook::{caveat, cost};
+use recraft_telling::words::checks::title;
+use recraft_telling::words::rulebook::{caveat, cost, demand};
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 use yew::prelude::*;
@@ -56,6 +56,7 @@ pub fn run(shown: RulebookPage, parts: Parts<'_>, page: &Page) -> Element {
         .child(div("run-head").child(editor.unwrap_or_else(|| head.into())))
         .child(div("run-stage").child(stage))
         .child(below)
+        .child(shown.run().and_then(|run| caveat(run.line)).map(|caveat| p("dim run-caveat").child(caveat)))
         .child(foot(shown, is_editing, &page.on))
 }
 
@@ -82,18 +83,23 @@ fn plain_head(shown: RulebookPage, page: &Page) -> Element {
             lines = numbers(shown.off)
         ))
     };
-    let about = p("dim").child(t!("They elect a leader, and serve a client."));
+    let about = match shown.beside {
+        _ if !shown.off.is_empty() => None,
+        Beside::Cluster => Some(t!("They elect a leader, and serve a client.")),
+        Beside::SplitAndMerge => Some(t!("Four nodes become two clusters, and then one again.")),
+        Beside::Line(_) | Beside::Code => None,
+    };
     fragment()
         .child(kicker)
         .child(el("h2").child(page.session.title().to_string()))
-        .child((shown.beside == Beside::Cluster).then_some(about))
+        .child(about.map(|about| p("dim").child(about)))
 }
 
 fn head(shown: RulebookPage, run: LineRun, card: &LessonCard, page: &Page) -> Element {
     let LineRun { line, is_on } = run;
     let number = line.number();
     let kicker = if is_on {
-        p("kicker good").child(t!("With line {number} on", number))
+        p("kicker good").child(t!("The same run, with line {number} on", number))
     } else {
         p("kicker bad").child(t!("Without line {number}", number))
     };
@@ -124,8 +130,8 @@ fn other_lines(shown: RulebookPage, run: LineRun, page: &Page) -> Option<Element
     let says = if is_alone {
         tn!(
             count,
-            "This example needs line {lines}, so it stays on here.",
-            "This example needs some of lines {lines}, so they stay on here.",
+            "You have also switched off line {lines}. That would change this example, so it plays with that line on.",
+            "You have also switched off lines {lines}. That would change this example, so it plays with those lines on.",
             lines
         )
     } else {
@@ -135,11 +141,11 @@ fn other_lines(shown: RulebookPage, run: LineRun, page: &Page) -> Option<Element
     let others_on = button("link")
         .id("others-on")
         .on_click(press(on, opening(RulebookPage { off: own, ..shown })))
-        .child(tn!(count, "Switch it on", "Switch them on"));
+        .child(tn!(count, "Switch it back on", "Switch them back on"));
     let search = button("link")
         .id("search-without")
         .on_click(press(on, Msg::Rulebook(RulebookMsg::Search)))
-        .child(t!("Search for a failure"));
+        .child(t!("Search for a failure with your switches"));
     let note = p("note").id("other-lines").child(says).child(signs().space).child(others_on);
     Some(note.child(is_alone.then(|| fragment().child(" · ").child(search))))
 }
@@ -188,19 +194,18 @@ fn verdict(run: LineRun, is_reached: bool, page: &Page) -> Element {
         (Some(property), _) => violation(property),
         (None, Some(cost)) if !run.is_on => p("note warn").child(cost),
         (None, _) if run.line.harm() == Some(Harm::Safety) => {
-            p("note safe").child(t!("The same commands, and every safety check holds."))
+            p("note safe").child(t!("This time, every safety check holds."))
         }
-        (None, _) => p("note safe").child(t!("The same commands, and the cluster gets on with its work.")),
+        (None, _) => p("note safe").child(t!("This time, the cluster gets on with its work.")),
     };
-    let caveat = if run.is_on { None } else { caveat(run.line) };
-    div("run-verdict").id("run-verdict").child(note).child(caveat.map(|caveat| p("dim small").child(caveat)))
+    note.id("run-verdict")
 }
 
 fn violation(property: Property) -> Element {
     p("note bad")
         .child(el("strong").child(t!("Violated: {property}.", property = title(property))))
         .child(signs().space)
-        .child(meaning(property))
+        .child(demand(property))
 }
 
 fn ways(shown: RulebookPage, run: LineRun, card: &LessonCard, on: &Callback<Msg>) -> Element {
@@ -249,7 +254,7 @@ fn foot(shown: RulebookPage, is_editing: bool, on: &Callback<Msg>) -> Element {
     if let Some(run) = shown.run()
         && !is_editing
     {
-        row = row.child(code_button(run.line, on).class("quiet").id(EDIT));
+        row = row.child(code_button(run.line, on).map(|code| code.class("quiet").id(EDIT)));
     }
     row = row.child(quiet("to-sandbox", t!("Open in Sandbox"), Msg::PlayInSandbox)).child(span("gap"));
     if shown.beside == Beside::Code {

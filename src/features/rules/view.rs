@@ -67,7 +67,7 @@ fn head(props: &Props) -> Element {
         .child(t!("Close"));
     div("rules-head")
         .child(div("").child(p("dim small").child(kicker)).child(el("strong").child(rule_question(rule))))
-        .child((!props.is_task).then_some(close))
+        .child(if props.is_task { None } else { Some(close) })
 }
 
 /// Sends a message of this feature when the button is pressed.

@@ -90,6 +90,9 @@ pub(crate) fn no_status_is_ahead_of_its_cluster() -> Check {
                 "is promising" => !has_promised,
                 "is splitting" => has_committed(|entry| matches!(entry, ConfigEntry::SplitJoint(_))),
                 "answers clients" | "answers" | "has a leader" | "plans a split" => has_leader,
+                "has two leaders" | "two leaders" => {
+                    nodes().filter(|(is_up, node)| *is_up && node.is_leader()).count() > 1
+                }
                 "has no leader" | "no leader" | "collects its data" => !has_leader,
                 "no node knows yet" | "not known yet" => nodes().count() == 0,
                 text if text.contains(" know") => text.starts_with(&format!("{} of ", nodes().count())),

@@ -1,8 +1,10 @@
 //! The words of the rulebook's lines.
 
+use recraft_checks::Property;
 use recraft_rules::book::{Group, Harm, Line, Part};
 use recraft_words::t;
 
+use super::checks::meaning;
 use super::settings::missing_rule;
 
 /// Encloses the words of a line that its switch strikes out.
@@ -220,6 +222,23 @@ pub const fn is_own_choice(line: Line) -> bool {
     matches!(line, Line::StayJoint | Line::AllSnapshots | Line::TermZero | Line::EpochEntries)
 }
 
+/// What a safety property demands, in fewer words than its definition.
+#[must_use]
+pub fn demand(property: Property) -> &'static str {
+    match property {
+        Property::ElectionSafety => t!("A term must never have two leaders."),
+        Property::LeaderCompleteness => t!("A new leader must have every committed entry."),
+        Property::StateMachineSafety => t!("All nodes must apply the same entry at each index."),
+        Property::CommittedOnQuorum => t!("Enough nodes must have each committed entry."),
+        Property::RangeOwnership => t!("Each key must belong to only one cluster."),
+        Property::TwoPhaseAgreement => t!("All clusters must agree on the outcome of a merge."),
+        Property::NothingLost => t!("A confirmed write must never be lost."),
+        Property::ExactlyOnce => t!("A command must take effect only once."),
+        Property::Linearizability => t!("A read must see every write that was confirmed before it."),
+        _ => meaning(property),
+    }
+}
+
 /// What a run without a violation costs. `None` for a violation, which the checks describe.
 #[must_use]
 pub fn cost(harm: Harm) -> Option<&'static str> {
@@ -251,9 +270,9 @@ pub fn group_title(group: Group) -> (&'static str, Option<&'static str>) {
         Group::Leader => (t!(in "rules": "The leader"), None),
         Group::BeforeChange => (t!("Before any change"), None),
         Group::Membership => (t!(in "rules": "Membership"), None),
-        Group::Split => (t!(in "rules": "Split"), Some(t!("J is C_joint, N is C_new"))),
-        Group::Merge => (t!(in "rules": "Merge"), Some(t!("P is C_TX"))),
-        Group::Epochs => (t!(in "rules": "Epochs"), Some(t!("compared before terms"))),
+        Group::Split => (t!(in "rules": "Split"), Some(t!("one cluster becomes several"))),
+        Group::Merge => (t!(in "rules": "Merge"), Some(t!("several become one"))),
+        Group::Epochs => (t!(in "rules": "Epochs"), Some(t!("one for each split or merge"))),
         Group::Clients => (t!(in "rules": "Clients"), None),
         Group::Snapshots => (t!(in "rules": "Snapshots"), None),
         Group::Lagging => (t!("Removed and lagging nodes"), None),
