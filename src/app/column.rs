@@ -178,7 +178,7 @@ impl App {
             ColumnTab::Settings => self.locked_settings().unwrap_or_else(|| {
                 let sections =
                     [Section::Extensions, Section::Environment].map(|section| self.section(section));
-                settings::settings(&self.run_card(), *page.session.world().settings(), sections, &page.on)
+                settings::settings(&self.run_card(), &page.session, sections, &page.on)
             }),
         }
     }
@@ -190,7 +190,11 @@ impl App {
         if page.places.column == Some(Column::Section(Section::Code)) && !is_asked {
             return div("card lone").child(self.section_content(Section::Code)).into();
         }
-        let sections = [Section::Checks, Section::Search].map(|section| self.section(section));
+        // The search comes with the checks, so that the lines begin right below one row.
+        let is_unfolded =
+            [Section::Checks, Section::Search].into_iter().any(|it| page.places.is_unfolded(it));
+        let sections =
+            [Some(self.section(Section::Checks)), is_unfolded.then(|| self.section(Section::Search))];
         let lines = match page.session.why_lines_are_hidden() {
             _ if is_asked => div("card").child(self.rule_editor()).into(),
             Some(why) => p("empty small").id("lines-hidden").child(why).into(),

@@ -99,7 +99,7 @@ impl App {
         match key {
             "escape" if self.page.notice.is_some() => self.dismiss(),
             "escape" if self.rulebook.edited().is_some() => {
-                self.rulebook.update(RulebookMsg::CloseEditor, &mut self.page)
+                self.rulebook.update(RulebookMsg::CloseEditor, &mut self.page);
             }
             "escape" => self.rulebook.update(RulebookMsg::ToList, &mut self.page),
             "search" | "?" | "o" => self.shortcut(key),

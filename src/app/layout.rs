@@ -370,10 +370,9 @@ impl App {
     }
 
     pub(super) fn outline_props(&self) -> outline::Props {
-        let has_lanes = self.page.has_run()
-            && !self.page.is_rulebook()
-            && !self.page.is_first_screen()
-            && !(self.hides_timeline() && self.lanes.picture.is_slim);
+        let is_left_out = self.page.is_rulebook() || self.page.is_first_screen();
+        let is_hidden = self.hides_timeline() && self.lanes.picture.is_slim;
+        let has_lanes = self.page.has_run() && !is_left_out && !is_hidden;
         outline::Props {
             outline: self.panels.outline.clone(),
             selection: self.page.watched().selection,

@@ -145,12 +145,10 @@ pub enum ExplorerMsg {
 
 #[derive(Clone, Debug)]
 pub enum RulesMsg {
-    /// Open the editor with the text that the reader has written for this rule.
+    /// Open the editor with the text that the reader has written for this rule. In a task, it begins with that of the run.
     Open(Rule),
     /// In a task, show how the reader's text has decided the event with this number.
     Decided(u64),
-    /// Open the editor for the rule of a task, with the text of the run on the stage.
-    Write(Rule),
     /// Open the editor.
     Change,
     Typed(String),

@@ -51,7 +51,7 @@ impl Page {
             // An embedded lab must not take the keyboard focus from the page around it.
             Activity::Log(_) if is_page => self.focus_forward(),
             Activity::Library(_) | Activity::Rulebook(_) if is_page && self.session.has_lesson() => {
-                self.focus_forward()
+                self.focus_forward();
             }
             Activity::Written(_) if is_page && was_in_dialog && self.session.has_lesson() => {
                 self.focus_forward();

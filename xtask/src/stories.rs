@@ -14,7 +14,7 @@ use crate::test::{Part, Verdict};
 use crate::{controls, page};
 
 /// What `cargo xtask test` runs: one way through each main use of the lab.
-const MAIN: [&str; 17] = [
+const MAIN: [&str; 18] = [
     "access::",
     "begin::",
     "embed::messages_can_control_a_lab",
@@ -24,6 +24,7 @@ const MAIN: [&str; 17] = [
     "lessons::a_lesson_corrects_wrong_answers_and_continues_after_a_break",
     "marks::",
     "practice::one_question_follows_the_other",
+    "rulebook::the_keyboard_switches_a_line_off_and_replays_its_run",
     "rules::a_wrong_rule_is_explained_and_its_run_is_on_the_stage",
     "same_run::",
     "share::a_link_opens_the_same_run_at_the_same_moment",

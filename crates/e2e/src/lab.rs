@@ -37,10 +37,9 @@ impl Page {
         let (tab, section) = match name {
             "nodes" | "space-time" | "charts" => return self.show_in_timeline(name),
             "lineage" => return self.show_lineage(),
-            "state" | "events" | "settings" => (name, None),
+            "state" | "events" | "rules" | "settings" => (name, None),
             "flights" | "quorums" | "data" | "legend" => ("state", Some(name)),
-            "checks" | "mistakes" => ("rules", Some(name)),
-            "rules" => ("rules", Some("code")),
+            "checks" => ("rules", Some(name)),
             "explore" => ("rules", Some("search")),
             _ => ("settings", Some(name)),
         };
@@ -52,7 +51,18 @@ impl Page {
             // The card of a selected item is in the place of This run.
             self.press(key::ESCAPE)?;
         }
+        if section == "search" && self.all("#section-search")?.is_empty() {
+            self.unfold("section-checks")?;
+        }
         self.unfold(&format!("section-{section}"))
+    }
+
+    /// Opens the editor for the function of this line of Raft, such as `one-vote`.
+    pub fn edit_line(&self, line: &str) -> Outcome<Element<'_>> {
+        self.show("rules")?;
+        self.find(&format!("#line-{line}-text"))?.click()?;
+        self.find(&format!("#code-{line}"))?.click()?;
+        self.find("#rule-code")
     }
 
     fn show_tabs(&self) -> Outcome {

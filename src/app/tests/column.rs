@@ -89,7 +89,7 @@ fn rules_has_at_most_one_open_section_above_its_lines() {
         |lab: &Lab| Section::ALL.into_iter().filter(|&it| lab.app.page.shows_section(it)).collect::<Vec<_>>();
     lab.run("#details #tab-rules");
     assert!(open(&lab).is_empty() && lab.has("line-last-term"));
-    lab.run("#section-search #section-checks");
+    lab.run("#section-checks #section-search #section-checks");
     assert_eq!(open(&lab), [Section::Checks]);
     assert!(lab.has("line-last-term"));
     lab.run("#tab-state #section-data #section-quorums");

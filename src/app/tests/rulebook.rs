@@ -203,8 +203,10 @@ fn a_switch_in_the_column_changes_the_run_and_one_undo_takes_it_back() {
     assert_eq!(lab.off_in_run(), LineSet::of_function(Rule::Survives));
     lab.run("Undo");
     assert_eq!(lab.off_in_run(), [Line::KeepTerm, Line::KeepVote].into());
-    lab.run("#all-on");
-    assert_eq!(lab.session().protocol(), Protocol::default());
+    for reset in ["#all-on", "Undo #tab-settings #plain"] {
+        lab.run(reset);
+        assert_eq!(lab.session().protocol(), Protocol::default(), "{reset}");
+    }
 }
 
 #[test]

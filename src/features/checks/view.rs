@@ -3,7 +3,7 @@
 
 use recraft_telling::words::checks::{meaning, title};
 use recraft_telling::words::violations;
-use recraft_words::t;
+use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::features::ViewProps;
@@ -16,15 +16,25 @@ use crate::ui::words::milliseconds;
 
 use super::model::{CheckedProperty, Proof};
 
-/// The violated properties come first.
+/// A violation folds the properties that still hold, so that its evidence and the search stay in view.
 pub fn checks(props: &ViewProps<Vec<CheckedProperty>>) -> Html {
     let (holding, violated): (Vec<_>, Vec<_>) =
         props.shown.iter().partition(|check| check.violations.is_empty());
-    el("ul")
-        .class("checks")
-        .label(t!("Safety properties, checked after every event"))
-        .children(violated.into_iter().chain(holding).map(|check| row(check, props)))
-        .into()
+    let list = |checks: &[&CheckedProperty]| {
+        el("ul")
+            .class("checks")
+            .label(t!("Safety properties, checked after every event"))
+            .children(checks.iter().map(|check| row(check, props)))
+    };
+    if violated.is_empty() {
+        return list(&holding).into();
+    }
+    let title = tn!(holding.len(), "{count} other property holds", "{count} other properties hold");
+    let others = el("details")
+        .class("fold")
+        .child(el("summary").id("other-checks").child(title))
+        .child(list(&holding));
+    el("div").child(list(&violated)).child(others).into()
 }
 
 fn row(check: &CheckedProperty, props: &ViewProps<Vec<CheckedProperty>>) -> Html {

@@ -79,7 +79,7 @@ fn way_to_rules(mistakes: Mistakes, page: &Page) -> Option<Element> {
         return Some(way(t!("Break a rule…"), opens));
     }
     if let Some(rule) = session.asked_rule() {
-        return Some(way(t!("See the rule"), Msg::Rules(RulesMsg::Write(rule))));
+        return Some(way(t!("See the rule"), Msg::Rules(RulesMsg::Open(rule))));
     }
     if session.why_lines_are_hidden().is_some() {
         return None;

@@ -12,7 +12,6 @@ use crate::ui::rule_line::numbered;
 use super::list::group_heading;
 
 /// `address` is the URL of the lab.
-#[expect(clippy::ptr_arg, reason = "`memo` passes a reference to its props")]
 pub(super) fn handout(address: &String) -> Html {
     let column = |part: Part| {
         div("rule-column").child(el("h3").child(part_name(part))).children(part.groups().map(group))

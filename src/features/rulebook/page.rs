@@ -11,7 +11,7 @@ use crate::browser;
 use crate::features::lessons::course;
 use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::Page;
-use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
+use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::memo::memo;
 use crate::ui::press::press;
 
@@ -69,12 +69,14 @@ fn lines(state: &Rulebook, shown: RulebookPage, live: &LiveLines, page: &Page) -
     let head = div("rulebook-head")
         .child(div("").child(el("h2").id("rulebook-title").child(title)).child(p("dim").child(lead)))
         .child(parts(state.part, live.book, on));
-    let columns = div("rule-columns").child(column(first)).child(
-        div("rule-column")
-            .child(column(second))
-            .child(caveat_of_run(shown, state.part))
-            .child(foot(state.part, on)),
-    );
+    let columns = div("rule-columns")
+        .child(column(first).child((state.part == Part::Recraft).then(|| recraft_terms(on))))
+        .child(
+            div("rule-column")
+                .child(column(second))
+                .child(caveat_of_run(shown, state.part))
+                .child(foot(state.part)),
+        );
     section("rulebook-list")
         .id("rulebook-list")
         .attr("aria-labelledby", "rulebook-title")
@@ -122,10 +124,12 @@ fn recraft_terms(on: &Callback<Msg>) -> Element {
     let term = |(name, meaning)| {
         div("").child(el("dt").child(el("code").child(name))).child(el("dd").child(meaning))
     };
-    fragment().child(el("dl").class("recraft-terms").children(terms.map(term))).child(p("").child(chapter))
+    div("rulebook-foot dim")
+        .child(el("dl").class("recraft-terms").children(terms.map(term)))
+        .child(p("").child(chapter))
 }
 
-fn foot(part: Part, on: &Callback<Msg>) -> Element {
+fn foot(part: Part) -> Element {
     let source = match part {
         Part::Raft => t!("After Figure 2 of the Raft paper, in our own words."),
         Part::Recraft => t!("After the ReCraft paper, in our own words."),
@@ -138,8 +142,5 @@ fn foot(part: Part, on: &Callback<Msg>) -> Element {
     let light = p("rule-legend")
         .child(span("rule-light").attr("aria-hidden", "true").child("n2"))
         .child(t!("A line lights up when a node uses it."));
-    div("rulebook-foot dim")
-        .child((part == Part::Recraft).then(|| recraft_terms(on)))
-        .child(light)
-        .child(p("").child(source).child(signs().space).child(print))
+    div("rulebook-foot dim").child(light).child(p("").child(source).child(signs().space).child(print))
 }

@@ -145,7 +145,7 @@ fn other_lines(shown: RulebookPage, run: LineRun, page: &Page) -> Option<Element
     let search = button("link")
         .id("search-without")
         .on_click(press(on, Msg::Rulebook(RulebookMsg::Search)))
-        .child(t!("Search for a failure with your switches"));
+        .child(t!("Search for a failure"));
     let note = p("note").id("other-lines").child(says).child(signs().space).child(others_on);
     Some(note.child(is_alone.then(|| fragment().child(" · ").child(search))))
 }

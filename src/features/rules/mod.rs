@@ -50,10 +50,6 @@ impl RuleEditor {
                 self.show_function_of_run(off, page);
                 self.begin_editing(page);
             }
-            RulesMsg::Write(rule) => {
-                self.open(rule, None, page);
-                self.begin_editing(page);
-            }
             RulesMsg::Change => self.begin_editing(page),
             RulesMsg::Typed(typed) => self.change_text(|text| text.set(typed)),
             RulesMsg::GoTo(flaw) => {

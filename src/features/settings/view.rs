@@ -3,6 +3,7 @@
 
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::settings::{Settings, Timing};
+use recraft_rules::book::Protocol;
 use recraft_sim::command::Command;
 use recraft_sim::like::Like;
 use recraft_telling::words::Kind;
@@ -15,12 +16,12 @@ use crate::features::inspector::cards::StartCard;
 use crate::features::inspector::view::network::{network, spread};
 use crate::features::inspector::view::parts::titled;
 use crate::msg::Msg;
-use crate::session::Action;
 use crate::session::acts::LOAD_CLIENTS;
+use crate::session::{Action, Session};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::memo::memo;
-use crate::ui::press::{act, send};
+use crate::ui::press::{act, press, send};
 use crate::ui::slider::{self, slider};
 
 use super::model::{Extension, extensions, with_election_ms};
@@ -32,13 +33,16 @@ pub struct Props {
 }
 
 /// The tab Settings. It ends with the `sections` that are folded at first.
-pub fn settings(card: &StartCard, now: Settings, sections: [Element; 2], on: &Callback<Msg>) -> Html {
+pub fn settings(card: &StartCard, session: &Session, sections: [Element; 2], on: &Callback<Msg>) -> Html {
+    let now = *session.world().settings();
+    // Many switches of the rulebook change the code, not the settings.
+    let reset = session.actions_for(Protocol::default());
     div("card settings")
         .child(titled(t!("Network")).child(network(card.network, on)).child(load(card, on)))
         .child(titled(t!("Timing")).child(memo(timing, Props { settings: now, on: on.clone() })))
         .children(sections)
         .child(p("dim small").child(t!("Changes apply from this moment of the run on.")))
-        .child((now != Settings::default()).then(|| back_to_plain(on)))
+        .child((!reset.is_empty()).then(|| back_to_plain(reset, on)))
         .into()
 }
 
@@ -104,14 +108,14 @@ pub fn mistakes(props: &Props) -> Html {
             let all = Mistake::ALL.into_iter().filter(|&mistake| subject(mistake) == asked);
             group(asked, all.map(|mistake| wrong(mistake, now, on)).collect())
         }))
-        .child((!now.mistakes.is_empty()).then(|| div("row").child(back_to_plain(on))))
+        .child((!now.mistakes.is_empty()).then(|| div("row").child(back_to_plain(vec![set(Settings::default())], on))))
         .into()
 }
 
-fn back_to_plain(on: &Callback<Msg>) -> Html {
+fn back_to_plain(reset: Vec<Action>, on: &Callback<Msg>) -> Html {
     button("button")
         .id("plain")
-        .on_click(act(on, set(Settings::default())))
+        .on_click(press(on, Msg::Acts(reset)))
         .child(t!("Reset to the plain protocol"))
         .into()
 }

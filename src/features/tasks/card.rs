@@ -130,7 +130,7 @@ fn what_to_do(card: &TaskCard, around: &Around<'_>) -> Element {
             .child(actions_left)
             .child(card.time.map(|(passed_us, limit_us)| time(passed_us, limit_us)))
             .child(card.rule.map(|rule| {
-                let write = press(names.on, Msg::Rules(RulesMsg::Write(rule)));
+                let write = press(names.on, Msg::Rules(RulesMsg::Open(rule)));
                 button("button yours").id("task-rule").on_click(write).child(t!("Write the rule"))
             }))
             .child((!card.actions.is_empty() || card.has_failed()).then(again))

@@ -227,9 +227,8 @@ fn all_settings_of_searches_and_comparisons_can_be_changed() {
         for id in ["with-crashes", "with-partitions", "with-messages", "with-changes", "as-here"] {
             toggle(page, id)?;
         }
-        page.find("#variant button")?.click()?;
-        page.find("#side #mistake-vote-for-stale-log")?;
-        page.show("explore")?;
+        page.find("#line-last-term")?.click()?;
+        page.wait_for_text("With your change to line 9.")?;
         page.find("#method")?.choose("three nodes")?;
         page.wait_until("no faults to choose", || Ok(page.all("#with-crashes")?.is_empty()))?;
 

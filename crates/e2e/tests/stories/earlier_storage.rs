@@ -47,7 +47,9 @@ fn what_an_earlier_release_has_stored_opens_whole() {
 
         page.open("practice=2:1,3")?;
         page.wait_for_text("Question 2 of 2 in your quiz.")?;
-        page.show("rules")?;
+        // An open question hides the rules.
+        page.find("#sandbox-button")?.click()?;
+        page.edit_line("one-vote")?;
         page.wait_until("the own rule", || Ok(page.find("#rule-code")?.value()?.contains("My own words")))?;
         assert!(page.find_on_map("stop-a-cluster")?.label()?.ends_with("Solved"));
         page.find("#page-teach-button")?.click()?;
@@ -105,7 +107,7 @@ fn expect_all_work(page: &Page, file: &str, edition: Edition) -> Outcome {
     go(page, -1)?;
     page.find("#outline-n3[data-role=down]")?;
     expect_clock(0)?;
-    page.show("rules")?;
+    page.edit_line("one-vote")?;
     page.wait_until("the own rule", || Ok(page.find("#rule-code")?.value()?.contains("My own words")))?;
     page.open_tool("Write a lesson")?;
     assert!(page.find("#writing")?.value()?.ends_with("crash n2\n"));

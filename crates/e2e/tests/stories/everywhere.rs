@@ -140,7 +140,7 @@ fn check_message_card(page: &Page) -> Outcome {
 }
 
 fn check_tabs(page: &Page) -> Outcome {
-    for tab in ["flights", "mistakes", "extensions", "environment"].into_iter().chain(VIEWS) {
+    for tab in ["flights", "extensions", "environment"].into_iter().chain(VIEWS) {
         page.show(tab)?;
         if let Some(words) =
             page.all(".in-words:not([open]) summary, #past-words[aria-pressed=false]")?.first()

@@ -14,9 +14,10 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
         page.show("extensions")?;
         page.by_role("checkbox", "Pre-Vote")?.click()?;
         page.find("#plain")?;
-        page.show("mistakes")?;
-        page.find("#mistake-forget-vote-at-restart")?.click()?;
+        page.show("rules")?;
+        page.find("#line-keep-vote")?.click()?;
         page.find("#find-broken")?;
+        page.show("state")?;
         let wrong = page.find("#mistaken")?.text()?;
         assert!(wrong.contains("Deliberate mistakes: forgetting the vote after a restart."), "{wrong}");
 
@@ -44,7 +45,7 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
         page.all(".evidence .told")?[0].click()?;
         page.find(".card.event")?;
         page.find("#mistaken .link")?.click()?;
-        page.find("#mistake-forget-vote-at-restart:focus").map(drop)
+        page.find("#line-keep-vote-text:focus").map(drop)
     });
 }
 
@@ -52,8 +53,8 @@ fn a_search_finds_the_violation_of_a_deliberate_mistake() {
 fn one_button_finds_a_run_for_a_deliberate_mistake() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        page.show("mistakes")?;
-        page.find("#mistake-vote-for-stale-log")?.click()?;
+        page.show("rules")?;
+        page.find("#line-last-index")?.click()?;
         page.find("#find-broken")?.click()?;
         page.find("#load-find")?;
         wait_for_the_end(page)

@@ -7,8 +7,9 @@ const CONTROLS: &str = "
     return [...document.querySelectorAll('.app :is(a, button, select, input)')]
         .filter((it) => !it.closest('.outline, .targets') && it.checkVisibility())
         .map((it) => it.id);";
-const FIRST: [&str; 9] = [
+const FIRST: [&str; 10] = [
     "lessons-button",
+    "rules-button",
     "sandbox-button",
     "examples-button",
     "teach-button",

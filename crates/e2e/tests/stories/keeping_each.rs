@@ -268,15 +268,11 @@ fn expect_played_lesson(page: &Page, tab: u32) -> Outcome {
 
 fn write_rule(page: &Page, tab: u32) -> Outcome {
     page.open("preset=three&seed=1")?;
-    page.show("rules")?;
-    if tab == FIRST_TAB {
-        page.find("#rule-change")?.click()?;
-    }
-    page.find("#rule-code")?.fill(&format!("// Tab {tab}."))
+    page.edit_line("one-vote")?.fill(&format!("// Tab {tab}."))
 }
 
 fn expect_rule(page: &Page, tab: u32) -> Outcome {
-    page.show("rules")?;
+    page.edit_line("one-vote")?;
     wait_for_value(page, "#rule-code", &format!("Tab {tab}."))
 }
 

@@ -50,6 +50,7 @@ mod paths;
 mod pictures;
 mod practice;
 mod presses;
+mod rulebook;
 mod rules;
 mod same_run;
 mod sandbox;

@@ -39,8 +39,8 @@ fn start_playing(page: &Page) -> Outcome {
 /// Runs a search, which needs a worker.
 pub(super) fn run_a_search(page: &Page) -> Outcome {
     page.press("v")?;
-    page.show("mistakes")?;
-    page.find("#mistake-forget-vote-at-restart")?.click()?;
+    page.show("rules")?;
+    page.find("#line-keep-vote")?.click()?;
     page.press(key::ESCAPE)?;
     page.show("explore")?;
     page.find("#goal")?.choose("“No double vote” is violated")?;

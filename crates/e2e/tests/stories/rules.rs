@@ -1,20 +1,12 @@
 //! The rules as code: reading one with its values, changing it, and seeing the run that breaks.
 
-use recraft_e2e::{Outcome, Page, Size, in_each_browser};
-
-/// Opens the editor for this rule, and writes a text there.
-fn write(page: &Page, rule: &str, text: &str) -> Outcome {
-    page.show("mistakes")?;
-    page.find(&format!("#rule-{rule}"))?.click()?;
-    page.find("#rule-change")?.click()?;
-    page.find("#rule-code")?.fill(text)
-}
+use recraft_e2e::{Size, in_each_browser};
 
 #[test]
 fn a_wrong_rule_is_explained_and_its_run_is_on_the_stage() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        write(page, "vote", "function vote(me, candidate) { return true; }")?;
+        page.edit_line("one-vote")?.fill("function vote(me, candidate) { return true; }")?;
         page.expect_accessible("the editor for a rule")?;
         page.find("#rule-check")?.click()?;
         page.wait_for("the run that breaks", || Ok(page.all("#rule-show")?.pop().map(drop)))?;
@@ -30,7 +22,8 @@ fn a_wrong_rule_is_explained_and_its_run_is_on_the_stage() {
 fn a_rule_of_plain_raft_is_refuted_on_the_board() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        write(page, "reached", "function reached(matched) { return Math.min(...matched); }")?;
+        page.edit_line("majority-copies")?
+            .fill("function reached(matched) { return Math.min(...matched); }")?;
         page.find("#rule-check")?.click()?;
         page.wait_for_text("But a client gets no response to “put x = 1” in 30 seconds.")?;
         page.find("#outline[data-playing=false] #outline-n3[data-role=down]")?;
@@ -55,7 +48,7 @@ fn an_event_shows_the_rule_that_decided_it() {
         page.find("#see-rule")?.click()?;
         let decided = page.find(".code-line.decides")?.text()?;
         assert!(decided.contains("candidate.last.index = 0"), "{decided}");
-        let answer = page.find(".rules .answer")?.text()?;
+        let answer = page.find("#row-one-vote .answer")?.text()?;
         assert_eq!(answer, "Answer: Yes");
         page.expect_accessible("a rule with its values")
     });
@@ -66,7 +59,7 @@ fn the_mark_of_a_bracket_is_at_its_place_after_wide_characters() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
         // The accent has no width, so the test also works without a Chinese font.
-        write(page, "vote", "/* 投票 e\u{301} */ ()")?;
+        page.edit_line("one-vote")?.fill("/* 投票 e\u{301} */ ()")?;
         let off_by: f64 = page.script(
             "const code = document.querySelector('recraft-code[paired]');
              const widths = ['/* 投票 e\u{301} */ ', '0'].map((text) => {
@@ -87,7 +80,7 @@ fn the_mark_of_a_bracket_is_at_its_place_after_wide_characters() {
 fn a_rule_that_never_ends_hangs_nothing() {
     in_each_browser(|page| {
         page.open("preset=five&seed=3")?;
-        write(page, "vote", "function vote(me, candidate) { while (true) {} }")?;
+        page.edit_line("one-vote")?.fill("function vote(me, candidate) { while (true) {} }")?;
         page.wait_for_text("Does a loop never end?")?;
         page.find("#rule-use[disabled]").map(drop)
     });

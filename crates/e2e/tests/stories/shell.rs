@@ -24,11 +24,11 @@ pub(crate) fn click_in_sight(page: &Page, css: &str) -> Outcome {
 fn three_clicks_break_a_rule_while_the_stage_stays_in_sight() {
     in_two_looks(LAPTOP, |page, language| {
         page.open_as_is(&format!("preset=five&seed=3&panels=0&lang={language}"))?;
-        for control in ["#details", "#tab-rules", "#mistake-vote-for-stale-log"] {
+        for control in ["#details", "#tab-rules", "#line-last-term"] {
             click_in_sight(page, control)?;
             expect_in_sight(page, "#stage")?;
         }
-        page.find("#mistaken")?;
+        page.find("#line-last-term[aria-checked=false]")?;
         page.expect_contrast("the rules")
     });
 }
@@ -196,7 +196,7 @@ fn a_low_or_crowded_window_keeps_the_caption_the_column_and_the_levels_in_sight(
         expect_in_sight(page, "#tab-settings, #share-button, #details")?;
         page.resize(Size { name: "small laptop", width: 1000, height: 720 })?;
         page.show("nodes")?;
-        page.show("rules")?;
+        page.edit_line("one-vote")?;
         expect_in_sight(page, ".timeline-head button")
     });
 }

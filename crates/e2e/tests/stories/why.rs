@@ -153,28 +153,32 @@ fn logs_events_and_charts_work_for_a_long_run() {
 
 /// Changes every setting of the protocol, and resets all of them at once.
 fn change_every_setting(page: &Page) -> Outcome {
-    for (section, least) in [("extensions", 5), ("mistakes", 20)] {
-        page.show(section)?;
-        page.find(".switches")?;
-        let ids: Vec<String> = page.script(
-            "return [...document.querySelectorAll('.switches input[type=checkbox]')].map(input => input.id);",
-        )?;
-        assert!(ids.len() >= least, "{section}: {}", ids.len());
-        for id in &ids {
-            let is_on = || page.script::<bool>(&format!("return document.getElementById('{id}').checked;"));
-            let was = is_on()?;
-            page.script::<()>(&format!("document.getElementById('{id}').click();"))?;
-            page.wait_until(&format!("{id} to be turned"), || Ok(is_on()? != was))?;
-        }
-        for menu in page.all(".switches select")? {
-            let other: String =
-                menu.script("return element.options[element.options.length - 1].text;", &().into())?;
-            menu.choose(&other)?;
-        }
-        page.find("#plain")?.click()?;
-        page.wait_until("all to be as they were", || Ok(page.all("#plain")?.is_empty()))?;
-        page.press(key::ESCAPE)?;
+    page.show("extensions")?;
+    page.find(".switches")?;
+    let ids: Vec<String> = page.script(
+        "return [...document.querySelectorAll('.switches input[type=checkbox]')].map(input => input.id);",
+    )?;
+    assert!(ids.len() >= 5, "{}", ids.len());
+    for id in &ids {
+        let is_on = || page.script::<bool>(&format!("return document.getElementById('{id}').checked;"));
+        let was = is_on()?;
+        page.script::<()>(&format!("document.getElementById('{id}').click();"))?;
+        page.wait_until(&format!("{id} to be turned"), || Ok(is_on()? != was))?;
     }
+    for menu in page.all(".switches select")? {
+        let other: String =
+            menu.script("return element.options[element.options.length - 1].text;", &().into())?;
+        menu.choose(&other)?;
+    }
+    page.show("rules")?;
+    for switch in page.all(".rule-switch")? {
+        switch.script::<()>("element.click();", &().into())?;
+    }
+    page.wait_until("all lines to be off", || Ok(page.all(".rule-switch[aria-checked=true]")?.is_empty()))?;
+    page.show("settings")?;
+    page.find("#plain")?.click()?;
+    page.wait_until("all to be as they were", || Ok(page.all("#plain")?.is_empty()))?;
+    page.press(key::ESCAPE)?;
     page.wait_until("nothing wrong on purpose", || Ok(page.all("#mistaken")?.is_empty()))
 }
 

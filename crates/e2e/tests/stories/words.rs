@@ -246,8 +246,8 @@ fn all_texts_about_settings_and_searches_come_from_message_files() {
         page.show("extensions")?;
         expect_no_plain_word(page, "the protocol")?;
         page.press(key::ESCAPE)?;
-        page.show("mistakes")?;
-        page.find("#mistake-forget-vote-at-restart")?.click()?;
+        page.show("rules")?;
+        page.find("#line-keep-vote")?.click()?;
         page.find("#find-broken")?;
         expect_no_plain_word(page, "what can be wrong")?;
         page.show("state")?;

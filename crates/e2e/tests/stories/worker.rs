@@ -36,8 +36,8 @@ fn found_with(page: &Page, cores: u32) -> Result<(String, u32), Failure> {
     page.script::<()>(&format!(
         "Object.defineProperty(Navigator.prototype, 'hardwareConcurrency', {{ get: () => {cores} }});"
     ))?;
-    page.show("mistakes")?;
-    page.find("#mistake-vote-for-stale-log")?.click()?;
+    page.show("rules")?;
+    page.find("#line-last-index")?.click()?;
     page.find("#find-broken")?.click()?;
     let found = page.wait_for("the shortened run", || {
         let is_over = !page.all("#search")?.is_empty();

@@ -266,8 +266,6 @@ impl Line {
             Self::FreshVote => Edit::LastStatement("return false;"),
             Self::OneVote => Edit::CommentOut("if (me.votedFor"),
             Self::LastTerm => Edit::CommentOut("if (candidate.last.term"),
-            Self::LastIndex => Edit::LastStatement("return true;"),
-            Self::PreviousEntry => Edit::LastStatement("return true;"),
             Self::DeleteConflicts => Edit::CommentOut("if (me.log"),
             Self::KeepMatches => {
                 Edit::LastStatement("return message.previous.index + message.entries.length;")
@@ -279,9 +277,7 @@ impl Line {
             Self::StepBack => Edit::LastStatement("return message.previous.index;"),
             Self::MatchIndex => Edit::LastStatement("return me.last.index;"),
             Self::MajorityCopies => Edit::LastStatement("return sorted[0];"),
-            Self::OwnTerm => Edit::LastStatement("return true;"),
             Self::OneChange => Edit::CommentOut("if (me.configuration"),
-            Self::CommitFirst => Edit::LastStatement("return true;"),
             Self::LargerQuorum => Edit::LastStatement("return majority;"),
             Self::JointCommit => Edit::Replace(
                 "step === \"C_joint\" ? members : subcluster",
@@ -295,15 +291,19 @@ impl Line {
                 "  return own.length",
                 "  if (step === \"C_new\" && have.length <= members.length / 2) return false; // added\n  return own.length",
             ),
-            Self::AllYes => Edit::LastStatement("return true;"),
             Self::NeverAlone => Edit::Replace(
                 "if (role !== \"coordinator\") return false;",
                 "if (role !== \"coordinator\") return /* false */ true;",
             ),
-            Self::AllSnapshots => Edit::LastStatement("return true;"),
             Self::PullLimit => Edit::LastStatement("return commit;"),
-            Self::ApplyOnce => Edit::LastStatement("return true;"),
-            Self::ConfirmRead => Edit::LastStatement("return true;"),
+            Self::LastIndex
+            | Self::PreviousEntry
+            | Self::OwnTerm
+            | Self::CommitFirst
+            | Self::AllYes
+            | Self::AllSnapshots
+            | Self::ApplyOnce
+            | Self::ConfirmRead => Edit::LastStatement("return true;"),
             _ => return None,
         })
     }

@@ -115,7 +115,7 @@ impl Protocol {
             Switch::RareHeartbeats if is_on => timing.heartbeat_us = (shortest_us / 3).max(1),
             Switch::RareHeartbeats => timing.heartbeat_us = RARE_HEARTBEAT_US,
             Switch::Mistake(mistake) => {
-                self.settings.mistakes = self.settings.mistakes.switched(mistake, !is_on)
+                self.settings.mistakes = self.settings.mistakes.switched(mistake, !is_on);
             }
             Switch::Code | Switch::None => {}
         }
