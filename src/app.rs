@@ -40,7 +40,7 @@ mod views;
 use std::cell::Cell;
 
 use recraft_history::lesson::Layout;
-use recraft_scene::hand::Phase;
+use recraft_scene::hand::{Phase, Pointer};
 use yew::prelude::*;
 
 use crate::browser::{self, FocusKeeper, Listener, SectionKeeper};
@@ -55,7 +55,7 @@ use crate::features::log_reader::LogReader;
 use crate::features::marks::Marks;
 use crate::features::practice::Practice;
 use crate::features::presenter::hands::Hands;
-use crate::features::rulebook::Rulebook;
+use crate::features::rulebook::LineList;
 use crate::features::rules::RuleEditor;
 use crate::features::sharing::Sharing;
 use crate::features::space_time::Canvas;
@@ -107,7 +107,7 @@ pub struct App {
     teachers: Teachers,
     lectures: Lectures,
     explorer: Explorer,
-    rulebook: Rulebook,
+    rulebook: LineList,
     rules: RuleEditor,
     what_if: WhatIf,
     you: You,
@@ -258,9 +258,7 @@ impl App {
                     return false;
                 }
             }
-            Msg::Point(phase, pointer) => match self.stage.point(phase, pointer, page) {
-                _ if phase == Phase::Gone && self.lanes.waits_to_open => {}
-                _ if self.wants_column() && !self.page.places.has_column => {}
+            Msg::Point(phase, pointer) => match self.point(phase, pointer) {
                 Change::Nothing => return false,
                 Change::View => return true,
                 Change::Run => {}
@@ -331,7 +329,10 @@ impl App {
             Msg::Complain(text) => page.complain(text),
             Msg::Dismiss => self.dismiss(),
             Msg::LeaveFrame => self.update_whole_link(),
-            Msg::OpenWhole => return self.open_whole_lab(),
+            Msg::OpenWhole => {
+                self.open_whole_lab();
+                return false;
+            }
             Msg::HostRequest(peer, fields) => {
                 if !self.handle_request(peer, &fields) {
                     return false;
@@ -341,6 +342,14 @@ impl App {
         }
         self.after_change();
         true
+    }
+
+    /// The lanes and the column wait to open while a pointer is down, so its release can change the whole page.
+    fn point(&mut self, phase: Phase, pointer: Pointer) -> Change {
+        let change = self.stage.point(phase, pointer, &mut self.page);
+        let opens_lanes = phase == Phase::Gone && self.lanes.waits_to_open;
+        let opens_column = self.wants_column() && !self.page.places.has_column;
+        if opens_lanes || opens_column { Change::Run } else { change }
     }
 
     fn after_change(&mut self) {
@@ -356,11 +365,9 @@ impl App {
         self.page.places.focus("play");
     }
 
-    /// Returns `false`, because nothing on this page changes.
-    fn open_whole_lab(&mut self) -> bool {
+    fn open_whole_lab(&mut self) {
         self.update_whole_link();
         whole_lab::open(&self.whole_link());
-        false
     }
 
     fn measure(&mut self) {

@@ -123,7 +123,7 @@ impl Activity {
             Self::Course(name) => Some(format!("lesson={name}")),
             Self::Library(name) => Some(format!("scenario={name}")),
             Self::Practice(question) => Some(format!("practice={}", question.link)),
-            Self::Rulebook(page) if page.run().is_none() => Some("rules".into()),
+            Self::Rulebook(page) if page.link().is_empty() => Some("rules".into()),
             Self::Rulebook(page) => Some(format!("rules={}", page.link())),
             Self::FirstScreen
             | Self::Free

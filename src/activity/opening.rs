@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use recraft_history::lesson::{Lesson, Part, Script};
 use recraft_protocol::edition::Edition;
-use recraft_rules::book::Protocol;
+use recraft_rules::book::{LineSet, Protocol};
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::moves::first_toy;
@@ -70,6 +70,8 @@ pub enum Opening {
     Rulebook(RulebookPage, Option<Rc<Entry>>),
     /// A run with the code from the editor, beside the rulebook.
     BesideRulebook {
+        /// The switches of the page, which this run does not follow.
+        off: LineSet,
         title: &'static str,
         run: Box<Run>,
         at_us: u64,
@@ -189,9 +191,9 @@ impl Opening {
                 let title = page.begin(file.as_deref(), &mut session)?;
                 (Activity::Rulebook(page), Some(title))
             }
-            Self::BesideRulebook { title, run, at_us } => {
+            Self::BesideRulebook { off, title, run, at_us } => {
                 session.load(*run, at_us);
-                let page = RulebookPage { off: session.rulebook().off, beside: Beside::Code };
+                let page = RulebookPage { off, beside: Beside::Code };
                 (Activity::Rulebook(page), Some(title.into()))
             }
         };

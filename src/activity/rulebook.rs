@@ -75,10 +75,10 @@ impl RulebookPage {
 
     /// The value of the option `rules` in a URL. The line whose run plays is the last.
     pub fn link(self) -> String {
-        let Some(run) = self.run() else { return String::new() };
-        let last = if run.is_on { run.name() } else { run.line.name().to_owned() };
-        let others = self.off.without(run.line).iter().map(|line| line.name().to_owned());
-        others.chain([last]).collect::<Vec<_>>().join(",")
+        let run = self.run();
+        let others = self.off.iter().filter(|&line| run.is_none_or(|run| run.line != line));
+        let last = run.map(|run| if run.is_on { run.name() } else { run.line.name().to_owned() });
+        others.map(|line| line.name().to_owned()).chain(last).collect::<Vec<_>>().join(",")
     }
 
     pub const fn run(self) -> Option<LineRun> {
@@ -117,6 +117,11 @@ impl RulebookPage {
     /// The name of the scenario that it needs from the library.
     pub fn file(self) -> Option<String> {
         Some(LineRun { is_on: false, ..self.run()? }.name())
+    }
+
+    /// A run of three nodes without the lines that are off.
+    pub fn cluster(self) -> Option<Run> {
+        run_without(self.off, [CLUSTER[0], ""])
     }
 
     /// Opens its run. `file` is the scenario with the name [`Self::file`].

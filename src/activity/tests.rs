@@ -6,7 +6,8 @@ use std::rc::Rc;
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
-use recraft_script::library::{Entry, course, library};
+use recraft_rules::book::Line;
+use recraft_script::library::{Entry, course, library, line_runs};
 use recraft_script::practice::question;
 use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::chance::Chance;
@@ -56,7 +57,7 @@ struct Seen {
     log_at_us: Option<u64>,
 }
 
-const WAYS: [fn(&Lab) -> Opening; 12] = [
+const WAYS: [fn(&Lab) -> Opening; 14] = [
     |_| Opening::Preset { preset: Preset::Three, seed: 5, chance: Chance::Shared },
     |lab| {
         let mut session = lab.session.blank();
@@ -93,6 +94,11 @@ const WAYS: [fn(&Lab) -> Opening; 12] = [
         let Answer::LogRead(read) = read_log(&files, "") else { panic!("it is a log") };
         Opening::Log(Box::new(LogSession::new(Log::read(files, &read, "").unwrap())))
     },
+    |_| Opening::Rulebook(RulebookPage::default(), None),
+    |lab| {
+        let file = lab.library.iter().find(|entry| entry.name() == "without-last-term").cloned();
+        Opening::Rulebook(RulebookPage::without(Line::LastTerm), file)
+    },
 ];
 
 fn written(asker: Asker) -> Opening {
@@ -122,7 +128,7 @@ impl Lab {
             activities: Activities::new(setting),
             session: Session::new(Preset::Five, 7),
             course: shelf(course(Entry::all())),
-            library: shelf(library(Entry::all())),
+            library: shelf([library(Entry::all()), line_runs(Entry::all())].into_iter().flatten().collect()),
             templates: Entry::all_practice(),
         }
     }
@@ -467,7 +473,7 @@ fn students_get_what_is_on_the_stage() {
         })
     });
     let (lesson, task, own) = (format!("lesson={LESSON}"), format!("lesson={TASK}"), "title \"Mine\"");
-    let expected = ["", "", "", &lesson, &task, "", "", own, own, "practice=03-winner-7", "", ""];
+    let expected = ["", "", "", &lesson, &task, "", "", own, own, "practice=03-winner-7", "", "", "", ""];
     assert_eq!(handouts.map(Option::unwrap_or_default), expected);
     lab.open(lab.of_course(LESSON));
     lab.act(Action::Lesson(LessonStep::Close));

@@ -98,7 +98,7 @@ impl App {
     fn shortcut_in_rulebook(&mut self, key: &str) {
         match key {
             "escape" if self.page.notice.is_some() => self.dismiss(),
-            "escape" if self.rulebook.edited().is_some() => {
+            "escape" if self.rulebook.in_editor().is_some() => {
                 self.rulebook.update(RulebookMsg::CloseEditor, &mut self.page);
             }
             "escape" => self.rulebook.update(RulebookMsg::ToList, &mut self.page),

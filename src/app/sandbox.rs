@@ -145,7 +145,11 @@ impl App {
         let mut kept = protocol_changes(&Settings::default(), self.page.session.world().settings());
         if let Some(code) = self.page.session.world().changed_rules() {
             kept.extend(
-                code.rulebook().off.iter().map(|line| t!("line {number} off", number = line.number())),
+                code.rulebook()
+                    .off
+                    .iter()
+                    .filter(|line| line.mistake().is_none())
+                    .map(|line| t!("line {number} off", number = line.number())),
             );
         }
         if !kept.is_empty() {

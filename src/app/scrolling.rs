@@ -36,7 +36,7 @@ impl App {
                 .activity()
                 .rulebook()
                 .and_then(|shown| Some(shown.run()?.line))),
-            edited_line: self.rulebook.edited(),
+            edited_line: self.rulebook.in_editor(),
             has_task_result: self
                 .panels
                 .task

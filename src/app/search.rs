@@ -134,11 +134,16 @@ impl App {
                 opening(RulebookPage::without(line))
             }
         };
-        let mut entries = vec![entry(
-            t!("Break a rule").into(),
-            t!("Switch off a line of the rulebook in this run").into(),
-            Msg::ShowAt(Column::Tab(ColumnTab::Rules), ColumnTab::Rules.id().into()),
-        )];
+        let tab = HeaderTab::Rules;
+        let page = Entry { kind: t!("Page"), ..entry(tab.name().into(), tab.about().into(), tab.opens()) };
+        let mut entries = vec![
+            page,
+            entry(
+                t!("Break a rule").into(),
+                t!("Switch off a line of the rulebook in this run").into(),
+                Msg::ShowAt(Column::Tab(ColumnTab::Rules), ColumnTab::Rules.id().into()),
+            ),
+        ];
         for line in Line::ALL {
             let about = format!(
                 "{} {}",
@@ -246,7 +251,7 @@ impl App {
             entry(t!("Theme and language"), "", Msg::OpenAt(Dialog::Help, "theme".into())),
             entry(t!("Try a sample log"), "", Msg::Log(LogMsg::Sample)),
         ];
-        let tabs = [HeaderTab::Rules, HeaderTab::Sandbox, HeaderTab::Examples, HeaderTab::Teach];
+        let tabs = [HeaderTab::Sandbox, HeaderTab::Examples, HeaderTab::Teach];
         entries.extend(tabs.map(|tab| entry(tab.name(), tab.about(), tab.opens())));
         entries.extend(SHELVES.map(|(topic, _)| entry(topic.title(), t!("Examples"), topic.opens())));
         if self.page.has_run() {

@@ -1,6 +1,7 @@
 //! The lines of the rulebook in a run: which are off, which nodes have just used, and how to switch them.
 
 use recraft_protocol::rules::Rule;
+use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeId;
 use recraft_rules::book::{Line, LineSet, Protocol, Rulebook};
 use recraft_script::task::ActionKind;
@@ -28,8 +29,47 @@ impl Session {
     }
 
     pub fn protocol(&self) -> Protocol {
-        let code = self.world().changed_rules().map_or("", |code| code.text());
-        Protocol { settings: *self.world().settings(), code: code.to_owned() }
+        self.world().protocol()
+    }
+
+    /// The lines that were off while a node with these settings took a step at this time.
+    pub fn lines_off_at(&self, at_us: u64, settings: Settings) -> LineSet {
+        let mut code = "";
+        for timed in self.history.branch().commands().take_while(|timed| timed.at_us < at_us) {
+            if let Command::SetRules { text } = &timed.command {
+                code = text;
+            }
+        }
+        Protocol { settings, code: code.to_owned() }.rulebook().off
+    }
+
+    /// The protocol after a change of its switches. A timer whose line is switched on gets the value back that it had last.
+    pub fn switched(&self, change: impl FnOnce(&mut Protocol)) -> Protocol {
+        let now = self.protocol();
+        let mut wanted = now.clone();
+        change(&mut wanted);
+        let was_off = self.rulebook().off;
+        let is_off = wanted.rulebook().off;
+        let given = self.history.branch().commands().take(self.history.moment().given);
+        let changes = given.filter_map(|timed| match timed.command {
+            Command::SetSettings { settings } => Some(settings),
+            _ => None,
+        });
+        for earlier in [self.world().setup().settings].into_iter().chain(changes) {
+            // A value fits only if the reader has not chosen another timeout since.
+            if earlier.timing.election.min_us != now.settings.timing.election.min_us {
+                continue;
+            }
+            let off = Rulebook::of(&earlier, None).off;
+            let comes_back = |line| was_off.contains(line) && !is_off.contains(line) && !off.contains(line);
+            if comes_back(Line::RandomTimeout) {
+                wanted.settings.timing.election = earlier.timing.election;
+            }
+            if comes_back(Line::Heartbeats) {
+                wanted.settings.timing.heartbeat_us = earlier.timing.heartbeat_us;
+            }
+        }
+        wanted
     }
 
     /// The commands that make the nodes follow `wanted` from now on.

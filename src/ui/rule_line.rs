@@ -1,6 +1,6 @@
-//! The words of a line of the rulebook.
+//! The words and numbers of the rulebook's lines.
 
-use recraft_rules::book::Line;
+use recraft_rules::book::{Line, LineSet};
 use recraft_telling::words::rulebook::{STRUCK, is_own_choice, text};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
@@ -28,4 +28,9 @@ fn with_code(text: &'static str) -> Element {
         if index % 2 == 1 { el("code").child(piece) } else { fragment().child(piece) }
     };
     fragment().children(text.split('`').enumerate().map(piece))
+}
+
+/// The numbers of some lines, for use within a sentence.
+pub fn numbers(lines: LineSet) -> String {
+    lines.iter().map(|line| line.number().to_string()).collect::<Vec<_>>().join(signs().list)
 }

@@ -3,11 +3,11 @@
 //! They show a class that the checks find each violation, and the tests use them too. All are off by default.
 //! Each mistake is one small change, next to the correct rule in the code.
 
-use alloc::string::{String, ToString};
+use alloc::string::ToString;
 use alloc::vec::Vec;
 use core::fmt;
 
-use serde::de::IntoDeserializer;
+use serde::de::{DeserializeSeed, EnumAccess, Error, IntoDeserializer, Unexpected, VariantAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A rule of the protocol that a node can break. Shown as in scenarios and JSON, like `vote-for-stale-log`.
@@ -162,30 +162,62 @@ impl From<Mistake> for AnyMistake {
 /// Writes the name, as for [`Mistake`].
 impl fmt::Display for AnyMistake {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Listed(mistake) => fmt::Display::fmt(mistake, f),
-            Self::LeadInHigherTerm => f.write_str("lead-in-higher-term"),
-            Self::AcceptLowerTerm => f.write_str("accept-lower-term"),
-        }
+        self.serialize(f)
     }
 }
 
+/// It is written like a further variant of [`Mistake`], also in formats that have only the numbers of variants.
 impl Serialize for AnyMistake {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self {
-            Self::Listed(mistake) => mistake.serialize(serializer),
-            _ => serializer.collect_str(self),
-        }
+        let name = match self {
+            Self::Listed(mistake) => return mistake.serialize(serializer),
+            Self::LeadInHigherTerm => "lead-in-higher-term",
+            Self::AcceptLowerTerm => "accept-lower-term",
+        };
+        serializer.serialize_unit_variant("Mistake", self.number(), name)
     }
 }
 
 impl<'de> Deserialize<'de> for AnyMistake {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let name = String::deserialize(deserializer)?;
-        match Self::named(&name) {
+        deserializer.deserialize_enum("Mistake", &[], Variant)
+    }
+}
+
+/// Reads a mistake from the name or the number of its variant.
+struct Variant;
+
+impl<'de> DeserializeSeed<'de> for Variant {
+    type Value = AnyMistake;
+
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<AnyMistake, D::Error> {
+        deserializer.deserialize_identifier(self)
+    }
+}
+
+impl<'de> Visitor<'de> for Variant {
+    type Value = AnyMistake;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the name of a mistake")
+    }
+
+    fn visit_enum<A: EnumAccess<'de>>(self, data: A) -> Result<AnyMistake, A::Error> {
+        let (mistake, content) = data.variant_seed(self)?;
+        content.unit_variant()?;
+        Ok(mistake)
+    }
+
+    fn visit_u64<E: Error>(self, number: u64) -> Result<AnyMistake, E> {
+        let found = AnyMistake::all().find(|mistake| u64::from(mistake.number()) == number);
+        found.ok_or_else(|| E::invalid_value(Unexpected::Unsigned(number), &self))
+    }
+
+    fn visit_str<E: Error>(self, name: &str) -> Result<AnyMistake, E> {
+        match AnyMistake::named(name) {
             Some(mistake) => Ok(mistake),
             // This error lists the names.
-            None => Mistake::deserialize(name.into_deserializer()).map(Self::Listed),
+            None => Mistake::deserialize(name.into_deserializer()).map(AnyMistake::Listed),
         }
     }
 }
@@ -284,6 +316,8 @@ impl<'de> Deserialize<'de> for Mistakes {
 
 #[cfg(test)]
 mod tests {
+    use serde::de::value::{self, U32Deserializer};
+
     use super::*;
 
     #[test]
@@ -299,6 +333,8 @@ mod tests {
         for (mistake, number) in AnyMistake::all().zip(0..) {
             assert_eq!(AnyMistake::named(&mistake.to_string()), Some(mistake));
             assert_eq!(mistake.number(), number);
+            let by_number: U32Deserializer<value::Error> = number.into_deserializer();
+            assert_eq!(AnyMistake::deserialize(by_number), Ok(mistake));
             assert!(Mistakes::of([mistake]).iter_all().eq([mistake]));
         }
     }

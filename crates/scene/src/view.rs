@@ -69,8 +69,7 @@ pub struct View {
     pub captions: bool,
     /// Whether the headline is above the picture. Then the trays show the quorum that it counts.
     pub has_headline: bool,
-    /// Whether the page around the picture names the rules that are off, so that the picture need not.
-    pub has_rulebook: bool,
+    pub rule_notes: RuleNotes,
     /// Whether the user can place any client by dragging it. One that is placed already can always be dragged.
     pub places_clients: bool,
     /// Whether the reader must answer a question about the picture. Then it does not show which nodes can elect a leader.
@@ -195,4 +194,16 @@ pub const fn target_of(shown: Shown) -> Option<Target> {
         Shown::Client(client) => Some(Target::Client(client)),
         Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => None,
     }
+}
+
+/// How the corner of the picture names the rules that differ from the papers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum RuleNotes {
+    /// It names the lines of the rulebook that are off, and the reader's own functions.
+    #[default]
+    Lines,
+    /// It names only the changed functions, because the reader must find out what they lack.
+    Functions,
+    /// The page around the picture names them.
+    Hidden,
 }

@@ -79,8 +79,8 @@ pub fn of_event(event: &Event, world: &World) -> LineSet {
     }
 }
 
-/// How far back the commit is that has committed a configuration, in events.
-const STEP_EVENTS: u64 = 8;
+/// How many events before and after an event can belong to the same step.
+const STEP_EVENTS: u64 = 16;
 
 /// The lines under which the receiver handles a message. For a refusal, this is only the line that decided it.
 #[must_use]
@@ -140,21 +140,27 @@ fn of_event_among(events: &[&Event], index: usize, world: &World) -> LineSet {
     if is_election && !events[index..].iter().any(changes_stage) {
         stage = running(world, *node).map(|node| &node.configuration().stage);
     }
-    of_step(event, &events[index.saturating_sub(STEP_EVENTS as usize)..index], stage)
+    let reach = STEP_EVENTS as usize;
+    of_step(event, &events[index.saturating_sub(reach)..events.len().min(index + reach)], stage)
 }
 
-/// The lines behind an event. `around` has at least the earlier events of the same step.
+/// The lines behind an event. `around` has the other events of its step.
 fn of_step(event: &Event, around: &[&Event], stage: Option<&Stage>) -> LineSet {
     let What::Observed { node, observation } = &event.what else { return LineSet::EMPTY };
-    let has_counted = || {
-        around.iter().any(|other| {
-            let is_count = matches!(&other.what, What::Observed {
-                node: own,
-                observation: Observation::Committed { how: CommitEvidence::Counted { .. }, .. },
-            } if own == node);
-            is_count && other.at_us == event.at_us
-        })
-    };
+    let commits =
+        around.iter().filter(|other| other.at_us == event.at_us).filter_map(|other| match &other.what {
+            What::Observed { node: own, observation: Observation::Committed { how, .. } } if own == node => {
+                Some(how)
+            }
+            _ => None,
+        });
+    let has_counted = || commits.clone().any(|how| matches!(how, CommitEvidence::Counted { .. }));
+    // Pulled entries do not come from AppendEntries.
+    if matches!(observation, Observation::Truncated { .. } | Observation::Appended { .. })
+        && commits.clone().any(|how| matches!(how, CommitEvidence::PulledFrom(_)))
+    {
+        return [Line::PullLimit].into();
+    }
     let of_reconfiguration = match (observation, stage) {
         (
             Observation::StoodForElection { .. } | Observation::VoteReceived { .. },
@@ -229,7 +235,8 @@ fn of_vote_refusal(reason: VoteRefusal) -> LineSet {
         VoteRefusal::LogBehind { .. } => [Line::LastTerm].into(),
         VoteRefusal::LowerEpoch | VoteRefusal::HigherEpoch { .. } => [Line::EpochVotes].into(),
         VoteRefusal::Removed { .. } => [Line::IgnoreRemoved].into(),
-        VoteRefusal::ChangedRule => [Line::OneVote, Line::LastTerm, Line::LastIndex].into(),
+        // No switch refuses more than the papers do, except by comparing only the lengths of the logs.
+        VoteRefusal::ChangedRule => [Line::LastIndex].into(),
         VoteRefusal::LeaderAlive { .. } => LineSet::EMPTY,
     }
 }

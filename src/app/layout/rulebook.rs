@@ -31,7 +31,7 @@ impl App {
         };
         let parts = Parts {
             stage: still_stage(&self.stage, page, self.text_view()),
-            editor: self.rulebook.edited().map(|_| self.rule_editor()),
+            editor: self.rulebook.in_editor().map(|_| self.rule_editor()),
             card: self.panels.lesson.as_ref(),
             now: &self.panels.now.what,
         };

@@ -119,7 +119,7 @@ fn the_settings_do_not_give_a_puzzle_away() {
     let name = puzzles.map(|entry| entry.name().to_owned()).next().expect("a puzzle");
     lab = Lab::open(&format!("?lesson={name}&panels=1"));
     assert!(lab.session().is_puzzle());
-    for tab in ["#tab-rules", "#section-search", "#tab-settings"] {
+    for tab in ["#tab-rules", "#section-checks #section-search", "#tab-settings"] {
         lab.run(tab);
         lab.assert_says("Finish the puzzle first.");
         assert!(!lab.has("mistake-vote-for-stale-log") && !lab.has("plain") && !lab.has("variant"));

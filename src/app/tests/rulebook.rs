@@ -4,6 +4,7 @@ use recraft_protocol::message::{AppendRefusal, Body};
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::rules::Rule;
 use recraft_rules::book::{Line, LineSet, Protocol, function_without};
+use recraft_scene::view::RuleNotes;
 use recraft_script::library::{Entry, course};
 use recraft_sim::flight::Cargo;
 
@@ -42,7 +43,11 @@ impl Lab {
 
     /// What Search would offer about rules.
     fn offered_rules(&self) -> Vec<Msg> {
-        let entries = self.app.entries(&[]).into_iter().filter(|entry| entry.kind == "Rule");
+        let entries = self
+            .app
+            .entries(&[])
+            .into_iter()
+            .filter(|entry| entry.kind == "Rule" || entry.about.contains("rulebook"));
         entries.map(|entry| entry.does).collect()
     }
 }
@@ -119,6 +124,8 @@ pub(super) fn a_link_restores_the_lines_the_run_and_its_step() {
     let link = stage.address(Purpose::Short).place("");
     assert_eq!(link, "?rules=last-term,joint-election&step=2");
     assert_eq!(stage.code_block(true).unwrap(), "```recraft scenario=without-joint-election\n```\n");
+    let figure = stage.for_figure(stage.address(Purpose::Short)).place("");
+    assert_eq!(figure, "?scenario=without-joint-election&step=2");
     let seen = |lab: &Lab| (lab.rulebook_page(), lab.text("lesson-says"), lab.session().world().state_hash());
     let before = seen(&lab);
     lab.run("reload");
@@ -158,6 +165,7 @@ fn on_a_phone_the_way_back_to_the_list_keeps_the_switch() {
     lab.run("narrow #line-one-vote #all-rules");
     assert_eq!(lab.rulebook_page(), RulebookPage { off: [Line::OneVote].into(), beside: Beside::Cluster });
     assert!(!lab.session().playback().is_playing());
+    assert_eq!(browser::place(), "?rules=one-vote");
 }
 
 #[test]
@@ -173,7 +181,7 @@ fn the_page_leaves_the_users_own_run_as_it_was() {
 
 #[test]
 fn the_editor_opens_with_the_switch_applied_and_stays_on_the_page() {
-    let mut lab = Lab::open("?rules=one-vote,last-term");
+    let mut lab = Lab::open("?rules=keep-log,one-vote,last-term");
     lab.run("#edit-line");
     assert_eq!(lab.value("rule-code"), function_without(Rule::Vote, [Line::OneVote, Line::LastTerm].into()));
     lab.run("#rule-empty");
@@ -181,6 +189,7 @@ fn the_editor_opens_with_the_switch_applied_and_stays_on_the_page() {
     assert_eq!(lab.text("line-last-index"), "edited");
     lab.run("#rule-close");
     assert!(lab.rulebook_page().beside == Beside::Cluster && !lab.has("rule-code"));
+    assert_eq!(lab.off_in_run(), [Line::KeepLog, Line::OneVote, Line::LastTerm].into());
 }
 
 #[test]
@@ -207,6 +216,39 @@ fn a_switch_in_the_column_changes_the_run_and_one_undo_takes_it_back() {
         lab.run(reset);
         assert_eq!(lab.session().protocol(), Protocol::default(), "{reset}");
     }
+}
+
+#[test]
+fn a_switch_in_the_past_outlasts_the_later_ones() {
+    let mut lab = Lab::led("three");
+    lab.run("#details #tab-rules #line-last-term #line-step-down #line-keep-term");
+    let end_us = lab.session().world().now_us();
+    lab.send(Msg::Act(Action::Travel(Travel::Start)));
+    lab.run("#line-previous-entry #line-one-vote #line-keep-vote");
+    lab.app.page.session.play_to(end_us + 1);
+    let numbers: Vec<usize> = lab.off_in_run().iter().map(Line::number).collect();
+    assert_eq!(numbers, [1, 2, 4, 8, 9, 11]);
+}
+
+#[test]
+fn a_timer_gets_its_value_back_when_its_line_is_switched_on() {
+    let mut lab = Lab::led("three");
+    lab.run("#details #tab-settings #section-extensions #like-etcd #tab-rules");
+    let before = lab.session().protocol();
+    lab.run("#line-heartbeats #line-random-timeout #tab-state");
+    assert!(lab.text("mistaken").starts_with("Rules off: random timeouts; send heartbeats."));
+    lab.run("#tab-rules #all-on");
+    assert_eq!(lab.session().protocol(), before);
+}
+
+#[test]
+fn an_attempt_at_a_rule_task_is_not_named_after_the_line_that_it_lacks() {
+    let mut lab = Lab::open("?lesson=write-the-commit-rule");
+    lab.run("#task-rule");
+    lab.fill("rule-code", "function commits(me, entry) { return true; }");
+    lab.run("#rule-use");
+    assert!(lab.text("mistaken").starts_with("Changed rules: commits."), "{}", lab.text("mistaken"));
+    assert_eq!(lab.app.stage.view(&lab.app.page).rule_notes, RuleNotes::Functions);
 }
 
 #[test]

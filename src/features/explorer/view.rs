@@ -17,6 +17,7 @@ use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::menu::menu;
 use crate::ui::press::press;
+use crate::ui::rule_line::numbers;
 use crate::ui::words::milliseconds;
 
 use super::goals::goal;
@@ -147,9 +148,6 @@ fn searched_protocol(book: Rulebook, code_lines: LineSet, form: Form) -> String 
         is_timer || (form.small_world().is_some() && code_lines.contains(*line))
     };
     let (ignored, used): (Vec<Line>, Vec<Line>) = book.off.union(book.edited).iter().partition(is_ignored);
-    let numbers = |lines: &[Line]| {
-        lines.iter().map(|line| line.number().to_string()).collect::<Vec<_>>().join(signs().list)
-    };
     let mut sentences = vec![if used.is_empty() {
         t!("The correct protocol, with no rule broken.").to_owned()
     } else {
@@ -157,7 +155,7 @@ fn searched_protocol(book: Rulebook, code_lines: LineSet, form: Form) -> String 
             used.len(),
             "With your change to line {lines}.",
             "With your changes to lines {lines}.",
-            lines = numbers(&used)
+            lines = numbers(used.iter().copied().collect())
         )
     }];
     if !ignored.is_empty() {
@@ -165,7 +163,7 @@ fn searched_protocol(book: Rulebook, code_lines: LineSet, form: Form) -> String 
             ignored.len(),
             "This search cannot change line {lines}.",
             "This search cannot change lines {lines}.",
-            lines = numbers(&ignored)
+            lines = numbers(ignored.iter().copied().collect())
         ));
     }
     sentences.join(signs().space)

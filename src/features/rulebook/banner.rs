@@ -3,10 +3,10 @@
 
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::rules::Rule;
-use recraft_rules::book::Line;
+use recraft_rules::book::{Line, LineSet};
 use recraft_telling::lines::made_mistakes;
 use recraft_telling::words::rulebook::short_name;
-use recraft_telling::words::settings::mistakes_words;
+use recraft_telling::words::settings::{missing_rule, mistakes_words};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
@@ -18,39 +18,9 @@ use crate::ui::press::press;
 
 pub fn banner(page: &Page) -> Option<Element> {
     let session = &page.session;
-    let world = session.world();
-    let mistakes = made_mistakes(world);
-    let mut words: Vec<String> = Vec::new();
-    let mut title = t!("Deliberate mistakes: ");
-    if let Some(code) = world.changed_rules() {
-        let own: Vec<&str> = code.own_rules().map(Rule::name).collect();
-        words.extend(code.rulebook().off.iter().map(|line| short_name(line).to_owned()));
-        title = t!("Rules off: ");
-        if !own.is_empty() {
-            title = t!("Changed rules: ");
-            words.insert(0, own.join(signs().list));
-        }
-    }
-    // Lessons and figures set equal timers for their own purposes, and say so themselves.
-    if page.is_sandbox() && page.embedded.is_none() {
-        for line in [Line::RandomTimeout, Line::Heartbeats] {
-            if session.rulebook().off.contains(line) {
-                title = if words.is_empty() { t!("Rules off: ") } else { title };
-                words.push(short_name(line).to_owned());
-            }
-        }
-    }
-    if mistakes != Mistakes::NONE {
-        let secret = t!("find out which rule is broken");
-        words.push(if session.is_puzzle() { secret.to_owned() } else { mistakes_words(mistakes) });
-    }
-    if words.is_empty() {
-        return None;
-    }
-    let says = el("p")
-        .child(el("strong").child(title))
-        .child(words.join(signs().semicolon))
-        .child(signs().full_stop);
+    let mistakes = made_mistakes(session.world());
+    let (title, words) = names(mistakes, page)?;
+    let says = el("p").child(el("strong").child(title)).child(words).child(signs().full_stop);
     Some(
         div("mistaken")
             .id("mistaken")
@@ -59,6 +29,48 @@ pub fn banner(page: &Page) -> Option<Element> {
             .child(says)
             .child(way_to_rules(mistakes, page)),
     )
+}
+
+/// The title of the banner, and what follows it. `None` if the nodes follow the papers.
+fn names(mistakes: Mistakes, page: &Page) -> Option<(&'static str, String)> {
+    let session = &page.session;
+    let mut functions = Vec::new();
+    let mut lines = LineSet::EMPTY;
+    if let Some(code) = session.world().changed_rules() {
+        // The name of a line would tell the reader what their function lacks.
+        if session.asked_rule().is_some() || session.is_puzzle() {
+            functions.extend(code.rules().map(Rule::name));
+        } else {
+            functions.extend(code.own_rules().map(Rule::name));
+            lines = code.rulebook().off;
+        }
+    }
+    // Lessons and figures set equal timers for their own purposes, and say so themselves.
+    if page.is_sandbox() && page.embedded.is_none() {
+        let off = session.rulebook().off;
+        lines = lines.union(
+            [Line::RandomTimeout, Line::Heartbeats].into_iter().filter(|&line| off.contains(line)).collect(),
+        );
+    }
+    let mut words: Vec<String> = lines.iter().map(|line| short_name(line).to_owned()).collect();
+    if session.is_puzzle() && !mistakes.is_empty() {
+        words.push(t!("find out which rule is broken").to_owned());
+    } else if !lines.is_empty() {
+        words.extend(mistakes.iter_all().map(|mistake| missing_rule(mistake).to_owned()));
+    } else if !mistakes.is_empty() {
+        words.push(mistakes_words(mistakes));
+    }
+    let title = if !functions.is_empty() {
+        words.insert(0, functions.join(signs().list));
+        t!("Changed rules: ")
+    } else if !lines.is_empty() {
+        t!("Rules off: ")
+    } else if !mistakes.is_empty() {
+        t!("Deliberate mistakes: ")
+    } else {
+        return None;
+    };
+    Some((title, words.join(signs().semicolon)))
 }
 
 /// An embedded lab has no rulebook, but a dialog with the mistakes.

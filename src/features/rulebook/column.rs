@@ -15,9 +15,9 @@ use crate::ui::press::press;
 
 use super::list::{List, parts};
 use super::page::opening;
-use super::{LiveLines, Rulebook};
+use super::{LineList, LiveLines};
 
-pub fn lines(state: &Rulebook, live: &LiveLines, page: &Page) -> Element {
+pub fn lines(state: &LineList, live: &LiveLines, page: &Page) -> Element {
     let Page { session, on, .. } = page;
     let list = List {
         live,
@@ -58,7 +58,7 @@ fn foot(on: &Callback<Msg>) -> Element {
     div("row live-foot").child(find).child(all_on)
 }
 
-fn more(line: Line, state: &Rulebook, on: &Callback<Msg>) -> Element {
+fn more(line: Line, state: &LineList, on: &Callback<Msg>) -> Element {
     let values = match &state.seen {
         Some((seen, Some(decided))) if *seen == line => Some(decision(decided)),
         _ => None,

@@ -2,7 +2,6 @@
 
 use recraft_rules::book::{self, Group, Line, LineSet, Part};
 use recraft_telling::words::rulebook::{caveat, group_title, part_name, result};
-use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
@@ -156,9 +155,4 @@ pub(super) fn parts(shown: Part, book: book::Rulebook, on: &Callback<Msg>) -> El
             .child(note.map(|note| fragment().child(" ").child(span("bad").child(note))))
     };
     div("rule-parts").role("group").label(t!("Parts of the rulebook")).children(Part::ALL.map(one))
-}
-
-/// The numbers of some lines, for use within a sentence.
-pub fn numbers(lines: LineSet) -> String {
-    lines.iter().map(|line| line.number().to_string()).collect::<Vec<_>>().join(signs().list)
 }

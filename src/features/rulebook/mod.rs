@@ -22,13 +22,13 @@ use recraft_protocol::types::NodeId;
 use recraft_rules::book::{self, Line, LineSet, Part, Protocol};
 use recraft_words::t;
 
-use crate::activity::{Beside, RulebookPage};
+use crate::activity::{Beside, Opening, RulebookPage};
 use crate::browser;
 use crate::features::rules::decided;
 use crate::features::rules::model::Decided;
 use crate::msg::{ExplorerMsg, Msg, RulebookMsg, RulesMsg};
 use crate::page::Page;
-use crate::session::{Preset, Session};
+use crate::session::Session;
 
 /// What the run says about the lines at this moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,19 +43,20 @@ impl LiveLines {
     }
 }
 
+/// What the reader has opened in the list.
 #[derive(Default)]
-pub struct Rulebook {
+pub struct LineList {
     part: Part,
     unfolded: LineSet,
     /// The line to which **See the rule** has led, and the values with which its function has decided.
     seen: Option<(Line, Option<Decided>)>,
     /// The line whose function is in the editor on the page.
-    edited: Option<Line>,
+    in_editor: Option<Line>,
     /// The line whose run was on the page last.
     played: Option<Line>,
 }
 
-impl Rulebook {
+impl LineList {
     pub fn update(&mut self, msg: RulebookMsg, page: &mut Page) {
         match msg {
             RulebookMsg::Part(part) => self.turn_to(part, page),
@@ -87,7 +88,7 @@ impl Rulebook {
     /// Opens the page. Without a run, the keyboard focus goes back to the line that has played last.
     pub fn open(&mut self, shown: RulebookPage, page: &mut Page) {
         let had_run = page.activity().rulebook().is_some_and(|before| before.run().is_some());
-        self.edited = None;
+        self.in_editor = None;
         page.open_rulebook(shown);
         if shown.run().is_none() && had_run {
             self.focus_played(page);
@@ -111,24 +112,24 @@ impl Rulebook {
             Some(Beside::Line(line)) => {
                 self.part = line.group().part();
                 self.played = Some(line);
-                self.edited = None;
+                self.in_editor = None;
             }
             Some(Beside::Code) => {}
             Some(Beside::SplitAndMerge) => {
                 self.part = Part::Recraft;
-                self.edited = None;
+                self.in_editor = None;
             }
             Some(Beside::Cluster) if self.part == Part::Recraft => {
                 self.part = Part::Raft;
-                self.edited = None;
+                self.in_editor = None;
             }
-            Some(Beside::Cluster) | None => self.edited = None,
+            Some(Beside::Cluster) | None => self.in_editor = None,
         }
     }
 
     /// The line whose function is in the editor on the page.
-    pub const fn edited(&self) -> Option<Line> {
-        self.edited
+    pub const fn in_editor(&self) -> Option<Line> {
+        self.in_editor
     }
 
     fn see(&mut self, line: Line, event: Option<u64>, page: &mut Page) {
@@ -161,12 +162,12 @@ impl Rulebook {
             Some(shown) => shown.off,
             None => page.session.rulebook().off,
         };
-        self.edited = Some(line);
+        self.in_editor = Some(line);
         page.on.emit(Msg::Rules(RulesMsg::OfRun(rule, off)));
     }
 
     fn close_editor(&mut self, page: &mut Page) {
-        let edited = self.edited.take();
+        let edited = self.in_editor.take();
         let Some(shown) = page.activity().rulebook() else {
             page.places.show_lines();
             if let Some(line) = edited {
@@ -203,9 +204,7 @@ fn change_run(page: &mut Page, change: impl FnOnce(&mut Protocol)) {
     if let Some(why) = page.session.why_lines_are_locked() {
         return page.complain(why);
     }
-    let mut protocol = page.session.protocol();
-    change(&mut protocol);
-    page.on.emit(Msg::Acts(page.session.actions_for(protocol)));
+    page.on.emit(Msg::Acts(page.session.actions_for(page.session.switched(change))));
 }
 
 fn copy_link(page: &Page) {
@@ -219,12 +218,11 @@ fn copy_link(page: &Page) {
     });
 }
 
-/// Opens a new run in the Sandbox with the switches of the page, and starts the search there.
+/// Opens a run with the switches of the page, and starts the search there. The user's own run stays as it is.
 fn search(page: &mut Page) {
     let Some(shown) = page.activity().rulebook() else { return };
-    page.start(Preset::Three, None);
-    for action in page.session.actions_for(Protocol::without(shown.off)) {
-        page.act(action);
-    }
+    let Some(run) = shown.cluster() else { return };
+    let title = t!("A cluster with your switches");
+    page.open(Opening::Example { title, run: Box::new(run), at_us: 0, selection: None });
     page.on.emit(Msg::Explorer(ExplorerMsg::Wrong));
 }

@@ -17,7 +17,7 @@ use crate::ui::press::press;
 
 use super::handout::handout;
 use super::list::{List, parts};
-use super::{LiveLines, Rulebook};
+use super::{LineList, LiveLines};
 
 /// The groups that begin the second column of their part.
 const SECOND_COLUMNS: [Group; 3] = [Group::Followers, Group::Merge, Group::Lagging];
@@ -29,7 +29,7 @@ pub const fn opening(shown: RulebookPage) -> Msg {
 
 /// On a narrow page, the run of a line covers the list. The list stays below it, so that it keeps its scroll position.
 pub fn rulebook(
-    state: &Rulebook,
+    state: &LineList,
     shown: RulebookPage,
     live: &LiveLines,
     run: Element,
@@ -38,17 +38,17 @@ pub fn rulebook(
     el("main")
         .class("rulebook")
         .id("rulebook")
-        .class_if("shows-run", !shown.beside.is_of_part() || state.edited.is_some())
+        .class_if("shows-run", !shown.beside.is_of_part() || state.in_editor.is_some())
         .child(lines(state, shown, live, page))
         .child(run)
         .child(memo(handout, browser::address()))
 }
 
-fn lines(state: &Rulebook, shown: RulebookPage, live: &LiveLines, page: &Page) -> Element {
+fn lines(state: &LineList, shown: RulebookPage, live: &LiveLines, page: &Page) -> Element {
     let on = &page.on;
     // The run can have fewer lines off than the page: see `RulebookPage::begin`.
     let mut live = live.clone();
-    live.book.off = shown.off;
+    live.book.off = shown.off.iter().filter(|&line| !live.book.edited.contains(line)).collect();
     live.lights.retain(|(line, _)| !shown.off.contains(*line));
     let list = List {
         live: &live,

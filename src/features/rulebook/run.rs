@@ -22,10 +22,10 @@ use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::{Names, styled};
 use crate::ui::press::{intend, press};
-use crate::ui::rule_line::numbered;
+use crate::ui::rule_line::{numbered, numbers};
 
 use super::column::code_button;
-use super::list::{numbers, switch};
+use super::list::switch;
 use super::page::opening;
 
 /// The id of the button that opens the editor.
@@ -46,7 +46,7 @@ pub fn run(shown: RulebookPage, parts: Parts<'_>, page: &Page) -> Element {
     let is_editing = editor.is_some();
     let (head, below) = match (shown.run(), card) {
         (Some(run), Some(card)) => (head(shown, run, card, page), captions(shown, run, card, page)),
-        _ => (plain_head(shown, page), without_captions(now, page)),
+        _ => (plain_head(shown, page), without_captions(shown, now, page)),
     };
     section("rule-run")
         .id("rule-run")
@@ -234,15 +234,24 @@ fn ways(shown: RulebookPage, run: LineRun, card: &LessonCard, on: &Callback<Msg>
 }
 
 /// What is happening in a run that has no captions, and the controls of its time.
-fn without_captions(now: &str, page: &Page) -> Element {
+fn without_captions(shown: RulebookPage, now: &str, page: &Page) -> Element {
     let on = &page.on;
     let (icon, name) =
         if page.playback().is_playing() { (Icon::Pause, t!("Pause")) } else { (Icon::Play, t!("Play")) };
     let play = button("button").id("play").on_click(intend(on, Intent::Play)).child(icon.draw()).child(name);
     let step = button("button").id("next-step").on_click(intend(on, Intent::NextStep)).child(t!("Next step"));
+    let follows_only_code = shown.beside == Beside::Code && shown.off != page.session.rulebook().off;
+    let note = follows_only_code
+        .then(|| p("dim small").child(t!("This run follows only the code above, not the switches.")));
     let violated = page.session.world().checks().first_violation().map(|first| violation(first.property));
     div("run-captions")
-        .child(div("run-now").id("now").child(p("caption-text").child(now.to_owned())).child(violated))
+        .child(
+            div("run-now")
+                .id("now")
+                .child(p("caption-text").child(now.to_owned()))
+                .child(violated)
+                .child(note),
+        )
         .child(div("run-ways").child(play).child(step))
 }
 

@@ -6,7 +6,7 @@ pub mod view;
 use std::rc::Rc;
 
 use recraft_protocol::rules::Rule;
-use recraft_rules::book::{LineSet, function_without, own_function, with_function};
+use recraft_rules::book::{LineSet, clashing_helper, function_without, own_function, with_function};
 use recraft_rules::text_of;
 use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
@@ -176,6 +176,11 @@ impl RuleEditor {
         let text = self.rules.text.as_str();
         if is_task(&self.rules, page) {
             wanted.code = text.to_owned();
+        } else if let Some(name) = clashing_helper(&now.code, self.rules.rule, text) {
+            return page.complain(t!(
+                "Your code for another rule already has a function “{name}”. Choose another name.",
+                name
+            ));
         } else if self.rules.is_changed() {
             wanted.code = with_function(&now.code, self.rules.rule, text);
         } else {
@@ -228,8 +233,8 @@ fn show(broken: &Broken, page: &mut Page) {
 
 /// On the page of the rulebook, the run opens there.
 fn open_run(title: &'static str, run: Box<Run>, at_us: u64, selection: Option<Selection>, page: &mut Page) {
-    if page.is_rulebook() {
-        page.open(Opening::BesideRulebook { title, run, at_us });
+    if let Some(shown) = page.activity().rulebook() {
+        page.open(Opening::BesideRulebook { off: shown.off, title, run, at_us });
     } else {
         page.open(Opening::Example { title, run, at_us, selection });
     }

@@ -15,6 +15,7 @@ use crate::msg::{Msg, RulebookMsg, RulesMsg};
 use crate::session::Action;
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::press::{act, press};
+use crate::ui::rule_line::numbers;
 use crate::ui::words::milliseconds;
 
 use super::model::{Broken, Checked, Decided, Rules};
@@ -53,9 +54,8 @@ pub fn rules(props: &Props) -> Html {
 
 fn head(props: &Props) -> Element {
     let rule = props.rules.rule;
-    let lines: Vec<String> =
-        LineSet::of_function(rule).iter().map(|line| line.number().to_string()).collect();
-    let numbers = tn!(lines.len(), "Line {lines}", "Lines {lines}", lines = lines.join(signs().list));
+    let lines = LineSet::of_function(rule);
+    let numbers = tn!(lines.iter().count(), "Line {lines}", "Lines {lines}", lines = numbers(lines));
     let kicker = if props.is_task {
         rule_source(rule).to_owned()
     } else {

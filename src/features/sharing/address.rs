@@ -10,7 +10,7 @@ use recraft_script::write::time;
 use recraft_words::t;
 
 use super::model::text_to_share;
-use crate::activity::{Activity, QuestionLink, Seed};
+use crate::activity::{Activity, QuestionLink, RulebookPage, Seed};
 use crate::page::Page;
 use crate::page::library::scenario;
 use crate::session::{LessonCard, Session, YouCard};
@@ -103,6 +103,16 @@ impl<'a> OnStage<'a> {
         if matches!(purpose, Purpose::Link | Purpose::Beginning) && !address.needs_fragment {
             address.add("run", 0);
             address.needs_fragment = true;
+        }
+        address
+    }
+
+    /// The same address for an embedded lab. It has no rulebook, but knows the run of each line as a scenario.
+    pub fn for_figure(self, mut address: Address) -> Address {
+        if let Some(run) = self.activity.rulebook().and_then(RulebookPage::run) {
+            for option in address.options.iter_mut().filter(|(name, _)| *name == "rules") {
+                *option = ("scenario", run.name());
+            }
         }
         address
     }

@@ -230,7 +230,11 @@ impl Sharing {
         };
         let address_for =
             |purpose| if self.form.has_captions { Address::of_run() } else { stage.address(purpose) };
-        let figure = html::Figure { title: &page.session.title(), address: &address_for(for_html), fragment };
+        let figure = html::Figure {
+            title: &page.session.title(),
+            address: &stage.for_figure(address_for(for_html)),
+            fragment,
+        };
         let address = address_for(for_link);
         let form = self.form_mut();
         form.html = figure.html(browser::home(), &browser::address()).into();

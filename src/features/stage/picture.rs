@@ -8,7 +8,7 @@ use recraft_scene::magnification::magnification;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::staging::Staging;
-use recraft_scene::view::{BoardView, Covered, Labels, Target, Time, View};
+use recraft_scene::view::{BoardView, Covered, Labels, RuleNotes, Target, Time, View};
 use recraft_sim::world::World;
 use recraft_words::t;
 
@@ -33,7 +33,10 @@ impl Stage {
     /// Draws the stage after this much real time.
     pub fn draw(&mut self, real_ms: f64, page: &Page) {
         // A saved picture leaves the rulebook behind, so only the canvas can do without its notes.
-        let view = View { has_rulebook: page.is_rulebook(), ..self.view(page) };
+        let mut view = self.view(page);
+        if page.is_rulebook() {
+            view.rule_notes = RuleNotes::Hidden;
+        }
         let magnification = self.magnification(page);
         if let Some(log) = page.log() {
             self.scene = logged(&log.moment(), &view);
@@ -122,6 +125,11 @@ impl Stage {
                 && page.embedded.as_ref().is_none_or(|embed| embed.shows("caption")),
             places_clients: page.session.places_clients(),
             shows_protocol: page.shows_protocol(),
+            rule_notes: if page.session.asked_rule().is_some() {
+                RuleNotes::Functions
+            } else {
+                RuleNotes::Lines
+            },
             large: magnification > 1.0,
             you: page.session.you_in_picture(),
             told: page.session.told_violation(),

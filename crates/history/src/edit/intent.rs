@@ -3,6 +3,7 @@
 use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_rules::book::Protocol;
 use recraft_sim::command::Command;
 use recraft_sim::environment::Change;
 use recraft_sim::flight::{Cargo, Fate, Flight, FlightId};
@@ -42,6 +43,12 @@ pub(super) enum Context {
     Settings(Settings),
     /// The same for the behaviour of the network.
     Network(NetworkSetup),
+    /// The settings and the code before new code. If switches of the rulebook have written it, it means only those that it
+    /// changes.
+    Protocol {
+        settings: Settings,
+        code: String,
+    },
     /// The command has all groups of a partition, but only cuts this node off, or lets it return.
     Isolation {
         node: NodeId,
@@ -79,6 +86,10 @@ impl Intent {
             }
             (Command::SetSettings { settings }, Context::Settings(before)) => {
                 keep_other_settings(settings, before, world.settings());
+            }
+            (Command::SetRules { text }, Context::Protocol { settings, code }) => {
+                let before = Protocol { settings: *settings, code: code.clone() };
+                *text = world.protocol().same_switches(&before, text);
             }
             (Command::SetNetwork { network }, Context::Network(before)) => {
                 keep_rest_of_network(network, before, &world.network());
@@ -141,6 +152,10 @@ fn context_of(command: &Command, world: &World, ledger: &Ledger) -> Option<Conte
     match command {
         Command::CancelMerge { txid, .. } => ledger.pin_of_merge(*txid).map(Context::Merge),
         Command::SetSettings { .. } => Some(Context::Settings(*world.settings())),
+        Command::SetRules { .. } => {
+            let Protocol { settings, code } = world.protocol();
+            Some(Context::Protocol { settings, code })
+        }
         Command::SetNetwork { .. } => Some(Context::Network(world.network())),
         Command::Partition { .. } => {
             // If two single nodes meet again, either could be the one that returns. So those that a pin has cut off come first.

@@ -83,6 +83,7 @@ codec_of_choice!(Context {
     3 => Settings(settings),
     4 => Network(network),
     5 => Isolation { node, cuts_off },
+    6 => Protocol { settings, code },
 });
 
 impl Codec for PinId {

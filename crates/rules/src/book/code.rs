@@ -51,6 +51,27 @@ pub fn with_function(code: &str, rule: Rule, text: &str) -> String {
     }
 }
 
+/// A helper that `text` defines differently from `code`, where the function of another rule may call it. [`with_function`]
+/// would change that rule, too.
+#[must_use]
+pub fn clashing_helper(code: &str, rule: Rule, text: &str) -> Option<String> {
+    let (old, new) = (Program::read(code).ok()?, Program::read(text).ok()?);
+    let is_replaced = |name: &str| name == rule.name() || new.function(name).is_some();
+    let mut used_names = Vec::new();
+    lex(&without_functions(code, is_replaced), &mut used_names).ok()?;
+    let clashes = |name: &&str| {
+        let is_used = used_names.iter().any(|used| **used == **name);
+        is_used && source(&old, code, name).is_some_and(|own| Some(own) != source(&new, text, name))
+    };
+    new.functions().filter(|name| !is_rule(name)).find(clashes).map(str::to_owned)
+}
+
+/// The text of one function of a program.
+fn source<'a>(program: &Program, text: &'a str, name: &str) -> Option<&'a str> {
+    let whole = program.functions[program.function(name)?].whole;
+    text.get(whole.from as usize..whole.to as usize)
+}
+
 /// The function for a rule in the code of a run, with its helpers. `None` if the code does not replace the rule.
 #[must_use]
 pub fn own_function(code: &ChangedRules, rule: Rule) -> Option<String> {

@@ -254,7 +254,14 @@ impl Line {
 
     /// Whether a node that makes its mistake does not ask its function.
     pub(super) const fn outranks_function(self) -> bool {
-        matches!(self, Self::MajorityVotes | Self::MajorityCopies | Self::AllSnapshots | Self::ApplyOnce)
+        matches!(
+            self,
+            Self::MajorityVotes
+                | Self::MajorityCopies
+                | Self::AllSnapshots
+                | Self::ApplyOnce
+                | Self::ConfirmRead
+        )
     }
 
     /// How its function looks without it. The edits of one function can be combined.

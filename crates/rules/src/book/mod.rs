@@ -15,7 +15,7 @@ use recraft_protocol::settings::Settings;
 
 use crate::ChangedRules;
 
-pub use code::{function_without, own_function, with_function};
+pub use code::{clashing_helper, function_without, own_function, with_function};
 pub use lines::{Group, Harm, Line, Part};
 pub use set::LineSet;
 
@@ -133,6 +133,22 @@ impl Protocol {
         for line in self.rulebook().off.iter() {
             self.switch(line, true);
         }
+    }
+
+    /// The code with which this protocol makes the same switches that `code` made in `before`. So a command that switches one
+    /// line does not undo a switch that was added earlier in its run. The reader's own code is never changed.
+    #[must_use]
+    pub fn same_switches(&self, before: &Self, code: &str) -> String {
+        let after = Self { settings: before.settings, code: code.to_owned() };
+        let [now, before, after] = [self, before, &after].map(Self::rulebook);
+        if now == before || [now, before, after].iter().any(|book| !book.edited.is_empty()) {
+            return code.to_owned();
+        }
+        let is_off = |&line: &Line| {
+            let is_switched = before.off.contains(line) != after.off.contains(line);
+            if is_switched { after.off.contains(line) } else { now.off.contains(line) }
+        };
+        Self::without(Line::ALL.into_iter().filter(is_off).collect()).code
     }
 
     /// Makes the lines of a function agree with `off`. The function would override their mistakes, so its text must leave out

@@ -3,7 +3,9 @@
 use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
 use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::Settings;
-use recraft_rules::book::{Line, LineSet, Protocol, Rulebook, function_without, own_function, with_function};
+use recraft_rules::book::{
+    Line, LineSet, Protocol, Rulebook, clashing_helper, function_without, own_function, with_function,
+};
 use recraft_rules::{ChangedRules, text_of};
 
 const OWN_VOTE: &str = "// Mine.\nfunction vote(me, candidate) { return free(me); }\nconst free = (me) => me.votedFor === null;\n";
@@ -128,4 +130,15 @@ fn without_sessions_a_repeated_command_is_applied_again() {
     assert_eq!(protocol.rulebook(), only_off([Line::ApplyOnce]));
     protocol.switch(Line::ApplyOnce, true);
     assert_eq!(protocol, Protocol::default());
+}
+
+#[test]
+fn a_helper_that_another_rule_uses_is_not_replaced_unnoticed() {
+    let accepts = "function accepts(me, message) { return free(me); }\nconst free = (me) => true;\n";
+    assert_eq!(clashing_helper(OWN_VOTE, Rule::Accepts, accepts).as_deref(), Some("free"));
+    assert_eq!(clashing_helper(OWN_VOTE, Rule::Vote, &OWN_VOTE.replace("null", "1")), None);
+    assert_eq!(
+        clashing_helper(OWN_VOTE, Rule::Accepts, &accepts.replace("true", "me.votedFor === null")),
+        None
+    );
 }

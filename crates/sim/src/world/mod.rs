@@ -46,6 +46,7 @@ use recraft_protocol::settings::Settings;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_rules::ChangedRules;
+use recraft_rules::book::Protocol;
 use recraft_words::NodeNames;
 
 use crate::ballot::Ballots;
@@ -274,6 +275,13 @@ impl World {
     #[must_use]
     pub const fn changed_rules(&self) -> Option<&Arc<ChangedRules>> {
         self.rules.as_ref()
+    }
+
+    /// The settings and the code that the nodes follow.
+    #[must_use]
+    pub fn protocol(&self) -> Protocol {
+        let code = self.changed_rules().map_or("", |code| code.text());
+        Protocol { settings: self.settings, code: code.to_owned() }
     }
 
     /// The changed rule that had no answer. Since then, the nodes decide by the rules of the papers.

@@ -314,7 +314,7 @@ fn partition_words(groups: &[NodeSet], names: &NodeNames) -> String {
 
 fn settings_words(settings: &Settings) -> String {
     if *settings == Settings::default() {
-        t!("reset to the plain protocol").to_owned()
+        t!("reset the settings").to_owned()
     } else if settings.mistakes.is_empty() {
         t!("change the timing or the extensions").to_owned()
     } else {

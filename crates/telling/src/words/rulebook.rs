@@ -90,7 +90,8 @@ pub fn result(line: Line) -> Option<String> {
         | Line::LastIndex
         | Line::KeepMatches
         | Line::MatchIndex
-        | Line::MajorityCopies => t!("a confirmed write is lost"),
+        | Line::MajorityCopies
+        | Line::EpochEntries => t!("a confirmed write is lost"),
         Line::KeepVote
         | Line::StepDown
         | Line::OneVote
@@ -117,7 +118,7 @@ pub fn result(line: Line) -> Option<String> {
         Line::AllYes => t!("a merge of three clusters aborts"),
         Line::NeverAlone => t!("one cluster merges, and one aborts"),
         Line::AllSnapshots => t!("confirmed writes are lost"),
-        Line::EpochEntries | Line::FreshMember => t!("a committed entry has only one copy"),
+        Line::FreshMember => t!("a committed entry has only one copy"),
         Line::ApplyOnce => t!("a write takes effect twice"),
         Line::ConfirmRead | Line::EndLease => t!("a client reads an old value"),
         Line::KeepBoundary | Line::RememberPast => t!("a lagging node never catches up"),

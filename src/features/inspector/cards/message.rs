@@ -7,7 +7,7 @@ use recraft_sim::event::Event;
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
 use recraft_sim::world::World;
 use recraft_telling::fate::fields::{Field, fields};
-use recraft_telling::fate::last_change;
+use recraft_telling::fate::{Reaction, last_change};
 use recraft_telling::glyph::Glyph;
 use recraft_telling::lines::of_message;
 use recraft_telling::words::fate::{FateText, FateWriter, Mood, Tense};
@@ -144,8 +144,17 @@ fn deciding_lines(cargo: &Cargo, handling: &Handling, session: &Session) -> Vec<
     if session.why_lines_are_hidden().is_some() {
         return Vec::new();
     }
-    let off = session.rulebook().off;
-    of_message(cargo, handling).iter().map(|line| DecidingLine { line, is_off: off.contains(line) }).collect()
+    let Some(step) = &handling.node else { return Vec::new() };
+    let off = session.lines_off_at(handling.at_us, *step.before.settings());
+    let mut lines: Vec<DecidingLine> = of_message(cargo, handling)
+        .iter()
+        .map(|line| DecidingLine { line, is_off: off.contains(line) })
+        .collect();
+    // The reason in a reply is that of the papers, but a line that is off has refused nothing.
+    if matches!(Reaction::of(cargo, handling), Reaction::Refuses { .. }) {
+        lines.retain(|deciding| !deciding.is_off);
+    }
+    lines
 }
 
 /// What this kind of message is for.

@@ -7,17 +7,18 @@ use recraft_telling::lines::made_mistakes;
 use recraft_telling::words::rulebook::short_name;
 use recraft_telling::words::settings::missing_rule;
 
-use crate::view::View;
+use crate::view::{RuleNotes, View};
 
 /// The stage names at most this many rules that are switched off.
 const RULES_MAX: usize = 3;
 
 /// The rules that are off, by deliberate mistakes or by the code of a switch. A mistake that a function overrides is left out.
 pub(crate) fn switched_off(world: &World, view: &View) -> Vec<&'static str> {
-    if view.has_rulebook {
-        return Vec::new();
-    }
-    let by_code = world.changed_rules().map(|code| code.rulebook().off).unwrap_or_default();
+    let by_code = match view.rule_notes {
+        RuleNotes::Hidden => return Vec::new(),
+        RuleNotes::Functions => return of_mistakes(made_mistakes(world)),
+        RuleNotes::Lines => world.changed_rules().map(|code| code.rulebook().off).unwrap_or_default(),
+    };
     by_code.iter().map(short_name).chain(of_mistakes(made_mistakes(world))).take(RULES_MAX).collect()
 }
 
@@ -27,10 +28,11 @@ pub(super) fn of_mistakes(mistakes: Mistakes) -> Vec<&'static str> {
 
 /// The names of the functions that the reader has written. `None` if switches have written all of the code.
 pub(crate) fn changed(world: &World, view: &View) -> Option<Vec<&'static str>> {
-    if view.has_rulebook {
-        return None;
-    }
     let code = world.changed_rules()?;
-    let names: Vec<&str> = code.own_rules().map(Rule::name).collect();
+    let names: Vec<&str> = match view.rule_notes {
+        RuleNotes::Hidden => return None,
+        RuleNotes::Functions => code.rules().map(Rule::name).collect(),
+        RuleNotes::Lines => code.own_rules().map(Rule::name).collect(),
+    };
     if names.is_empty() { None } else { Some(names) }
 }
