@@ -22,6 +22,18 @@ impl Page {
         self.press(key::ENTER)
     }
 
+    /// Opens Teach by its tab, or from Help if the header has no room for it.
+    pub fn open_teach(&self) -> Outcome {
+        let tab = self.find("#teach-button")?;
+        if tab.is_shown()? {
+            tab.click()?;
+        } else {
+            self.find("#help-button")?.click()?;
+            self.find("#help-teach")?.click()?;
+        }
+        self.find("#teachers-link").map(drop)
+    }
+
     /// Opens Share with all its sections.
     pub fn open_share(&self) -> Outcome {
         self.open_tool("Share this run")?;
@@ -60,7 +72,10 @@ impl Page {
     /// Opens the editor for the function of this line of Raft, such as `one-vote`.
     pub fn edit_line(&self, line: &str) -> Outcome<Element<'_>> {
         self.show("rules")?;
-        self.find(&format!("#line-{line}-text"))?.click()?;
+        let text = self.find(&format!("#line-{line}-text"))?;
+        if self.all(&format!("#code-{line}"))?.is_empty() {
+            text.click()?;
+        }
         self.find(&format!("#code-{line}"))?.click()?;
         self.find("#rule-code")
     }

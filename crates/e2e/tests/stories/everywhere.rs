@@ -34,16 +34,18 @@ fn check_sheets(page: &Page) -> Outcome {
     for (opens, there, what) in [
         ("#help-button", "#language", "help"),
         ("#examples-button", "#story-merge", "Examples"),
-        ("#teach-button", "#teachers-link", "Teach"),
         ("#share-button", "#run-link", "sharing"),
         ("#lessons-button", "#continue", "the map"),
     ] {
         audit_while_open(page, opens, there, "#sheet-close", what)?;
     }
-    click(page, "#teach-button")?;
+    page.open_teach()?;
+    audit(page, "Teach")?;
     audit_while_open(page, "#write-lesson", "#writing", "#sheet-close", "the desk")?;
     page.find(".page:not([inert])")?;
     click(page, "#sheet-close")?;
+    page.show("rules")?;
+    audit(page, "the lines in the column")?;
     page.press("k")?;
     page.find("#legend")?;
     audit(page, "the legend")?;

@@ -48,8 +48,9 @@ fn the_first_screen_has_few_controls_also_after_the_column() {
             page.resize(size)?;
             page.open("")?;
             let mut expected = FIRST.to_vec();
-            // A narrow page has Search in Help.
+            // A narrow page has Search in Help, and a phone also Teach.
             expected.retain(|&id| size.width >= 900 || id != "search-button");
+            expected.retain(|&id| size.width >= 480 || id != "teach-button");
             assert_eq!(page.script::<Vec<String>>(CONTROLS)?, expected, "on a {}", size.name);
             page.expect_accessible(&format!("the first screen on a {}", size.name))?;
         }

@@ -108,14 +108,16 @@ fn sandbox_leaves_the_run_of_an_experiment_and_does_not_open_its_chart() {
 }
 
 #[test]
-fn a_phone_has_all_tabs_and_finds_search_in_help() {
+fn a_phone_has_four_tabs_and_finds_search_and_teach_in_help() {
     in_two_looks(PHONE, |page, language| {
         page.open_as_is(&format!("preset=five&seed=3&panels=0&lang={language}"))?;
-        expect_in_sight(page, ".door, #help-button")?;
-        click_all(page, "#help-button #help-search")?;
+        expect_in_sight(page, ".door:not(#teach-button), #help-button")?;
+        click_all(page, "#help-button #help-teach")?;
+        expect_in_sight(page, ".page .door, #sheet-close")?;
+        click_all(page, "#sheet-close #help-button #help-search")?;
         page.find("#search-field")?;
         click_all(page, "#sheet-close #examples-button")?;
-        expect_in_sight(page, ".page .door, #sheet-close, #sample-log")?;
+        expect_in_sight(page, ".page .door:not(#page-teach-button), #sheet-close, #sample-log")?;
         expect_in_sight(page, "#story-election img")?;
         page.find("#story-election")?.click()?;
         expect_in_sight(page, "#lesson-close, #examples-button, #help-button, #share-button")
