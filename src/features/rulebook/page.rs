@@ -142,5 +142,9 @@ fn foot(part: Part) -> Element {
     let light = p("rule-legend")
         .child(span("rule-light").attr("aria-hidden", "true").child("n2"))
         .child(t!("A line lights up when a node uses it."));
-    div("rulebook-foot dim").child(light).child(p("").child(source).child(signs().space).child(print))
+    let entries = p("").child(t!("Filled entries are committed. A dot is the empty entry of a new leader."));
+    div("rulebook-foot dim")
+        .child(light)
+        .child(entries)
+        .child(p("").child(source).child(signs().space).child(print))
 }
