@@ -1,7 +1,6 @@
 //! The lines of the rulebook in a run: which are off, which nodes have just used, and how to switch them.
 
 use recraft_protocol::rules::Rule;
-use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeId;
 use recraft_rules::book::{Line, LineSet, Protocol, Rulebook};
 use recraft_script::task::ActionKind;
@@ -30,17 +29,6 @@ impl Session {
 
     pub fn protocol(&self) -> Protocol {
         self.world().protocol()
-    }
-
-    /// The lines that were off while a node with these settings took a step at this time.
-    pub fn lines_off_at(&self, at_us: u64, settings: Settings) -> LineSet {
-        let mut code = "";
-        for timed in self.history.branch().commands().take_while(|timed| timed.at_us < at_us) {
-            if let Command::SetRules { text } = &timed.command {
-                code = text;
-            }
-        }
-        Protocol { settings, code: code.to_owned() }.rulebook().off
     }
 
     /// The protocol after a change of its switches. A timer whose line is switched on gets the value back that it had last.
@@ -92,7 +80,8 @@ impl Session {
 
     /// The function that the task asks the reader to write.
     pub fn asked_rule(&self) -> Option<Rule> {
-        self.task.as_ref()?.judge.task().goals.iter().find_map(|goal| goal.condition.rule())
+        let Some(task) = &self.task else { return self.origin.attempted_rule };
+        task.judge.task().goals.iter().find_map(|goal| goal.condition.rule())
     }
 
     /// Why the lines and their lights would give an answer away. `None` if the reader may see them.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use recraft_history::{History, Note};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
+use recraft_protocol::rules::Rule;
 use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::chance::Chance;
 use recraft_sim::presets::Preset;
@@ -69,6 +70,8 @@ pub struct Origin {
     pub text: Option<Rc<str>>,
     /// The task that follows the captions of the scenario.
     pub task: Option<Box<TaskPlayer>>,
+    /// The function that a task asks for, if this run shows how the reader's attempt at it fails.
+    pub attempted_rule: Option<Rule>,
     /// How many commands the run had when it was opened.
     pub(super) commands: usize,
     /// Whether a visit begins with this run in the Sandbox, so that a client will come by itself.
@@ -165,7 +168,15 @@ impl Session {
             notes: Vec::new(),
             undo: Undo::default(),
             replays: Replays::default(),
-            origin: Origin { preset, title: None, text: None, task: None, commands, awaits_client: false },
+            origin: Origin {
+                preset,
+                title: None,
+                text: None,
+                task: None,
+                attempted_rule: None,
+                commands,
+                awaits_client: false,
+            },
             requests: Requests::default(),
             complaint: None,
             report: None,

@@ -1,6 +1,7 @@
 //! Finds the fate of a message by playing a copy of the run: from before its arrival, or on from the present.
 
 use recraft_checks::shared_vec::SharedVec;
+use recraft_rules::book::Rulebook;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::delivery::{Delivery, Receiver};
 use recraft_sim::flight::{Flight, FlightId};
@@ -21,6 +22,8 @@ pub struct MessageFate {
     pub is_blocked: bool,
     /// The state of the receiver when the copy stopped. It explains why a message waits, or is lost on arrival.
     pub receiver: Receiver,
+    /// The lines that did not apply when the copy stopped. That is right after the receiver has handled the message.
+    pub rulebook: Rulebook,
     /// The progress at which the copy stopped.
     end: u64,
     /// The commands of the branch. The same commands give the same run.
@@ -94,6 +97,7 @@ impl History {
             is_blocked,
             is_cut_short,
             receiver: copy.world.receiver(flight.to),
+            rulebook: Rulebook::of(copy.world.settings(), copy.world.changed_rules().map(AsRef::as_ref)),
             end: progress(&copy),
             commands: branch.commands.clone(),
             delivered_at,

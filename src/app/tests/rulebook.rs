@@ -6,6 +6,7 @@ use recraft_protocol::rules::Rule;
 use recraft_rules::book::{Line, LineSet, Protocol, function_without};
 use recraft_scene::view::RuleNotes;
 use recraft_script::library::{Entry, course};
+use recraft_sim::command::Command;
 use recraft_sim::flight::Cargo;
 
 use super::lab::Lab;
@@ -187,6 +188,11 @@ fn the_editor_opens_with_the_switch_applied_and_stays_on_the_page() {
     lab.run("#rule-empty");
     assert_eq!(lab.rulebook_page().beside, Beside::Code);
     assert_eq!(lab.text("line-last-index"), "edited");
+    lab.fill("rule-code", "function vote(me, candidate) { return true; }");
+    lab.run("#rule-check");
+    lab.wait();
+    assert!(!lab.is_safe());
+    assert_eq!(lab.text("line-last-index"), "edited", "three switches write the same function");
     lab.run("#rule-close");
     assert!(lab.rulebook_page().beside == Beside::Cluster && !lab.has("rule-code"));
     assert_eq!(lab.off_in_run(), [Line::KeepLog, Line::OneVote, Line::LastTerm].into());
@@ -372,4 +378,47 @@ fn the_end_of_each_chapter_leads_to_the_lines_that_it_has_taught() {
         lab.run(&format!("#taught-{}", line.name()));
         assert_eq!(lab.rulebook_page(), RulebookPage::without(line));
     }
+}
+
+#[test]
+fn the_run_that_breaks_an_attempt_at_a_task_hides_the_lines_too() {
+    let mut lab = Lab::open("?lesson=write-the-commit-rule");
+    lab.run("#task-rule");
+    lab.fill("rule-code", "function commits(me, entry) { return true; }");
+    lab.run("#rule-check");
+    lab.wait();
+    lab.run("#rule-show");
+    assert!(matches!(lab.app.page.activity(), Activity::Example));
+    assert!(lab.session().why_lines_are_hidden().is_some() && !lab.has("line-own-term"));
+    assert_eq!(lab.app.stage.view(&lab.app.page).rule_notes, RuleNotes::Functions);
+}
+
+/// Selects the first RequestVote of a run of three nodes with this code.
+fn with_request_for_vote(code: &str) -> Lab {
+    let mut lab = Lab::open("?preset=three&seed=1");
+    lab.send(Msg::Act(Action::Do(Command::SetRules { text: code.into() })));
+    while lab.session().world().flights().next().is_none() {
+        lab.run("#next-step");
+    }
+    let id = lab.session().world().flights().next().unwrap().id;
+    lab.send(Msg::Inspect(Selection::Flight(id)));
+    lab
+}
+
+#[test]
+fn a_card_blames_no_single_line_for_the_readers_own_function() {
+    let lab = with_request_for_vote("function vote(me, candidate) { return false; }");
+    let text = lab.text("deciding-lines");
+    assert_eq!(text.matches("edited").count(), LineSet::of_function(Rule::Vote).iter().count(), "{text}");
+}
+
+#[test]
+fn a_card_knows_a_switch_that_was_made_just_before_the_delivery() {
+    let mut lab = with_request_for_vote("");
+    let Some(Selection::Flight(flight)) = lab.session().selection() else { panic!("no message is selected") };
+    let text = function_without(Rule::Vote, [Line::OneVote].into());
+    lab.send(Msg::Act(Action::Do(Command::SetRules { text })));
+    lab.send(Msg::Act(Action::Do(Command::Arrive { flight })));
+    let fate = lab.session().history().fate(flight).unwrap();
+    assert_eq!(fate.rulebook.off, [Line::OneVote].into());
 }

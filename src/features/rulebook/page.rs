@@ -1,12 +1,12 @@
 //! The page of the rulebook: the list, and beside it a run.
 
-use recraft_rules::book::{Group, Line, Part};
+use recraft_rules::book::{Group, Line, LineSet, Part};
 use recraft_telling::words::rulebook::caveat;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::RulebookPage;
+use crate::activity::{Beside, RulebookPage};
 use crate::browser;
 use crate::features::lessons::course;
 use crate::msg::{Chapter, LessonsMsg, Msg};
@@ -48,6 +48,13 @@ fn lines(state: &LineList, shown: RulebookPage, live: &LiveLines, page: &Page) -
     let on = &page.on;
     // The run can have fewer lines off than the page: see `RulebookPage::begin`.
     let mut live = live.clone();
+    if shown.beside == Beside::Code {
+        // The reader's code can be just what other switches would write.
+        let by_code = live.book.off.iter().filter(|&line| !shown.off.contains(line));
+        for rule in by_code.filter_map(Line::function) {
+            live.book.edited = live.book.edited.union(LineSet::of_function(rule));
+        }
+    }
     live.book.off = shown.off.iter().filter(|&line| !live.book.edited.contains(line)).collect();
     live.lights.retain(|(line, _)| !shown.off.contains(*line));
     let list = List {

@@ -242,7 +242,7 @@ fn without_captions(shown: RulebookPage, now: &str, page: &Page) -> Element {
     let step = button("button").id("next-step").on_click(intend(on, Intent::NextStep)).child(t!("Next step"));
     let follows_only_code = shown.beside == Beside::Code && shown.off != page.session.rulebook().off;
     let note = follows_only_code
-        .then(|| p("dim small").child(t!("This run follows only the code above, not the switches.")));
+        .then(|| p("dim small").child(t!("This run follows only your code, not the switches.")));
     let violated = page.session.world().checks().first_violation().map(|first| violation(first.property));
     div("run-captions")
         .child(

@@ -109,7 +109,7 @@ impl RuleEditor {
     /// Opens a rule. What the reader has written for it is still there.
     fn open(&mut self, rule: Rule, decided: Option<Decided>, page: &mut Page) {
         // In a task, the text of the papers is the solution.
-        let is_asked = page.session.task().is_some_and(|task| task.rule == Some(rule));
+        let is_asked = page.session.asked_rule() == Some(rule);
         let decided = decided.filter(|decided| !is_asked || *decided.asked.text != *text_of(rule));
         if rule != self.rules.rule || decided.is_some() || self.rules.decided.is_some() || is_asked {
             self.job = None;
@@ -236,7 +236,9 @@ fn open_run(title: &'static str, run: Box<Run>, at_us: u64, selection: Option<Se
     if let Some(shown) = page.activity().rulebook() {
         page.open(Opening::BesideRulebook { off: shown.off, title, run, at_us });
     } else {
+        let asked = page.session.asked_rule();
         page.open(Opening::Example { title, run, at_us, selection });
+        page.session.origin.attempted_rule = asked;
     }
 }
 

@@ -13,7 +13,8 @@ fn a_wrong_rule_is_explained_and_its_run_is_on_the_stage() {
         let result = page.find("#rule-result")?.text()?;
         assert!(result.contains("votes for every candidate"), "{result}");
         let changed = page.find("#mistaken")?.text()?;
-        assert!(changed.contains("Changed rules: vote."), "{changed}");
+        // The three switches of the function write the same code.
+        assert!(changed.contains("Rules off: one vote per term;"), "{changed}");
         page.expect_accessible("the run that a rule breaks")
     });
 }

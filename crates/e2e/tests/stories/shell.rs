@@ -102,7 +102,7 @@ fn a_first_visit_is_calm_and_the_open_panels_leave_room_for_the_stage() {
             "return [...document.querySelectorAll('.app :is(a, button, select, input, [role=slider])')]
                 .filter((it) => !it.closest('.outline') && it.checkVisibility()).map((it) => it.id);",
         )?;
-        assert!(controls.len() <= 21, "{controls:?}");
+        assert!(controls.len() <= 22, "{controls:?}");
         assert!(page.find("#stage")?.place()?[3] >= 467.0);
 
         let bar = || -> Outcome<_> { Ok([middle(page, "#play")?, middle(page, "#offer-write")?]) };

@@ -22,7 +22,7 @@ fn a_wrong_answer_shows_its_harm_and_the_keyboard_is_enough() {
         page.find("#harm")?;
         page.expect_accessible("the harm")?;
         page.find("#which-rule")?.click()?;
-        page.find("#side .checks")?;
+        page.find("#side .checks:has(.violated)")?;
         page.find("#column-close")?.click()?;
         page.find("#lesson-next")?.focus()?;
         page.press(key::ENTER)?;

@@ -43,8 +43,7 @@ pub(super) enum Context {
     Settings(Settings),
     /// The same for the behaviour of the network.
     Network(NetworkSetup),
-    /// The settings and the code before new code. If switches of the rulebook have written it, it means only those that it
-    /// changes.
+    /// The settings and the code before new code. The command means only the lines and functions that it changes.
     Protocol {
         settings: Settings,
         code: String,
@@ -89,7 +88,7 @@ impl Intent {
             }
             (Command::SetRules { text }, Context::Protocol { settings, code }) => {
                 let before = Protocol { settings: *settings, code: code.clone() };
-                *text = world.protocol().same_switches(&before, text);
+                *text = world.protocol().with_same_changes(&before, text);
             }
             (Command::SetNetwork { network }, Context::Network(before)) => {
                 keep_rest_of_network(network, before, &world.network());

@@ -135,20 +135,44 @@ impl Protocol {
         }
     }
 
-    /// The code with which this protocol makes the same switches that `code` made in `before`. So a command that switches one
-    /// line does not undo a switch that was added earlier in its run. The reader's own code is never changed.
+    /// The code of this protocol after the changes that `code` made in `before`. So a command that switches one line or replaces
+    /// one function does not undo another one that was added earlier in its run.
     #[must_use]
-    pub fn same_switches(&self, before: &Self, code: &str) -> String {
-        let after = Self { settings: before.settings, code: code.to_owned() };
-        let [now, before, after] = [self, before, &after].map(Self::rulebook);
-        if now == before || [now, before, after].iter().any(|book| !book.edited.is_empty()) {
+    pub fn with_same_changes(&self, before: &Self, code: &str) -> String {
+        if self.code == before.code && self.settings.mistakes == before.settings.mistakes {
             return code.to_owned();
         }
+        let after = Self { settings: before.settings, code: code.to_owned() };
+        if !code.is_empty() && ChangedRules::read(code).is_err() {
+            return after.code;
+        }
+        let [now_off, before_off, after_off] = [self, before, &after].map(|it| it.rulebook().off);
         let is_off = |&line: &Line| {
-            let is_switched = before.off.contains(line) != after.off.contains(line);
-            if is_switched { after.off.contains(line) } else { now.off.contains(line) }
+            let is_switched = before_off.contains(line) != after_off.contains(line);
+            if is_switched { after_off.contains(line) } else { now_off.contains(line) }
         };
-        Self::without(Line::ALL.into_iter().filter(is_off).collect()).code
+        let switched = Self::without(Line::ALL.into_iter().filter(is_off).collect());
+
+        let mut result = self.code.clone();
+        for rule in Rule::ALL {
+            let wanted = after.function(rule);
+            if wanted == before.function(rule) {
+                continue;
+            }
+            if code::is_own(&after.code, rule) || code::is_own(&before.code, rule) {
+                result = with_function(&result, rule, &wanted);
+            } else if !code::is_own(&self.code, rule) {
+                result = with_function(&result, rule, &switched.function(rule));
+            }
+        }
+        result
+    }
+
+    /// The function that replaces a rule, with its helpers. Empty if there is none.
+    fn function(&self, rule: Rule) -> String {
+        let code = ChangedRules::read(&self.code).ok();
+        let text = code.and_then(|code| own_function(&code, rule)).unwrap_or_default();
+        text.trim().to_owned()
     }
 
     /// Makes the lines of a function agree with `off`. The function would override their mistakes, so its text must leave out

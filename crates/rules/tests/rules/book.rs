@@ -142,3 +142,28 @@ fn a_helper_that_another_rule_uses_is_not_replaced_unnoticed() {
         None
     );
 }
+
+#[test]
+fn later_code_changes_only_its_own_lines_and_functions() {
+    let own = |code: &str| Protocol { code: code.into(), ..Protocol::default() };
+    let own_wins = own("function wins(votes, members) { return votes.length > 7; }");
+    let own_vote = own(OWN_VOTE);
+    let without = |line| Protocol::without([line].into());
+    let [wins, vote] = [Rule::Wins, Rule::Vote].map(LineSet::of_function);
+    for (earlier, later, off, edited) in [
+        (
+            without(Line::OneVote),
+            without(Line::LastTerm),
+            [Line::OneVote, Line::LastTerm].into(),
+            LineSet::EMPTY,
+        ),
+        (own_wins.clone(), without(Line::LastTerm), [Line::LastTerm].into(), wins),
+        (without(Line::LastTerm), own_wins.clone(), [Line::LastTerm].into(), wins),
+        (own_wins, own_vote.clone(), LineSet::EMPTY, wins.union(vote)),
+        (own_vote.clone(), without(Line::LastTerm), LineSet::EMPTY, vote),
+        (without(Line::LastTerm), own_vote, LineSet::EMPTY, vote),
+    ] {
+        let code = earlier.with_same_changes(&Protocol::default(), &later.code);
+        assert_eq!(own(&code).rulebook(), Rulebook { off, edited }, "{code}");
+    }
+}

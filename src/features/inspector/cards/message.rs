@@ -1,7 +1,7 @@
 //! The inspector's card of a message: its name, its fields and its fate.
 
 use recraft_history::MessageFate;
-use recraft_rules::book::Line;
+use recraft_rules::book::{Line, LineSet};
 use recraft_sim::delivery::{Delivery, Handling};
 use recraft_sim::event::Event;
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
@@ -60,6 +60,8 @@ pub struct MessageCard {
 pub struct DecidingLine {
     pub line: Line,
     pub is_off: bool,
+    /// Whether a function of the reader's own has decided instead.
+    pub is_edited: bool,
 }
 
 /// How far the message has come at the present moment.
@@ -113,8 +115,7 @@ impl MessageCard {
             happenings: handling.map_or_else(Vec::new, |handling| happenings(&fate.flight, handling, names)),
             rpc: body.map(Rpc::of),
             meaning: meaning(&flight.cargo),
-            lines: handling
-                .map_or_else(Vec::new, |handling| deciding_lines(&flight.cargo, handling, session)),
+            lines: handling.map_or_else(Vec::new, |handling| deciding_lines(fate, handling, session)),
             event: match handling {
                 Some(handling) if has_happened => handling.events.first().map(|event| event.seq),
                 _ => None,
@@ -140,21 +141,32 @@ impl Arrival {
     }
 }
 
-fn deciding_lines(cargo: &Cargo, handling: &Handling, session: &Session) -> Vec<DecidingLine> {
-    if session.why_lines_are_hidden().is_some() {
+fn deciding_lines(fate: &MessageFate, handling: &Handling, session: &Session) -> Vec<DecidingLine> {
+    if session.why_lines_are_hidden().is_some() || handling.node.is_none() {
         return Vec::new();
     }
-    let Some(step) = &handling.node else { return Vec::new() };
-    let off = session.lines_off_at(handling.at_us, *step.before.settings());
-    let mut lines: Vec<DecidingLine> = of_message(cargo, handling)
-        .iter()
-        .map(|line| DecidingLine { line, is_off: off.contains(line) })
-        .collect();
-    // The reason in a reply is that of the papers, but a line that is off has refused nothing.
-    if matches!(Reaction::of(cargo, handling), Reaction::Refuses { .. }) {
-        lines.retain(|deciding| !deciding.is_off);
+    let cargo = &fate.flight.cargo;
+    let book = fate.rulebook;
+    let mut lines = of_message(cargo, handling);
+    // The reader's function replaces all of its lines, so no single one has decided.
+    for line in lines.iter() {
+        if book.edited.contains(line)
+            && let Some(rule) = line.function()
+        {
+            lines = lines.union(LineSet::of_function(rule));
+        }
     }
+    // The reason in a reply is that of the papers, but a line that is off has refused nothing.
+    let is_refusal = matches!(Reaction::of(cargo, handling), Reaction::Refuses { .. });
     lines
+        .iter()
+        .map(|line| DecidingLine {
+            line,
+            is_off: book.off.contains(line),
+            is_edited: book.edited.contains(line),
+        })
+        .filter(|deciding| !(is_refusal && deciding.is_off))
+        .collect()
 }
 
 /// What this kind of message is for.

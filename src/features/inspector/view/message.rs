@@ -55,10 +55,15 @@ fn rules(card: &MessageCard, on: &Callback<Msg>) -> Option<Element> {
             .id(format!("see-{}", deciding.line.name()))
             .title(t!("See the rule"))
             .on_click(press(on, Msg::Rulebook(RulebookMsg::See(deciding.line, card.event))));
+        let edited = el("span")
+            .class("rule-edited")
+            .title(t!("Your own code decides instead of this line"))
+            .child(t!(in "line": "edited"));
         el("li")
             .class("rule-line")
             .class_if("off", deciding.is_off)
             .child(see.child(numbered(deciding.line, deciding.is_off)))
+            .child(if deciding.is_edited { Some(edited) } else { None })
     };
     let list = el("ol").class("deciding-lines").id("deciding-lines").children(card.lines.iter().map(one));
     Some(
