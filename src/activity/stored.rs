@@ -74,8 +74,8 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
         6 => Saved::read_without_postponed,
         7 => Saved::read_without_notes,
         8 => Saved::read_without_undo,
-        // Version 9 is the same, but has no visits to the rulebook.
-        9 | VERSION => Saved::read,
+        9 => Saved::read_without_attempted_rule,
+        VERSION => Saved::read,
         _ => return None,
     };
     let read_visit = if version < 5 { read_visit_without_log } else { Visit::read };

@@ -261,8 +261,13 @@ fn each_way_to_open_keeps_each_thing_on_the_stage() {
         lab.work();
         let (number, seen) = (lab.number(), lab.seen());
         for (second, way) in WAYS.iter().enumerate() {
+            let opening = way(&lab);
+            // One page of the rulebook replaces the other.
+            if lab.activity().rulebook().is_some() && matches!(opening, Opening::Rulebook(..)) {
+                continue;
+            }
             lab.events();
-            let Opened { renews, problem } = lab.open(way(&lab));
+            let Opened { renews, problem } = lab.open(opening);
             assert_eq!((renews, problem, lab.events()[0]), (false, None, Event::Opened), "{first}, {second}");
             assert_ne!(lab.number(), number);
             lab.go_back(number);

@@ -116,6 +116,11 @@ impl Activities {
         })
     }
 
+    /// The task that has left the stage last.
+    pub fn latest_task(&self) -> Option<&Kept> {
+        self.kept.iter().rfind(|kept| kept.run.has_task())
+    }
+
     /// All runs that the user would miss. The one that has left the stage last is the first.
     pub fn runs(&self) -> impl Iterator<Item = &Kept> {
         self.kept.iter().rev().filter(|kept| kept.has_work && self.setting == Setting::Page)

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use recraft_history::lesson::Script;
 use recraft_history::undo::UndoStack;
 use recraft_history::{BranchId, History, Note, Restoring, SavedHistory};
+use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
 use recraft_sim::code::{Codec, Reader, Unreadable, write_run};
 use recraft_sim::codec_of_record;
@@ -54,6 +55,8 @@ pub struct Saved {
     undo: UndoStack,
     unfinished: Vec<Unfinished>,
     has_drawn_cut: bool,
+    /// The name of the function, if the run shows how an attempt at a task fails.
+    attempted_rule: Option<String>,
 }
 
 codec_of_record!(Saved {
@@ -79,12 +82,17 @@ codec_of_record!(Saved {
     undo,
     unfinished,
     has_drawn_cut,
+    attempted_rule,
 });
 
 impl Saved {
     /// Whether it has captions or a task.
     pub const fn is_guided(&self) -> bool {
         self.lesson.is_some() || self.task.is_some()
+    }
+
+    pub const fn has_task(&self) -> bool {
+        self.task.is_some()
     }
 
     /// Reads what the first version of the storage has: everything but the role and its answer.
@@ -112,6 +120,7 @@ impl Saved {
             undo: UndoStack::default(),
             unfinished: Vec::new(),
             has_drawn_cut: false,
+            attempted_rule: None,
         })
     }
 
@@ -147,6 +156,15 @@ impl Saved {
     pub fn read_without_undo(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let mut saved = Self::read_without_notes(from)?;
         saved.notes = Codec::read(from)?;
+        Ok(saved)
+    }
+
+    /// Reads what the ninth version has: everything but the attempted rule.
+    pub fn read_without_attempted_rule(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let mut saved = Self::read_without_undo(from)?;
+        saved.undo = Codec::read(from)?;
+        saved.unfinished = Codec::read(from)?;
+        saved.has_drawn_cut = Codec::read(from)?;
         Ok(saved)
     }
 
@@ -227,6 +245,7 @@ impl Session {
             undo: self.undo.stack.clone(),
             unfinished: self.unfinished(),
             has_drawn_cut: self.requests.has_drawn_cut,
+            attempted_rule: self.origin.attempted_rule.map(|rule| rule.name().to_owned()),
             postponed: home
                 .or(player)
                 .map(|player| Vec::from_iter(player.postponed.clone()))
@@ -284,6 +303,8 @@ impl Session {
         let origin = &mut self.origin;
         (origin.preset, origin.commands) = (saved.preset(), saved.commands);
         origin.awaits_client = saved.awaits_client;
+        origin.attempted_rule =
+            Rule::ALL.into_iter().find(|rule| saved.attempted_rule.as_deref() == Some(rule.name()));
         origin.title = origin.title.take().or(saved.title.map(Rc::from));
         origin.text = origin.text.take().or(saved.text.map(Rc::from));
         if let Some(task) = &mut self.task {

@@ -390,7 +390,11 @@ fn the_run_that_breaks_an_attempt_at_a_task_hides_the_lines_too() {
     lab.run("#rule-show");
     assert!(matches!(lab.app.page.activity(), Activity::Example));
     assert!(lab.session().why_lines_are_hidden().is_some() && !lab.has("line-own-term"));
+    lab.run("reload");
+    assert_eq!(lab.text("mistaken").replace(". ", "."), "Changed rules: commits.Back to the task");
     assert_eq!(lab.app.stage.view(&lab.app.page).rule_notes, RuleNotes::Functions);
+    lab.run("#see-mistaken");
+    assert!(lab.session().task().is_some());
 }
 
 /// Selects the first RequestVote of a run of three nodes with this code.

@@ -84,6 +84,28 @@ pub fn own_function(code: &ChangedRules, rule: Rule) -> Option<String> {
     Some(without_functions(code.text(), is_other_rule))
 }
 
+/// The function for a rule, and only the functions that it needs. Empty if the code does not replace the rule.
+pub(super) fn needed_for(code: &str, rule: Rule) -> String {
+    let Ok(all) = ChangedRules::read(code) else { return String::new() };
+    // This leaves out another rule even if a variable has its name.
+    let Some(code) = own_function(&all, rule) else { return String::new() };
+    let Ok(program) = Program::read(&code) else { return String::new() };
+    let mut needed = String::new();
+    let mut names: Vec<Box<str>> = vec![rule.name().into()];
+    let mut next = 0;
+    while next < names.len() {
+        // The lexer appends the names that it has not seen yet.
+        if let Some(text) = source(&program, &code, &names[next])
+            && lex(text, &mut names).is_ok()
+        {
+            needed += text;
+            needed.push('\n');
+        }
+        next += 1;
+    }
+    needed
+}
+
 fn is_rule(name: &str) -> bool {
     Rule::ALL.iter().any(|rule| rule.name() == name)
 }

@@ -19,6 +19,7 @@ pub use code::{clashing_helper, function_without, own_function, with_function};
 pub use lines::{Group, Harm, Line, Part};
 pub use set::LineSet;
 
+use code::needed_for;
 use lines::Switch;
 
 /// Without line 20, a leader sends one heartbeat in this time.
@@ -155,24 +156,17 @@ impl Protocol {
 
         let mut result = self.code.clone();
         for rule in Rule::ALL {
-            let wanted = after.function(rule);
-            if wanted == before.function(rule) {
+            let wanted = needed_for(&after.code, rule);
+            if wanted == needed_for(&before.code, rule) {
                 continue;
             }
             if code::is_own(&after.code, rule) || code::is_own(&before.code, rule) {
                 result = with_function(&result, rule, &wanted);
             } else if !code::is_own(&self.code, rule) {
-                result = with_function(&result, rule, &switched.function(rule));
+                result = with_function(&result, rule, &needed_for(&switched.code, rule));
             }
         }
         result
-    }
-
-    /// The function that replaces a rule, with its helpers. Empty if there is none.
-    fn function(&self, rule: Rule) -> String {
-        let code = ChangedRules::read(&self.code).ok();
-        let text = code.and_then(|code| own_function(&code, rule)).unwrap_or_default();
-        text.trim().to_owned()
     }
 
     /// Makes the lines of a function agree with `off`. The function would override their mistakes, so its text must leave out

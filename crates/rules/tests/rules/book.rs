@@ -167,3 +167,13 @@ fn later_code_changes_only_its_own_lines_and_functions() {
         assert_eq!(own(&code).rulebook(), Rulebook { off, edited }, "{code}");
     }
 }
+
+#[test]
+fn a_later_function_with_a_helper_leaves_an_earlier_edit_alone() {
+    let own = |code: &str| Protocol { code: code.into(), ..Protocol::default() };
+    let edited = OWN_VOTE.replace("=== null", "!== 777");
+    let wins =
+        "function wins(votes, members) { return many(votes); }\nconst many = (votes) => votes.length > 7;\n";
+    let code = own(&edited).with_same_changes(&own(OWN_VOTE), &with_function(OWN_VOTE, Rule::Wins, wins));
+    assert_eq!(code, with_function(&edited, Rule::Wins, wins));
+}
