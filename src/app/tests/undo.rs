@@ -288,3 +288,16 @@ fn undo_goes_back_as_far_as_stated_and_its_storage_grows_no_faster_than_the_chan
     };
     assert!(bytes_for(200) < 3 * bytes_for(100));
 }
+
+#[test]
+fn a_run_in_the_ninth_version_of_the_storage_keeps_its_undo() {
+    let mut lab = Lab::led("three");
+    lab.run("1 c");
+    let saved = lab.session().save();
+    let mut bytes = code::write(&saved);
+    // The tenth version appends one field, which is absent here.
+    assert_eq!(bytes.pop(), Some(0));
+    let mut from = code::Reader::of_own(&bytes);
+    assert_eq!(Saved::read_without_attempted_rule(&mut from).unwrap(), saved);
+    assert!(from.end().is_ok());
+}
