@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use recraft_sim::order::Order;
 use recraft_words::full_width::narrowed;
 use recraft_words::safe_name::is_invisible;
 use recraft_words::t;
@@ -275,7 +276,7 @@ pub fn found<'a>(index: &'a Index, wanted: &str) -> Vec<&'a Entry> {
         entries.iter().enumerate().map(|(nth, entry)| (best_place(nth, entry), entry)).collect();
     let least = found.iter().map(|((missing, _), _)| *missing).min().unwrap_or(0);
     found.retain(|((missing, _), _)| *missing == least && (least == 0 || least < words.len()));
-    found.sort_by_key(|(place, _)| *place);
+    found.order_by_key(|(place, _)| *place);
     // In English, a term and the variable for it can have the same name and definition.
     found.dedup_by(|(_, one), (_, other)| {
         one.leads_to.is_some() && (&one.title, &one.about) == (&other.title, &other.about)

@@ -1,6 +1,7 @@
 //! The user's notes. They do not change the run, and Share turns them into captions.
 
 use recraft_history::Note;
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use super::Session;
@@ -38,7 +39,7 @@ impl Session {
         }
         let id = self.notes.iter().map(|note| note.id + 1).max().unwrap_or(0);
         self.notes.push(Note { id, at_us: self.world().now_us(), text: String::new() });
-        self.notes.sort_by_key(|note| (note.at_us, note.id));
+        self.notes.order_by_key(|note| (note.at_us, note.id));
         self.end_note_edit();
         Ok(id)
     }
@@ -78,7 +79,7 @@ impl Session {
         let before = self.written_note(id);
         self.notes.retain(|note| note.id != id);
         self.notes.extend(new);
-        self.notes.sort_by_key(|note| (note.at_us, note.id));
+        self.notes.order_by_key(|note| (note.at_us, note.id));
         let after = self.written_note(id);
         if before != after {
             let continues = edit.is_some() && self.undo.note_edit == edit;

@@ -5,6 +5,7 @@
 
 use std::cmp::Reverse;
 
+use recraft_sim::order::Order;
 use recraft_telling::words::lists::{all_of, any_of};
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
 use recraft_words::t;
@@ -152,7 +153,7 @@ impl<'a> Comparison<'a> {
     fn ranking(&self) -> Vec<usize> {
         let wins = |value: usize| self.scores[value].iter().map(|score| score.lower).sum::<usize>();
         let mut values: Vec<usize> = (0..self.factor.values.len()).collect();
-        values.sort_by_key(|&value| (Reverse(wins(value)), self.median(value)));
+        values.order_by_key(|&value| (Reverse(wins(value)), self.median(value)));
         values
     }
 

@@ -7,6 +7,7 @@ pub(crate) mod verdict;
 use recraft_protocol::settings::Delay;
 use recraft_script::model::{Instruction, Observed, Order, Quantity, Scenario};
 use recraft_script::source::{Line, Origin, Statement};
+use recraft_sim::order::Order as _;
 use recraft_sim::{codec_of_choice, codec_of_record};
 use recraft_telling::words::environment::span;
 use recraft_words::punctuation::signs;
@@ -71,7 +72,7 @@ impl Real {
         if all.is_empty() || Unit::of(quantity) == Unit::Count {
             return None;
         }
-        all.sort_by_key(|outage| (outage.min_us, outage.max_us));
+        all.order_by_key(|outage| (outage.min_us, outage.max_us));
         let timing = first.setup.settings.timing;
         let mut caption = vec![t!("A single outage never proves a cause.").to_owned()];
         let lacks_pre_vote = |case: &Scenario| Basis::of(case, quantity) == Basis::ElectionWithoutPreVote;

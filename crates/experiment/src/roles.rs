@@ -14,6 +14,7 @@ use recraft_script::model::Present;
 use recraft_script::source::{Line, SpanKind};
 use recraft_script::write::{self, time};
 use recraft_sim::command::{Command, CommandKind, TimedCommand};
+use recraft_sim::order::Order;
 use recraft_sim::placement::Clients;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
@@ -345,7 +346,7 @@ impl Writer<'_> {
     /// Names the nodes of all sides except the largest one.
     fn partition(&mut self, played: &World) {
         let mut sides = played.partition().unwrap_or_default().to_vec();
-        sides.sort_by_key(NodeSet::len);
+        sides.order_by_key(NodeSet::len);
         sides.pop();
         let mut written = Vec::new();
         for side in sides {

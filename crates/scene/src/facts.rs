@@ -9,6 +9,7 @@ use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, Term};
 use recraft_sim::client::{FIRST_LOAD_CLIENT, MAX_CLIENTS};
+use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::facts as truth;
@@ -17,7 +18,6 @@ use recraft_telling::harm::Told;
 
 use crate::face::has_only_terms;
 use crate::kin::{Ancestry, Kin, hue_of_first, kinship};
-use crate::order::Order;
 use crate::palette::{Ink, Tone, step_of_term};
 use crate::proposal::Proposal;
 

@@ -74,7 +74,6 @@ pub mod log_timeline;
 pub mod magnification;
 pub mod motion;
 pub mod name_look;
-mod order;
 pub mod paint;
 pub mod palette;
 mod placing;

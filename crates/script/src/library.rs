@@ -10,6 +10,7 @@ use recraft_history::lesson::{Lesson, Part};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistake;
 use recraft_rules::book::LineSet;
+use recraft_sim::order::Order as _;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_telling::words::settings::{mistake_meaning, mistake_title};
@@ -139,7 +140,7 @@ pub struct Entry {
 #[must_use]
 pub fn library(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries.retain(|entry| entry.shelf().is_some());
-    entries.sort_by(|a, b| (a.shelf(), a.name()).cmp(&(b.shelf(), b.name())));
+    entries.order_by(|a, b| (a.shelf(), a.name()).cmp(&(b.shelf(), b.name())));
     entries
 }
 

@@ -13,6 +13,7 @@ use recraft_protocol::table::SmallSet;
 use recraft_sim::code::write_run;
 use recraft_sim::command::Command;
 use recraft_sim::hash::StableHasher;
+use recraft_sim::order::Order as _;
 use recraft_sim::rng::{Rng, split_mix};
 use recraft_sim::run::Run;
 use recraft_sim::setup::UNRECORDED_EDITION;
@@ -119,7 +120,7 @@ pub fn question(template: &str, seed: u64) -> Option<Question> {
     }
     let answers: SmallSet<usize> = others.iter().map(|&(answer, _)| answer).collect();
     let wanted = one_of(&answers.into_vec());
-    others.sort_by_key(|&(answer, _)| Some(answer) != wanted);
+    others.order_by_key(|&(answer, _)| Some(answer) != wanted);
     others.into_iter().find_map(|(_, state)| with_seed(template, state))
 }
 

@@ -63,6 +63,7 @@ pub mod hash;
 mod leader_search;
 pub mod like;
 mod network;
+pub mod order;
 pub mod placement;
 pub mod presets;
 pub mod progress;

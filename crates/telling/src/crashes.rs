@@ -4,6 +4,7 @@
 //! that reaches a quorum may be one of them. Then this module tries the combinations.
 
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::order::Order;
 
 use crate::chances::Reserve;
 use crate::facts::{Facts, Standing};
@@ -77,7 +78,7 @@ impl Facts<'_> {
                 return None;
             }
         }
-        combinations.sort_by_key(NodeSet::len);
+        combinations.order_by_key(NodeSet::len);
         Some(combinations)
     }
 

@@ -11,6 +11,7 @@ use recraft_protocol::snapshot::Snapshot;
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClientId, LogId, NodeId};
 use recraft_protocol::value::Value;
+use recraft_sim::order::Order;
 use recraft_sim::requests::Request;
 use recraft_words::punctuation::two_sentences;
 use recraft_words::t;
@@ -67,7 +68,7 @@ impl<'a> Facts<'a> {
     #[must_use]
     pub fn asked_keys(&self) -> Vec<&'a Key> {
         let mut keys: Vec<(&Key, u64)> = self.requests.keys().collect();
-        keys.sort_by_key(|(_, since_us)| Reverse(*since_us));
+        keys.order_by_key(|(_, since_us)| Reverse(*since_us));
         keys.into_iter().map(|(key, _)| key).collect()
     }
 

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use recraft_protocol::machine::Operation;
+use recraft_sim::order::Order;
 use recraft_sim::tracks::{Goal, Request, Tracks};
 use recraft_words::{t, tn};
 
@@ -35,7 +36,7 @@ pub fn differences(before: &Tracks, now: &Tracks, end_us: u64) -> Vec<String> {
     found.extend(elections(before, now, end_us));
     // Of two requests with the same weight, the later one is closer to what the user is doing.
     found.reverse();
-    found.sort_by_key(|(weight, _)| Reverse(*weight));
+    found.order_by_key(|(weight, _)| Reverse(*weight));
     if found.is_empty() {
         return vec![t!(
             "In the first {end}, both runs have the same number of elections and the same time without a working leader.",

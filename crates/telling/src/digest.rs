@@ -8,6 +8,7 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeSet};
 use recraft_sim::event::{Event, What};
+use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
@@ -139,7 +140,7 @@ fn cluster_facts(world: &World) -> Vec<ClusterFacts<'_>> {
         })
     };
     let mut clusters: Vec<ClusterFacts> = world.clusters().into_iter().filter_map(facts).collect();
-    clusters.sort_by(|a, b| a.configuration.ranges.cmp(&b.configuration.ranges).then(a.id.cmp(&b.id)));
+    clusters.order_by(|a, b| a.configuration.ranges.cmp(&b.configuration.ranges).then(a.id.cmp(&b.id)));
     clusters
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use recraft_checks::{Contradiction, Property, Violation};
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts};
@@ -76,7 +77,7 @@ impl Facts<'_> {
             let found = self.harmed_entry(place.0, place.1);
             harmed.extend(found.filter(|entry| named.contains(&place) || !entry.lost_by.is_empty()));
         }
-        harmed.sort_by_key(|harmed| harmed.entry.payload == Payload::Noop);
+        harmed.order_by_key(|harmed| harmed.entry.payload == Payload::Noop);
         harmed
     }
 

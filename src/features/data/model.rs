@@ -4,6 +4,7 @@ use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
@@ -60,7 +61,7 @@ impl Data {
         let views = session.world().clusters();
         let mut clusters: Vec<Holding> =
             views.iter().filter(|view| !view.ended).map(|view| holding(view, session)).collect();
-        clusters.sort_by(|a, b| a.ranges.cmp(&b.ranges).then(a.id.cmp(&b.id)));
+        clusters.order_by(|a, b| a.ranges.cmp(&b.ranges).then(a.id.cmp(&b.id)));
         let ranges = || clusters.iter().flat_map(|holding| holding.ranges.ranges());
         let starts = ranges().map(|range| &range.start).filter(|start| !start.is_empty());
         let borders: SmallSet<String> = starts.cloned().collect();

@@ -8,6 +8,7 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hand::Phase;
 use recraft_scene::lanes::{Lane, Picture, PinKey};
+use recraft_sim::order::Order;
 use recraft_telling::words::lists::duration;
 use recraft_words::punctuation::with_colon;
 use recraft_words::t;
@@ -205,7 +206,7 @@ fn lane_buttons(picture: &Picture, page: &Page) -> Element {
     // The order of the buttons must not change while a key moves a pin, or the pin would lose the focus.
     let mut pins: Vec<(PinKey, Rect)> =
         picture.present_pins().map(|(mark, frame)| (mark.id, frame)).collect();
-    pins.sort_by_key(|(key, _)| *key);
+    pins.order_by_key(|(key, _)| *key);
     let pins = pins.into_iter().filter_map(|(key, frame)| {
         let made = opening(key.into(), frame).attr("data-roving", "true");
         Some(match key {

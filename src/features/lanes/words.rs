@@ -1,6 +1,7 @@
 //! The lanes as text, for the outline, tooltips and screen readers.
 
 use recraft_scene::lanes::{Fill, NamedPin, Picture};
+use recraft_sim::order::Order;
 use recraft_telling::words::steps::step_name;
 use recraft_words::punctuation::{paragraph, with_brackets, with_colon};
 use recraft_words::{NodeNames, t};
@@ -60,7 +61,7 @@ pub fn lines(picture: &Picture, session: &Session) -> Vec<String> {
             }
         }
     }
-    lines.sort_by_key(|(at_us, _)| *at_us);
+    lines.order_by_key(|(at_us, _)| *at_us);
     let before_cursor = lines.partition_point(|(at_us, _)| *at_us <= session.world().now_us());
     let skipped = before_cursor.saturating_sub(LINES_MAX / 2).min(lines.len().saturating_sub(LINES_MAX));
     lines.into_iter().skip(skipped).take(LINES_MAX).map(|(_, line)| line).collect()

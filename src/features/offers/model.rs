@@ -7,6 +7,7 @@ use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
+use recraft_sim::order::Order;
 use recraft_sim::presets::{Preset, figure_3_parts};
 use recraft_sim::server::Server;
 use recraft_sim::steps::Phase;
@@ -121,7 +122,7 @@ fn is_ready(facts: &Facts, cluster: &ClusterFacts) -> bool {
 fn latest<'a>(facts: &'a Facts<'a>) -> Vec<&'a ClusterRecord> {
     let is_latest = |record: &&ClusterRecord| !facts.has_heirs(record.cluster);
     let mut latest: Vec<&ClusterRecord> = facts.lineage.live().filter(is_latest).collect();
-    latest.sort_by_key(|record| record.ranges.ranges().first().map(|range| &range.start));
+    latest.order_by_key(|record| record.ranges.ranges().first().map(|range| &range.start));
     latest
 }
 

@@ -4,6 +4,7 @@ use recraft_protocol::types::ClusterId;
 use recraft_scene::spacetime::diagram::{Weight, weight};
 use recraft_scene::spacetime::involves;
 use recraft_sim::flight::Endpoint;
+use recraft_sim::order::Order;
 use recraft_sim::traffic::{End, Sent};
 use recraft_telling::glyph::Glyph;
 use recraft_telling::words::lists::duration;
@@ -112,7 +113,7 @@ impl Words {
             text: String::new(),
             target: Selection::Flight(sent.id),
         }));
-        lines.sort_by_key(|line| (line.at_us, line.target));
+        lines.order_by_key(|line| (line.at_us, line.target));
         let more = lines.len().saturating_sub(LINES_MAX);
         lines.drain(..more);
         for line in &mut lines {

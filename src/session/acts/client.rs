@@ -1,6 +1,7 @@
 //! What clients can do.
 
 use recraft_protocol::keys::KeyRanges;
+use recraft_sim::order::Order;
 use recraft_sim::view::ClusterView;
 use recraft_words::t;
 
@@ -26,7 +27,7 @@ pub fn write(session: &Session, view: Option<&ClusterView>, is_one_of_many: bool
 pub fn writes(session: &Session) -> Vec<Act> {
     let mut clusters: Vec<ClusterView> =
         session.world().clusters().into_iter().filter(|view| !view.ended).collect();
-    clusters.sort_by_key(|view| key_in(view.ranges()));
+    clusters.order_by_key(|view| key_in(view.ranges()));
     clusters.iter().map(|view| session.checked(write(session, Some(view), clusters.len() > 1))).collect()
 }
 

@@ -10,6 +10,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::lanes::NODES_MAX;
 use recraft_search::fault_map::{Fault, FaultMap, Plan, Survey};
 use recraft_sim::command::{Command, CommandKind, TimedCommand};
+use recraft_sim::order::Order;
 use recraft_sim::tracks::{NodeState, Status, Tracks};
 use recraft_sim::world::World;
 
@@ -272,7 +273,7 @@ fn nearest_request<'a>(fault: &Pin, pins: &'a [Pin], tracks: &Tracks) -> Option<
 fn faults(kind: FaultKind, request: &Pin, victim: Option<NodeId>, tracks: &Tracks) -> Vec<Fault> {
     let clusters = clusters_of(request, tracks);
     let mut nodes: Vec<NodeId> = tracks.nodes().collect();
-    nodes.sort_by_key(|&node| {
+    nodes.order_by_key(|&node| {
         let state = state_before(request, node, tracks);
         let takes_part =
             state.and_then(|state| state.cluster).is_some_and(|cluster| clusters.contains(&cluster))

@@ -15,6 +15,7 @@ use recraft_script::model::Who;
 use recraft_script::source::{Line, Source, SpanKind, Statement};
 use recraft_script::write;
 use recraft_sim::environment::Region;
+use recraft_sim::order::Order;
 
 use super::labels::size_label;
 use super::measure_line;
@@ -44,7 +45,7 @@ impl AnySize {
             return None;
         }
         let mut largest_first = regions.clone();
-        largest_first.sort_by_key(|region| Reverse(region.nodes.len()));
+        largest_first.order_by_key(|region| Reverse(region.nodes.len()));
 
         // `spread` gives n1 to the largest region, n2 to the next one, and so on.
         let leader = story.first_leader();
@@ -58,7 +59,7 @@ impl AnySize {
             let mut lines = format!("nodes {size}");
             if !regions.is_empty() {
                 let mut spread = spread(&largest_first, size);
-                spread.sort_by_key(|own| regions.iter().position(|region| region.name == own.name));
+                spread.order_by_key(|own| regions.iter().position(|region| region.name == own.name));
                 let each =
                     spread.iter().map(|region| format!("{} {}", region.name, write::set(&region.nodes)));
                 lines += &format!("\nregion {}", each.collect::<Vec<_>>().join(" | "));
@@ -67,7 +68,7 @@ impl AnySize {
         };
         let mut sizes = sizes(size as usize, regions.len());
         if story.has_real_outages() {
-            sizes.sort_by_key(|other| *other != size as usize);
+            sizes.order_by_key(|other| *other != size as usize);
         }
         let cases = sizes.into_iter().map(case_of).collect();
         Some(Self { source, place, cases })

@@ -10,6 +10,7 @@ use recraft_script::VERSION;
 use recraft_script::model::OBSERVED_MAX;
 use recraft_script::source::Origin;
 use recraft_script::write::{delay, quoted, set, time};
+use recraft_sim::order::Order;
 use recraft_trace::event::Node;
 use recraft_trace::incident::Failover;
 use recraft_trace::{Length, OnsetKind, short};
@@ -43,7 +44,7 @@ impl Members {
     fn of(plan: &Plan<'_>) -> Self {
         let mut nodes: Vec<Node> = plan.failover.members.iter().copied().collect();
         // With the length first, m2 comes before m10.
-        nodes.sort_by_key(|node| (plan.trace.name(*node).len(), plan.trace.name(*node)));
+        nodes.order_by_key(|node| (plan.trace.name(*node).len(), plan.trace.name(*node)));
         Self(nodes)
     }
 

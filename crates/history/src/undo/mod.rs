@@ -11,6 +11,7 @@ mod restore;
 mod versions;
 
 use recraft_sim::code::{Codec, Reader, Unreadable};
+use recraft_sim::order::Order;
 
 use crate::edit::EditError;
 use crate::{BranchId, History, Moment, Note, Revision, SavedBranch};
@@ -111,7 +112,7 @@ impl UndoStack {
             let (old, new) = if direction == Direction::Undo { (after, before) } else { (before, after) };
             notes.retain(|note| old.iter().chain(new).all(|other| other.id != note.id));
             notes.extend(new.clone());
-            notes.sort_by_key(|note| (note.at_us, note.id));
+            notes.order_by_key(|note| (note.at_us, note.id));
         }
         match direction {
             Direction::Undo => self.done -= 1,

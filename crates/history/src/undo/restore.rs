@@ -1,6 +1,7 @@
 //! Brings a saved version of a branch back into a history.
 
 use recraft_sim::codec_of_record;
+use recraft_sim::order::Order;
 
 use crate::edit::{EditError, EditLinks};
 use crate::{Branch, BranchId, Fork, History, Moment, Revision, SavedBranch};
@@ -127,7 +128,7 @@ impl History {
         let SavedBranch { id, undone, edits, .. } = *version;
         let branch = &mut self.branches[self.current];
         (branch.id, branch.name) = (id, version.name.clone());
-        self.branches.sort_by_key(Branch::id);
+        self.branches.order_by_key(Branch::id);
         self.current = self.place_of(id).unwrap_or(0);
         self.set_links(&Links { id, fork: version.fork.clone(), undone: undone as usize, edits });
         Ok(id)

@@ -3,6 +3,7 @@
 use recraft_sim::code::{Codec, Reader, Unreadable};
 use recraft_sim::codec_of_record;
 use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::order::Order;
 
 use crate::edit::SavedPin;
 use crate::{BranchId, SavedBranch};
@@ -134,7 +135,7 @@ impl Versions {
         if self.list.len() <= used.len() + used.len() / 2 + SPARE {
             return;
         }
-        used.sort_by_key(|id| id.0);
+        used.order_by_key(|id| id.0);
         let mut kept = Vec::new();
         let mut last_kept = Lists::default();
         let mut lists = Lists::default();

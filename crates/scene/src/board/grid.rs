@@ -2,13 +2,13 @@
 
 use recraft_history::lesson::Kind;
 use recraft_protocol::types::NodeId;
+use recraft_sim::order::Order;
 use recraft_words::wide;
 use recraft_words::{NodeNames, t};
 
 use crate::camera::Camera;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::layout::{LEAST_LETTERS, NOTE, Places, Plan, SMALL, Spot, is_wide, seats_in_row};
-use crate::order::Order;
 use crate::scene::BOLD;
 use crate::short_names::ShortNames;
 use crate::subject::Client;

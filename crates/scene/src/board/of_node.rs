@@ -9,13 +9,13 @@ use recraft_protocol::message::Body;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::{Endpoint, Flight};
+use recraft_sim::order::Order;
 use recraft_sim::turn::{Answer, OldCluster, Turn};
 use recraft_sim::world::World;
 use recraft_words::t;
 
 use crate::facts::Facts;
 use crate::geometry::Rect;
-use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BoardMark, Mark, Scene};
 use crate::short_names::ShortNames;

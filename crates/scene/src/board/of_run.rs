@@ -8,13 +8,13 @@ use recraft_protocol::message::{Body, Message};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::{Cargo, Endpoint, Flight};
+use recraft_sim::order::Order;
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
 use recraft_telling::safety::SafeEntries;
 use recraft_words::t;
 
 use crate::facts::{Facts, NodeFacts, Standing};
-use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::short_names::ShortNames;
 use crate::subject::of_run::{rules, split_plan};

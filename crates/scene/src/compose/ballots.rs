@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::NodeId;
+use recraft_sim::order::Order;
 use recraft_telling::waiting::Tally;
 use recraft_telling::words::lists::entries;
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
@@ -13,7 +14,6 @@ use recraft_words::{NodeNames, t, tn};
 use crate::geometry::{Bow, Point, Rect, limited, pt};
 use crate::layout::{LEAST_LETTERS, Places, Reach};
 use crate::motion::Motion;
-use crate::order::Order;
 use crate::scene::{BOLD, Ballot, BallotForm, Ballots, Mark, RowMark, Scene, Tray, VoteArrow};
 use crate::short_names::ShortNames;
 use crate::subject::{Election, Seeker, Subject};

@@ -3,13 +3,13 @@
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::client::is_of_load;
+use recraft_sim::order::Order;
 use recraft_telling::data::LONG_US;
 use recraft_words::{t, tn};
 
 use crate::geometry::{Bow, Point};
 use crate::layout::{Guest, LEAST_LETTERS, Places};
 use crate::motion::Motion;
-use crate::order::Order;
 use crate::scene::{ClientMark, Mark, Part, Scene, Trace, Voice};
 use crate::subject::{AnyClient, Client, Group, Subject};
 use crate::text::{clip, width};

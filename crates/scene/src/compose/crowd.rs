@@ -4,10 +4,10 @@
 //! pulls.
 
 use recraft_sim::flight::Endpoint;
+use recraft_sim::order::Order;
 use recraft_telling::glyph::Glyph;
 
 use crate::geometry::{Bow, Point};
-use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Mark, Scene, Speck, Swarm, Words};
 use crate::subject::Message;

@@ -4,11 +4,11 @@
 //! instead. So do the smaller sides, if a line would cross a node or leave a side in pieces.
 
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::order::Order;
 
 use crate::geometry::{Point, Rect};
 use crate::layout::Spot;
 use crate::motion::Motion;
-use crate::order::Order;
 use crate::scene::{CellTerms, Cut, Face, Mark, Scene, Title};
 use crate::subject::Subject;
 

@@ -1,12 +1,12 @@
 //! Draws the key line above the outlines, with the data. A single cluster has a key line as soon as a client asks for a key.
 
 use recraft_protocol::keys::{KeyRange, KeyRanges};
+use recraft_sim::order::Order;
 use recraft_words::{t, tn};
 
 use crate::geometry::Rect;
 use crate::layout::{Head, Home};
 use crate::motion::Motion;
-use crate::order::Order;
 use crate::scene::{KeyGrip, KeyThing, Keys, Mark, Scene};
 use crate::subject::{Group, KeyValue, Service, Subject};
 use crate::text::width;

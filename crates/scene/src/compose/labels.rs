@@ -8,8 +8,9 @@
 //! Some texts are no labels: those in a node, a log, the key line, the board or the strip of ballots. Two others stand in
 //! front of the picture on purpose, and follow what they are about: the text of a gesture, and the number of a swarm.
 
+use recraft_sim::order::Order;
+
 use crate::geometry::{Point, Rect};
-use crate::order::Order;
 use crate::scene::{Mark, Scene};
 
 use super::space::Space;

@@ -6,10 +6,10 @@
 
 use recraft_protocol::table::Table;
 use recraft_sim::flight::{Endpoint, FlightId};
+use recraft_sim::order::Order;
 use recraft_telling::glyph::Glyph;
 
 use crate::geometry::{Point, Rect, pt};
-use crate::order::Order;
 use crate::scene::{FlightMark, Mark, Scene};
 use crate::view::{Labels, View};
 

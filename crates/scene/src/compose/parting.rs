@@ -6,8 +6,9 @@
 
 use std::f32::consts::PI;
 
+use recraft_sim::order::Order;
+
 use crate::geometry::{Point, Rect, limited, pt};
-use crate::order::Order;
 
 /// The number of directions that are tried for a straight line.
 const DIRECTIONS: u32 = 48;

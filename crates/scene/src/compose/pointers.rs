@@ -1,13 +1,13 @@
 //! Writes a word at a cell with a letter that the caption names, such as "promise" at P.
 
 use recraft_history::lesson::Shown;
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::face::CellFace;
 use crate::geometry::{Point, pt};
 use crate::hit::inside;
 use crate::layout::LEAST_LETTERS;
-use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Align, Cell, Face, Mark, Pointer, Scene, Strip, Words};
 use crate::subject::Subject;

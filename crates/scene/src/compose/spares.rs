@@ -1,12 +1,12 @@
 //! Labels the nodes that belong to no cluster.
 
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::geometry::pt;
 use crate::layout::spares::{LABEL_LINE, label};
 use crate::layout::{SMALL, is_wide};
 use crate::motion::Motion;
-use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Mark, Scene, Words};
 use crate::subject::{Role, Subject};

@@ -1,8 +1,9 @@
 //! Arranges trays in the strip below the clusters. If there is room, each ballot is below its voter. Otherwise the trays
 //! stand side by side in the middle.
 
+use recraft_sim::order::Order;
+
 use crate::geometry::{Rect, limited};
-use crate::order::Order;
 use crate::scene::{BallotForm, Ballots, Tray};
 
 /// The room between two ballots, and at each end of a tray, relative to the text size.

@@ -1,11 +1,11 @@
 //! Marks the node that the reader is: with a ring, and with the word “you”.
 
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::geometry::{Bow, Point, pt};
 use crate::hit::inside;
 use crate::layout::{LEAST_LETTERS, Reach};
-use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Align, Mark, NodeMark, Scene, Trace, Words, YouMark};
 use crate::subject::Subject;

@@ -1,5 +1,6 @@
 //! How the lanes look, for every renderer.
 
+use recraft_sim::order::Order;
 use recraft_telling::words::lists::duration;
 
 use super::picture::{CROWN_PX, TIMES_PX, level};
@@ -92,7 +93,7 @@ fn obstacles(picture: &Picture, row: &Row, frame: Rect, pins: &[Rect]) -> Vec<Re
     let bids = row.signs.iter().filter(|(_, sign)| *sign != Sign::NewEpoch);
     let bids = bids.map(|&(at_us, _)| Rect { x: picture.axis.x(at_us) - 6.0, w: 12.0, ..frame });
     let mut all: Vec<Rect> = pins.iter().copied().chain(cut_offs).chain(bids).collect();
-    all.sort_by(|one, other| one.x.total_cmp(&other.x));
+    all.order_by(|one, other| one.x.total_cmp(&other.x));
     all
 }
 

@@ -1,10 +1,10 @@
 //! Places clients at the door of the cluster that they ask: in a row above its hull.
 
 use recraft_protocol::types::ClientId;
+use recraft_sim::order::Order;
 
 use crate::geometry::{Point, pt};
 use crate::hit::inside;
-use crate::order::Order;
 
 use super::{Home, Places, Plan};
 

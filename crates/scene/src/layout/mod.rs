@@ -27,10 +27,10 @@ pub(crate) mod spares;
 
 use recraft_history::lesson::{Kind, Shown};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
+use recraft_sim::order::Order;
 
 use crate::board::grid::Grid;
 use crate::geometry::{Point, Rect, pt};
-use crate::order::Order;
 use crate::subject::{Client, Group, Node, Subject};
 use crate::view::{Covered, View};
 

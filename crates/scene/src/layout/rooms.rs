@@ -1,7 +1,8 @@
 //! Divides the box of a block among its nodes, so that each node has a room of its own.
 
+use recraft_sim::order::Order;
+
 use crate::geometry::{Point, Rect};
-use crate::order::Order;
 
 /// The rooms for nodes of this radius at these seats. Together they fill `frame`. Columns come before rows, so a node
 /// that has a column of its own gets all of it.

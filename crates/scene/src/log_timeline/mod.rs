@@ -8,6 +8,7 @@ mod svg;
 #[cfg(test)]
 mod tests;
 
+use recraft_sim::order::Order;
 use recraft_trace::Trace;
 use recraft_trace::timeline::{Bar, Span, Status, Timeline, WithoutLeader};
 use recraft_trace::wall_clock::WallClock;
@@ -244,7 +245,7 @@ impl Layout<'_> {
                 piece.label = Some(words::unanswered_label(self.trace, time));
             }
         }
-        pieces.list.sort_by_key(|piece| piece.span.from_us);
+        pieces.list.order_by_key(|piece| piece.span.from_us);
         let remark = if bar.has_log { None } else { Some(words::without_log()) };
         Row { name: self.trace.name(bar.node).into(), remark, is_member: true, pieces: pieces.list }
     }

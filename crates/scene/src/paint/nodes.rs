@@ -3,11 +3,11 @@
 use std::f32::consts::{FRAC_PI_2, TAU};
 
 use recraft_history::lesson::Kind;
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
-use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BOLD, Face, Mark, NodeMark, Scene};
 use crate::text::width;

@@ -5,10 +5,10 @@ use std::ops::Range;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::geometry::{Point, pt};
-use crate::order::Order;
 use crate::palette::{Theme, step_of_term};
 use crate::view::Target;
 use recraft_telling::glyph::Glyph;

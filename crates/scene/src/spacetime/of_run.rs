@@ -5,6 +5,7 @@ use std::ops::Range;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, Fate, FlightId};
+use recraft_sim::order::Order;
 use recraft_sim::traffic::{End, Sent};
 use recraft_sim::world::World;
 use recraft_telling::glyph::Glyph;
@@ -12,7 +13,6 @@ use recraft_telling::words::messages;
 use recraft_words::punctuation::with_colon;
 
 use crate::kin::Kin;
-use crate::order::Order;
 use crate::short_names::ShortNames;
 use crate::view::Target;
 

@@ -2,6 +2,7 @@
 
 use recraft_history::lesson::Layout;
 use recraft_protocol::types::{ClusterId, NodeSet, Term};
+use recraft_sim::order::Order as _;
 use recraft_sim::rng::Rng;
 use recraft_sim::stage::STAGED_ENTRIES_MAX;
 use recraft_words::{NUMBERS, t};
@@ -272,7 +273,7 @@ impl Book {
             let line = open.lines.task.line;
             let what = t!("this challenge has no `end`").into();
             self.errors.push(whole_line(line, lines.get(line - 1).unwrap_or(&""), what));
-            self.errors.sort_by_key(|error| error.line);
+            self.errors.order_by_key(|error| error.line);
         }
         // This comes before the seed chooses the size, so that all seeds have the same errors.
         if self.errors.is_empty()
@@ -378,7 +379,7 @@ impl Book {
             warnings.extend(warning::of_links(&self.scenario.steps));
         }
         warnings.extend(of_data);
-        warnings.sort_by_key(|warning| warning.line);
+        warnings.order_by_key(|warning| warning.line);
         warnings
     }
 }

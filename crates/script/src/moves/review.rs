@@ -3,6 +3,7 @@
 use recraft_history::lesson::YourMove;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
+use recraft_sim::order::Order as _;
 use recraft_words::t;
 
 use super::{Challenge, Ending, presses};
@@ -51,7 +52,7 @@ pub fn review(scenario: &Scenario) -> Review {
             review.look_at_goals(&challenge);
         }
     }
-    review.warnings.sort_by_key(|warning| warning.line);
+    review.warnings.order_by_key(|warning| warning.line);
     review
 }
 

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use recraft_protocol::types::NodeId;
+use recraft_sim::order::Order as _;
 
 use crate::grammar::{LineReader, Statement};
 use crate::model::{Group, Instruction, Order};
@@ -102,7 +103,7 @@ impl Line {
                 line.spans.push(Span { kind, range: start..start + length });
             }
         }
-        line.spans.sort_by_key(|span| span.range.start);
+        line.spans.order_by_key(|span| span.range.start);
         line
     }
 
@@ -153,7 +154,7 @@ impl Line {
     /// The text with other words in these places. They must not overlap.
     #[must_use]
     pub fn replaced(&self, mut changes: Vec<(Range<usize>, String)>) -> String {
-        changes.sort_by_key(|(range, _)| range.start);
+        changes.order_by_key(|(range, _)| range.start);
         let mut text = self.text.clone();
         // From the right, so that the places of the others stay.
         for (range, words) in changes.into_iter().rev() {

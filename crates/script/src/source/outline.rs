@@ -6,6 +6,7 @@
 use std::fmt;
 use std::ops::Range;
 
+use recraft_sim::order::Order as _;
 use recraft_words::t;
 
 use crate::error::ScenarioError;
@@ -161,7 +162,7 @@ impl Outline {
                 Err(found) => errors.extend(found),
             }
         }
-        errors.sort_by_key(|error| error.line);
+        errors.order_by_key(|error| error.line);
         errors.dedup_by_key(|error| error.line);
         // The reader must see the line as it is written, with `case "…"`.
         for error in &mut errors {

@@ -5,6 +5,8 @@
 //! first. If one more circumstance makes the harm larger, the finding names it, too. The runs of a finding are then left
 //! out, so that they do not make other kinds look bad.
 
+use recraft_sim::order::Order;
+
 use super::{Circumstance, Circumstances, Measure, Pair};
 
 /// How many circumstances the search combines at most.
@@ -99,7 +101,7 @@ fn kinds() -> Vec<Circumstances> {
             }
         }
     }
-    kinds.sort_by_key(|kind| kind.iter().count());
+    kinds.order_by_key(|kind| kind.iter().count());
     kinds
 }
 
@@ -116,7 +118,7 @@ fn clearest(kinds: &[Circumstances], measure: Measure, pairs: &[Pair]) -> Option
     let Tally { runs, worse, better, .. } = Tally::of(kind, measure, pairs);
     let is_example = |pair: &&Pair| pair.circumstances.includes(kind) && pair.is_worse(measure);
     let mut examples: Vec<&Pair> = pairs.iter().filter(is_example).collect();
-    examples.sort_by_key(|pair| (pair.later.of(measure) - pair.earlier.of(measure), pair.nth));
+    examples.order_by_key(|pair| (pair.later.of(measure) - pair.earlier.of(measure), pair.nth));
     let example = *examples[examples.len() / 2];
     Some(Finding { kind, measure, runs, worse, better, example })
 }

@@ -12,6 +12,7 @@
 mod admin;
 mod clients;
 mod clock;
+mod clone;
 mod commands;
 mod commit;
 mod disk;
@@ -84,7 +85,7 @@ pub struct Load {
     pub pause_us: u64,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct World {
     setup: Arc<Setup>,
     settings: Settings,

@@ -6,6 +6,7 @@ use recraft_protocol::message::{Body, Candidacy};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{EpochTerm, NodeSet};
 use recraft_sim::flight::{Cargo, Flight};
+use recraft_sim::order::Order;
 use recraft_sim::steps::phase::contenders;
 use recraft_sim::steps::{Phase, TenureEnd};
 
@@ -93,7 +94,7 @@ impl Cluster<'_> {
             (Phase::PreVote, Role::PreCandidate { .. }) => true,
             _ => false,
         });
-        candidates.sort_by_key(|node| Reverse(votes_of(node).len()));
+        candidates.order_by_key(|node| Reverse(votes_of(node).len()));
         let Some(&best) = candidates.first() else { return self.leaderless() };
         let told = if self.is_stuck { 1 } else { CANDIDATES_TOLD };
         let mut claims: Vec<Claim> = candidates.iter().take(told).map(|node| self.votes(node)).collect();

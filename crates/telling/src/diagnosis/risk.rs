@@ -2,6 +2,7 @@
 
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeSet};
+use recraft_sim::order::Order;
 use recraft_sim::world::World;
 
 use super::Fault;
@@ -47,7 +48,7 @@ pub(super) fn safe_to_repair(world: &World, cluster: ClusterId, mut faults: Vec<
         .map(Node::id)
         .collect();
     let mut by_risk = faults.clone();
-    by_risk.sort_by_key(|fault| match *fault {
+    by_risk.order_by_key(|fault| match *fault {
         Fault::Down(node) | Fault::Paused(node) if world.has_lost_data(node) => 3,
         Fault::Down(node) | Fault::Paused(node) if !complete.contains(node) => 2,
         Fault::Cut { .. } => 1,

@@ -11,6 +11,7 @@ use recraft_protocol::types::{ClusterId, EpochTerm, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::flight::{Endpoint, Loss};
+use recraft_sim::order::Order;
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
@@ -133,7 +134,7 @@ impl Election {
                 .map(|at_us| Line { at_us, finding: Finding::FailedTerms { count: failed_terms.len() } }),
         );
         lines.append(&mut self.lines);
-        lines.sort_by_key(|line| line.at_us);
+        lines.order_by_key(|line| line.at_us);
         lines.push(Line { at_us: self.won_us, finding: Finding::Wins { leader, votes: votes.clone() } });
         self.lines = lines;
     }

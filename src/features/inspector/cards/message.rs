@@ -5,6 +5,7 @@ use recraft_rules::book::{Line, LineSet};
 use recraft_sim::delivery::{Delivery, Handling};
 use recraft_sim::event::Event;
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
+use recraft_sim::order::Order;
 use recraft_sim::world::World;
 use recraft_telling::fate::fields::{Field, fields};
 use recraft_telling::fate::{Reaction, last_change};
@@ -259,7 +260,7 @@ fn happenings(flight: &Flight, handling: &Handling, names: &NodeNames) -> Vec<Ha
         };
         list.push(at(handling.arrived_us, waits));
         // The deciding value can change while the message waits.
-        list.sort_by_key(|happening| happening.at_us);
+        list.order_by_key(|happening| happening.at_us);
         list.push(at(handling.at_us, t!("The wait is over.").into()));
     } else {
         list.push(at(handling.at_us, t!("This message arrives.").into()));

@@ -1,13 +1,13 @@
 //! The reader's vote: a ballot beside their node, on its way, or at the candidate.
 
 use recraft_protocol::types::NodeId;
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::compose::labels::{Placer, Rank};
 use crate::compose::you::{is_crossed, ring_radius, words};
 use crate::geometry::{Bow, Point, pt};
 use crate::layout::LEAST_LETTERS;
-use crate::order::Order;
 use crate::palette::Ink;
 use crate::scene::{Align, Arrow, Mark, Scene, YouMark};
 use crate::subject::Vote;

@@ -2,12 +2,12 @@
 
 use std::f32::consts::TAU;
 
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::compose::labels::Rank;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::layout::Spot;
-use crate::order::Order;
 use crate::palette::{Ink, Tone};
 use crate::scene::{Arrow, BOLD, Bubble, Loose, Mark, YouMark};
 use crate::subject::{Exchange, Subject};

@@ -1,13 +1,13 @@
 //! Writes on the lower rim of each node what a turn must know of it.
 
 use recraft_protocol::types::NodeId;
+use recraft_sim::order::Order;
 use recraft_telling::waiting::Tally;
 use recraft_words::t;
 
 use crate::compose::ballots;
 use crate::geometry::{Rect, limited, pt};
 use crate::layout::LEAST_LETTERS;
-use crate::order::Order;
 use crate::scene::{BOLD, Mark, NodeMark, Scene, Tag, TagLook, YouMark};
 use crate::subject::{Decision, Election, Subject, Vote};
 use crate::text::width;

@@ -7,13 +7,13 @@ use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::types::NodeId;
 use recraft_sim::client::ClientView;
 use recraft_sim::command::Command;
+use recraft_sim::order::Order;
 use recraft_sim::placement::Clients;
 use recraft_telling::data::{Fault, Says, written};
 use recraft_telling::node_log::condition;
 use recraft_words::t;
 
 use crate::facts::Facts;
-use crate::order::Order;
 use crate::scene::Part;
 use crate::subject::{AnyClient, Client, OpenRequest, Speech};
 use crate::thing::{Presence, Thing, spoken};

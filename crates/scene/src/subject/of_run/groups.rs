@@ -7,11 +7,11 @@ use recraft_protocol::config::{Configuration, SplitPlan, Stage, SubCluster};
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::order::Order;
 use recraft_telling::membership::Membership;
 
 use crate::facts::{ClusterFacts, Facts};
 use crate::layout::{Block, NodeGroup};
-use crate::order::Order;
 use crate::subject::Group;
 
 /// The nodes and the keys of one outline.

@@ -13,6 +13,7 @@ mod veil;
 
 use recraft_history::lesson::{Cue, Kind};
 use recraft_protocol::types::NodeId;
+use recraft_sim::order::Order;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
 use recraft_telling::doing::Doing;
@@ -25,7 +26,6 @@ use recraft_telling::words::quorum;
 use crate::board::{Board, Knowledge};
 use crate::face::CellFace;
 use crate::facts::{Facts, Standing};
-use crate::order::Order;
 use crate::proposal::Proposal;
 use crate::thing::{Presence, Thing};
 use crate::view::View;

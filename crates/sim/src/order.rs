@@ -1,11 +1,11 @@
 //! Stable sorting that the page contains only once.
 //!
-//! The compiler copies the sort of the standard library for each kind of item and each key. The picture has about forty such
+//! The compiler copies the sort of the standard library for each kind of item and each key. The page has about eighty such
 //! places, and each visitor would load all the copies. So the library sorts only the places of the items here.
 
 use std::cmp::Ordering;
 
-pub(crate) trait Order<T> {
+pub trait Order<T> {
     /// The same result as [`slice::sort_by`].
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
 
