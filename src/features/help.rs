@@ -159,7 +159,7 @@ fn search_button(on: &Callback<Msg>) -> Element {
         .child(t!("Search"))
 }
 
-/// The same for Teach.
+/// Opens Teach on a phone, whose header has no room for its tab.
 fn teach_button(on: &Callback<Msg>) -> Element {
     button("button wide")
         .id("help-teach")

@@ -122,7 +122,7 @@ impl fmt::Display for Mistake {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum AnyMistake {
-    /// One of [`Mistake::ALL`].
+    /// One of [`Mistake::ALL`]. That list cannot grow, because programs rely on its length.
     Listed(Mistake),
     /// A leader that sees a higher term adopts it, and stays leader (Raft §5.1).
     LeadInHigherTerm,
