@@ -1,17 +1,19 @@
-//! Compares the medians of rows that differ in only one thing. One counts as lower only if the two intervals are apart.
+//! Compares the medians and the 95th percentiles of rows that differ in only one thing. A median counts as lower only if the
+//! two intervals are apart. For the 95th percentile, see [`has_lower_tail`].
 //!
 //! Each block `vary` is one such thing, or *factor*. Two of its values give one *pair* of rows for each combination of the
 //! other factors.
 
 use std::cmp::Reverse;
 
+use recraft_history::measure::rank;
 use recraft_sim::order::Order;
 use recraft_telling::words::lists::{all_of, any_of};
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
 use recraft_words::t;
 
 use crate::verdict::quoted;
-use crate::{Chart, Design, Value};
+use crate::{Chart, Design, Row, Sample, Value};
 
 /// With more values than this, only the best one is compared with the others.
 const ALL_COMPARED_MAX: usize = 3;
@@ -94,16 +96,52 @@ pub(crate) fn has_pairs(design: &Design) -> bool {
 /// How one value of a factor compares with another one.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 struct Score {
-    /// The pairs in which both rows have an interval.
+    /// The pairs in which both rows have enough runs.
     pairs: usize,
-    /// Those in which its median is lower.
+    /// Those in which its figure is lower.
     lower: usize,
+}
+
+/// The figure by which rows are compared.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Statistic {
+    Median,
+    /// Two rows can have the same median, although the bad runs of one are much worse.
+    Percentile95,
+}
+
+impl Statistic {
+    /// Whether the figure of one row is clearly below that of the other. `None` if a row has too few runs.
+    fn is_lower(self, one: &Row, other: &Row) -> Option<bool> {
+        let (own, others) = (one.figures?, other.figures?);
+        Some(match self {
+            Self::Median => own.interval?[1] < others.interval?[0],
+            Self::Percentile95 => own.p95? < others.p95? && has_lower_tail(one, other),
+        })
+    }
+}
+
+/// Whether a row has clearly less than its share of the worst 5 % of both rows. This is Mood's test, at the level of 5 %.
+/// Intervals would hide most differences, because only a few runs lie beyond a 95th percentile.
+fn has_lower_tail(one: &Row, other: &Row) -> bool {
+    let mut all: Vec<Sample> = one.dots.iter().chain(&other.dots).copied().collect();
+    all.sort_unstable();
+    // If the worst runs do not recover, they all have the same value, and none is above it.
+    let border = all[rank(all.len(), 95)].value;
+    let is_bad = |dot: &&Sample| dot.value > border || dot.value == Value::Never;
+    let bad = all.iter().filter(is_bad).count() as f64;
+    let own = one.dots.iter().filter(is_bad).count() as f64;
+    let runs = all.len() as f64;
+    let share = one.dots.len() as f64 / runs;
+    let variance = bad * share * (1.0 - share) * (runs - bad) / (runs - 1.0);
+    bad * share - own - 0.5 > 1.96 * variance.sqrt()
 }
 
 /// The values of one factor, each against each other one.
 struct Comparison<'a> {
     chart: &'a Chart,
     factor: &'a Factor<'a>,
+    statistic: Statistic,
     /// Whether other factors vary, too.
     has_pairs: bool,
     /// `scores[one][other]`, by the places of the values.
@@ -112,22 +150,21 @@ struct Comparison<'a> {
 
 impl<'a> Comparison<'a> {
     /// `place` is that of the factor.
-    fn of(chart: &'a Chart, factors: &'a [Factor<'a>], place: usize) -> Self {
+    fn of(chart: &'a Chart, factors: &'a [Factor<'a>], place: usize, statistic: Statistic) -> Self {
         let factor = &factors[place];
-        let interval = |row: usize| chart.rows[row].figures.and_then(|figures| figures.interval);
         let mut scores = vec![vec![Score::default(); factor.values.len()]; factor.values.len()];
         for one in 0..chart.rows.len() {
             for other in 0..chart.rows.len() {
                 let differs = |factor: &Factor<'_>| factor.of_row[one] != factor.of_row[other];
                 let is_pair = differs(factor) && factors.iter().filter(|factor| differs(factor)).count() == 1;
-                if is_pair && let (Some([_, high]), Some([low, _])) = (interval(one), interval(other)) {
+                if is_pair && let Some(is_lower) = statistic.is_lower(&chart.rows[one], &chart.rows[other]) {
                     let score = &mut scores[factor.of_row[one]][factor.of_row[other]];
                     score.pairs += 1;
-                    score.lower += usize::from(high < low);
+                    score.lower += usize::from(is_lower);
                 }
             }
         }
-        Self { chart, factor, has_pairs: factors.len() > 1, scores }
+        Self { chart, factor, statistic, has_pairs: factors.len() > 1, scores }
     }
 
     fn is_possible(&self) -> bool {
@@ -138,26 +175,30 @@ impl<'a> Comparison<'a> {
         self.scores.iter().flatten().any(|score| score.lower > 0)
     }
 
-    /// The median of the first row with this value.
-    fn median(&self, value: usize) -> Value {
+    /// The figure of the first row with this value.
+    fn figure(&self, value: usize) -> Value {
         let row = self.factor.of_row.iter().position(|own| *own == value);
-        row.and_then(|row| self.chart.rows[row].figures).map_or(Value::Missing, |figures| figures.median)
+        match (row.and_then(|row| self.chart.rows[row].figures), self.statistic) {
+            (Some(figures), Statistic::Median) => figures.median,
+            (Some(figures), Statistic::Percentile95) => figures.p95.unwrap_or(Value::Missing),
+            (None, _) => Value::Missing,
+        }
     }
 
     fn name(&self, value: usize) -> String {
         let name = quoted(self.factor.values[value]);
-        if self.has_pairs { name } else { with_brackets(name, self.chart.words(self.median(value))) }
+        if self.has_pairs { name } else { with_brackets(name, self.chart.words(self.figure(value))) }
     }
 
     /// The values, the best one first.
     fn ranking(&self) -> Vec<usize> {
         let wins = |value: usize| self.scores[value].iter().map(|score| score.lower).sum::<usize>();
         let mut values: Vec<usize> = (0..self.factor.values.len()).collect();
-        values.order_by_key(|&value| (Reverse(wins(value)), self.median(value)));
+        values.order_by_key(|&value| (Reverse(wins(value)), self.figure(value)));
         values
     }
 
-    /// Says that `value` has a lower median than some of the `others`. Those with the same score share a sentence.
+    /// Says that `value` has a lower figure than some of the `others`. Those with the same score share a sentence.
     fn say_lower(&self, value: usize, others: &[usize], said: &mut Vec<String>) {
         let scores = &self.scores[value];
         let mut told = Vec::new();
@@ -170,7 +211,17 @@ impl<'a> Comparison<'a> {
             let alike = others.iter().filter(|&&other| scores[other] == score);
             let high = all_of(alike.map(|&other| self.name(other)));
             let Score { pairs, lower } = score;
-            said.push(if !self.has_pairs {
+            said.push(if self.statistic == Statistic::Percentile95 && !self.has_pairs {
+                t!("The 95th percentile is lower for {low} than for {high}.", low, high)
+            } else if self.statistic == Statistic::Percentile95 {
+                t!(
+                    "The 95th percentile is lower for {low} than for {high} in {lower} of {pairs} pairs.",
+                    low,
+                    high,
+                    lower,
+                    pairs
+                )
+            } else if !self.has_pairs {
                 t!("The median is lower for {low} than for {high}.", low, high)
             } else if lower < pairs {
                 t!(
@@ -203,7 +254,8 @@ impl<'a> Comparison<'a> {
             self.say_lower(value, rivals, &mut said);
         }
         // Beside runs that do not recover, "no difference" would mislead, whatever the medians are.
-        if self.chart.all_recover() && (!self.has_pairs || said.is_empty()) {
+        let is_median = self.statistic == Statistic::Median;
+        if is_median && self.chart.all_recover() && (!self.has_pairs || said.is_empty()) {
             let is_equal = |&&other: &&usize| {
                 let score = self.scores[best][other];
                 score.pairs > 0 && score.lower == 0 && self.scores[other][best].lower == 0
@@ -227,19 +279,31 @@ impl<'a> Comparison<'a> {
 pub(crate) fn compare(design: &Design, chart: &Chart) -> Vec<String> {
     let factors = factors(design);
     // The last block changes from row to row, so it is the comparison that the reader sees first.
-    let all: Vec<Comparison<'_>> =
-        (0..factors.len()).rev().map(|place| Comparison::of(chart, &factors, place)).collect();
-    if !all.iter().any(Comparison::is_possible) {
+    let compare_by = |statistic| -> Vec<Comparison<'_>> {
+        (0..factors.len()).rev().map(|place| Comparison::of(chart, &factors, place, statistic)).collect()
+    };
+    let medians = compare_by(Statistic::Median);
+    let tails = compare_by(Statistic::Percentile95);
+    if !medians.iter().any(Comparison::is_possible) {
         return Vec::new();
     }
     let all_have_figures = chart.rows.iter().all(|row| row.figures.is_some());
-    if all_have_figures && chart.all_recover() && !all.iter().any(Comparison::shows_difference) {
-        return vec![t!("These runs do not show a difference between the medians.").into()];
-    }
+    let are_equal =
+        all_have_figures && chart.all_recover() && !medians.iter().any(Comparison::shows_difference);
     let mut lines = Vec::new();
+    if are_equal {
+        lines.push(t!("These runs do not show a difference between the medians.").into());
+    }
     let mut last_title = None;
-    for comparison in &all {
-        let said = comparison.sentences().join(signs().space);
+    for (comparison, tail) in medians.iter().zip(&tails) {
+        let mut said = if are_equal { Vec::new() } else { comparison.sentences() };
+        // Without pairs, each sentence has its figures. A small difference of the medians can hide a large one.
+        if tail.has_pairs && tail.shows_difference() && tail.scores == comparison.scores {
+            said.push(t!("The 95th percentiles differ in the same way.").into());
+        } else {
+            said.extend(tail.sentences());
+        }
+        let said = said.join(signs().space);
         if said.is_empty() {
             continue;
         }

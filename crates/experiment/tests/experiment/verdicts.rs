@@ -242,3 +242,12 @@ fn the_chart_says_where_the_patience_of_the_clients_makes_the_gap() {
     }
     assert!(!leaderless.verdict.contains("patience") && leaderless.rows[0].without_leader_us.is_none());
 }
+
+#[test]
+#[ignore = "slow"]
+fn four_nodes_do_worse_than_three_in_their_bad_runs() {
+    let text = "recraft scenario 1\nvary \"Nodes\"\ncase \"3\" nodes 3\ncase \"4\" nodes 4\nend\nn1 times out\nuntil n1 leads
+        load 2 clients, pausing 30ms\nafter 300ms to 350ms\nmeasure longest gap within 2s\ncrash n1";
+    let verdict = chart(text, 200).verdict;
+    assert!(verdict.contains("The 95th percentile is lower for “3”"), "{verdict}");
+}
