@@ -11,6 +11,7 @@ mod cue;
 mod endings;
 mod famous;
 mod glossary;
+mod hard_states;
 mod input_table;
 mod keeping;
 mod lab;

@@ -9,6 +9,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{languages, value_of};
+use crate::features::lanes::downtime::legend_item;
 use crate::msg::{Dialog, Msg};
 use crate::page::Page;
 use crate::page::device::Device;
@@ -139,7 +140,7 @@ pub fn help(props: &Props) -> Html {
     .child(el("h3").child(t!("On the stage")))
     .child(el("ul")
         .class("legend")
-        .children(legend().iter().map(|item| sign(item, props.theme)))).into()
+        .children(legend().iter().map(|item| sign(item, props.theme))).child(legend_item(props.theme))).into()
 }
 
 /// Its id begins with `prefix`, because a page and the run behind it both have this button.

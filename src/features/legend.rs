@@ -1,6 +1,7 @@
 //! The legend, which explains the symbols that are on the stage. It is a section of the side column.
 
 use recraft_protocol::table::SmallSet;
+use recraft_scene::lanes::Detail;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_telling::words::legend::{Mark, legend as all_items};
@@ -8,6 +9,7 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::help::sign;
+use crate::features::lanes::downtime::legend_item;
 use crate::msg::{Dialog, Msg, Section};
 use crate::page::Page;
 use crate::ui::element::{button, div, el, p};
@@ -34,13 +36,19 @@ impl Legend {
     }
 
     pub fn content(&self, page: &Page) -> Html {
-        memo(symbols, Props { seen: self.seen.clone(), theme: page.device.palette(), on: page.on.clone() })
+        let has_lanes = page.lanes_detail() != Detail::Steps;
+        memo(
+            symbols,
+            Props { seen: self.seen.clone(), has_lanes, theme: page.device.palette(), on: page.on.clone() },
+        )
     }
 }
 
 #[derive(PartialEq)]
 struct Props {
     seen: SmallSet<Mark>,
+    /// Whether the open timeline shows the downtime.
+    has_lanes: bool,
     theme: Theme,
     on: Callback<Msg>,
 }
@@ -56,7 +64,7 @@ fn symbols(props: &Props) -> Html {
         .child(p("dim small").child(t!(
             "The symbols that have appeared on the stage since you opened this legend. Each cluster has its own colour. The shade of an entry shows its term."
         )))
-        .child(el("ul").class("legend").children(items.map(|item| sign(&item, props.theme))))
+        .child(el("ul").class("legend").child(props.has_lanes.then(|| legend_item(props.theme))).children(items.map(|item| sign(&item, props.theme))))
         .child(p("row").child(help))
         .into()
 }

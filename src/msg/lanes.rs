@@ -48,6 +48,8 @@ pub enum LaneItem {
     Note(u32),
     Lane(Lane),
     Step(Bar),
+    /// The keys that cannot be written at this time.
+    Downtime(u64),
 }
 
 impl From<PinKey> for LaneItem {

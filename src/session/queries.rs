@@ -9,7 +9,7 @@ use recraft_sim::server::Server;
 use recraft_telling::account::Account;
 use recraft_telling::claims::{Claim, Topic};
 use recraft_telling::diagnosis::Fault;
-use recraft_telling::now::{Now, headline};
+use recraft_telling::now::{Now, narration};
 use recraft_telling::waiting::node_waits_for;
 use recraft_telling::words::lists::sentence;
 use recraft_words::punctuation::paragraph;
@@ -91,7 +91,7 @@ impl Session {
 
     /// The first node that the headline advises to restart.
     pub fn advised_restart(&self) -> Option<NodeId> {
-        let account = headline(self.world(), &self.record.diagnosis, self.selected_cluster())?;
+        let account = narration(self.world(), &self.record.diagnosis, self.selected_cluster())?;
         let faults = account
             .claims
             .iter()

@@ -184,4 +184,13 @@ impl Contradiction {
     pub const fn is_about_recovery(&self) -> bool {
         matches!(self, Self::LostInRecovery { .. } | Self::ExcludedLeaderCommits { .. })
     }
+
+    /// Whether it proves that a committed entry or a confirmed write is gone. A leader that only lacks an entry has not replaced it yet.
+    #[must_use]
+    pub const fn loses_data(&self) -> bool {
+        matches!(
+            self,
+            Self::LostInRecovery { .. } | Self::NotCommitted { .. } | Self::DifferentCommits { .. }
+        )
+    }
 }

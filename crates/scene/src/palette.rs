@@ -201,9 +201,13 @@ fn region(shade: Shade, theme: Theme) -> Rgb {
     let tint = |chroma, hue| oklch([0.86, 0.4, 0.86, 0.36][theme as usize], chroma, hue);
     match shade {
         Shade::Blank => rgb(Ink::Stage, theme),
-        Shade::Grey => rgb(Ink::Idle, theme),
-        Shade::Green => tint(0.07, 150.0),
-        Shade::Blue => tint(0.09, 215.0),
+        Shade::Delay(0) => rgb(Ink::Idle, theme),
+        Shade::Delay(grade) => {
+            // The first lightness, and the difference to the next grade.
+            let (first, more) = [(0.89, -0.095), (0.33, 0.085), (0.9, -0.08), (0.29, 0.075)][theme as usize];
+            let steps = f64::from(grade.min(3) - 1);
+            oklch(first + more * steps, 0.055 + 0.035 * steps, 240.0)
+        }
         Shade::Yellow => tint(0.14, 90.0),
         Shade::Lilac => tint(0.09, 315.0),
         Shade::Purple => cluster(310, 2, Tone::Solid, theme),

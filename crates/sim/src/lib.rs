@@ -29,6 +29,7 @@
 //!   [`ClusterView`](view::ClusterView) is the present state of a cluster, as its nodes show it. The
 //!   [`Lineage`](recraft_checks::lineage::Lineage) says which cluster came from which.
 //! - The [steps] divide the run of each cluster into named parts, such as an election or the plan of a split.
+//! - [Downtime](downtime) is the time in which some keys cannot be written.
 //! - [`Traffic`](traffic::Traffic) is the record of all messages: sender, receiver, content, time, and
 //!   whether they arrived.
 //! - A [`Delivery`](delivery::Delivery) is what became of one message, with the step of its receiver.
@@ -56,6 +57,7 @@ pub mod client;
 pub mod code;
 pub mod command;
 pub mod delivery;
+pub mod downtime;
 pub mod environment;
 pub mod event;
 pub mod flight;

@@ -1,8 +1,9 @@
 //! Whether a request has ended. This reads only the state, so it also works in a world without a record.
 
 use recraft_protocol::config::Stage;
+use recraft_protocol::io::AdminRequest;
 use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, NodeSet, TxId};
+use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeSet, TxId};
 
 use crate::client::Outstanding;
 use crate::command::Command;
@@ -27,7 +28,7 @@ pub enum Pending {
 }
 
 /// A split, a merge or a membership change.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     /// The clusters that take part. The leader of the first one has got the request.
     pub clusters: Vec<ClusterId>,
@@ -36,7 +37,7 @@ pub struct Change {
     aim: Aim,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Aim {
     /// With one of the new clusters.
     Split(ClusterId),
@@ -83,7 +84,45 @@ impl Pending {
 }
 
 impl Change {
-    fn progress(&self, world: &World) -> Progress {
+    /// The change that a leader has just accepted in `cluster`, with the entry `id`. `None` for other requests.
+    pub(crate) fn accepted(
+        request: &AdminRequest,
+        id: LogId,
+        cluster: ClusterId,
+        members: &NodeSet,
+    ) -> Option<Self> {
+        let mut clusters = vec![cluster];
+        let aim = match request {
+            AdminRequest::Split { subs } => Aim::Split(subs.first()?.cluster),
+            AdminRequest::Merge { txid, into, others, .. } => {
+                clusters.extend(others.iter().map(|other| other.cluster));
+                Aim::Merge(*into, *txid)
+            }
+            AdminRequest::ChangeMembers { add, remove } => {
+                Aim::Members(members.union(add).without(remove), id.index)
+            }
+            _ => return None,
+        };
+        Some(Self { clusters, at: id.at, aim })
+    }
+
+    #[must_use]
+    pub const fn merge(&self) -> Option<TxId> {
+        if let Aim::Merge(_, txid) = self.aim { Some(txid) } else { None }
+    }
+
+    /// The first cluster that now has keys of this change, and takes no writes. A finished change is over for its clients only
+    /// when there is none: a new cluster may still need data and a leader.
+    #[must_use]
+    pub fn cluster_without_writes(&self, world: &World) -> Option<ClusterId> {
+        let lineage = world.lineage();
+        let heirs = lineage.descendants(self.clusters[0]);
+        heirs.iter().copied().find(|&heir| !lineage.has_ended(heir) && !world.takes_writes(heir))
+    }
+
+    /// See [`Pending::progress`].
+    #[must_use]
+    pub fn progress(&self, world: &World) -> Progress {
         let lineage = world.lineage();
         let cluster = self.clusters[0];
         match &self.aim {

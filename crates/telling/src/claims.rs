@@ -311,6 +311,18 @@ pub enum Claim {
     DiskLoss {
         nodes: NodeSet,
     },
+    /// These members are down, and have lost data that their votes and confirmations stand for.
+    RiskyRestart {
+        nodes: NodeSet,
+    },
+    /// A forced recovery has continued without these nodes, but they still have the old data of the cluster.
+    Excluded {
+        nodes: NodeSet,
+    },
+    /// These members have all committed entries on their disks.
+    Keepers {
+        nodes: NodeSet,
+    },
     /// The members of the leader's configuration.
     Members {
         need: Need,
@@ -422,6 +434,7 @@ pub enum Note {
     EnoughByThePapers,
     OnDisks,
     OnNoDisk,
+    OnlyNoOps,
     OnlyManagerStarts,
     OwnLogs,
     NotAlone,

@@ -1,68 +1,251 @@
 //! What differs between two runs. Each sentence has only values that were measured in them, and names no cause.
 
-use std::cmp::Reverse;
+use std::mem::discriminant;
+use std::ops::Range;
 
+use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
+use recraft_protocol::types::{ClusterId, NodeId, Term};
+use recraft_sim::downtime::{Downtime, Total, pieces};
 use recraft_sim::order::Order;
-use recraft_sim::tracks::{Goal, Request, Tracks};
-use recraft_words::{t, tn};
+use recraft_sim::tracks::{Ending, Goal, Request, Tracks};
+use recraft_words::punctuation::{two_sentences, with_colon};
+use recraft_words::{NodeNames, t, tn};
 
+use crate::words::downtime::total;
+use crate::words::keys::keys;
 use crate::words::lists::duration;
 
-/// How much a sentence matters. Later variants matter more.
+/// What a sentence is about, the most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Weight {
-    Same,
-    /// A difference in time, or one that counts like this many microseconds.
-    Time(u64),
-    ClientOutcome,
-    ReconfigurationOutcome,
+enum Rank {
     Safety,
+    /// A request ends in another way.
+    Ending,
+    Downtime,
+    Leader,
+    /// A request takes another time.
+    Duration,
+    /// It is the same in both runs, or only repeats the edit.
+    Background,
 }
 
-/// People who reconfigure a cluster mostly ask about that, so its time counts this many times.
-const RECONFIGURATION_FACTOR: u64 = 4;
-/// One more election counts like this difference in time.
-const ELECTION_US: u64 = 100_000;
+type Sentence = (Rank, String);
 
-/// Compares two runs before `end_us`, which both must reach. There is at least one sentence, and the most important is first.
-pub fn differences(before: &Tracks, now: &Tracks, end_us: u64) -> Vec<String> {
-    let mut found = Vec::new();
-    found.extend(safety(before, now, end_us));
-    for (old, new) in pairs(before, now, end_us) {
-        found.extend(request(old, new, end_us));
-    }
-    found.extend(leaderless(before, now, end_us));
-    found.extend(elections(before, now, end_us));
-    // Of two requests with the same weight, the later one is closer to what the user is doing.
-    found.reverse();
-    found.order_by_key(|(weight, _)| Reverse(*weight));
-    if found.is_empty() {
-        return vec![t!(
-            "In the first {end}, both runs have the same number of elections and the same time without a working leader.",
-            end = duration(end_us)
-        )];
-    }
-    found.into_iter().map(|(_, sentence)| sentence).collect()
+/// Two runs, as far as both reach.
+pub struct Comparison<'a> {
+    pub before: &'a Tracks,
+    pub now: &'a Tracks,
+    pub end_us: u64,
+    /// The time of a command that the user has removed. That its request no longer starts is no news.
+    pub removed_us: Option<u64>,
+    pub names: &'a NodeNames,
 }
 
-fn safety(before: &Tracks, now: &Tracks, end_us: u64) -> Option<(Weight, String)> {
-    let first = |tracks: &Tracks| tracks.violations(&(0..end_us)).first().copied().map(duration);
-    let end = duration(end_us);
-    let sentence = match (first(before), first(now)) {
-        (None, None) => return None,
-        (None, Some(at)) => {
-            t!("Now a safety check fails at {at}. Before, none had failed by {end}.", at, end)
+impl Comparison<'_> {
+    /// There is at least one sentence, and the most important is first.
+    #[must_use]
+    pub fn differences(&self) -> Vec<String> {
+        let mut found = Vec::new();
+        found.extend(self.safety());
+        found.push(self.downtime());
+        found.extend(self.now.lineage().iter().filter_map(|record| self.leaders(record.cluster)));
+        // The later request is closer to what the user is doing.
+        let mut pairs = pairs(self.before, self.now, self.end_us);
+        pairs.reverse();
+        // A reconfiguration concerns all clients.
+        pairs.order_by_key(|(old, new)| new.or(*old).is_some_and(is_of_client));
+        found.extend(pairs.into_iter().filter_map(|(old, new)| self.request(old, new)));
+        found.order_by_key(|(rank, _)| *rank);
+        found.into_iter().map(|(_, sentence)| sentence).collect()
+    }
+
+    const fn time(&self) -> Range<u64> {
+        0..self.end_us
+    }
+
+    fn safety(&self) -> Option<Sentence> {
+        let end = duration(self.end_us);
+        let runs = [self.before, self.now];
+        match runs.map(|tracks| tracks.first_loss_us(self.end_us).map(duration)) {
+            [None, Some(at)] => {
+                return Some((
+                    Rank::Safety,
+                    t!("Now committed data is lost at {at}. Before, none was lost by {end}.", at, end),
+                ));
+            }
+            [Some(at), None] if self.now.violations(&self.time()).is_empty() => {
+                return Some((
+                    Rank::Safety,
+                    t!("Now no data is lost by {end}. Before, committed data was lost at {at}.", end, at),
+                ));
+            }
+            _ => {}
         }
-        (Some(at), None) => {
-            t!("Now no safety check has failed by {end}. Before, one failed at {at}.", end, at)
+        Some(match runs.map(|tracks| tracks.violations(&self.time()).first().copied().map(duration)) {
+            [None, None] => return None,
+            [None, Some(at)] => (
+                Rank::Safety,
+                t!("Now a safety check fails at {at}. Before, none had failed by {end}.", at, end),
+            ),
+            [Some(at), None] => (
+                Rank::Safety,
+                t!("Now no safety check has failed by {end}. Before, one failed at {at}.", end, at),
+            ),
+            [Some(before), Some(at)] if before == at => {
+                (Rank::Safety, t!("A safety check fails at {at} in both runs.", at))
+            }
+            [Some(before), Some(now)] => (
+                Rank::Safety,
+                t!("A safety check fails in both runs: now at {now}, before at {before}.", now, before),
+            ),
+        })
+    }
+
+    fn downtime(&self) -> Sentence {
+        let downtimes = [self.before, self.now].map(|tracks| tracks.counted_downtimes(self.end_us));
+        let totals = downtimes.each_ref().map(|own| Total::of(own, self.end_us));
+        if let [Total { is_open: false, .. }, Total { is_open: true, .. }] = totals
+            && let Some(last) = downtimes[1].last()
+        {
+            let sentence = t!(
+                "Now the downtime of {keys} begins at {at}, and has not ended by {end}.",
+                keys = keys(&last.keys),
+                at = duration(last.time.start),
+                end = duration(self.end_us)
+            );
+            return (Rank::Downtime, sentence);
         }
-        (Some(before), Some(at)) if before == at => t!("A safety check fails at {at} in both runs.", at),
-        (Some(before), Some(now)) => {
-            t!("A safety check fails in both runs: now at {now}, before at {before}.", now, before)
+        let [before, now] = totals.map(total);
+        if before == now {
+            return (Rank::Background, t!("The downtime is {now} in both runs.", now));
         }
-    };
-    Some((Weight::Safety, sentence))
+        let differs = |piece: &KeyRange| time_of(piece, &downtimes[0]) != time_of(piece, &downtimes[1]);
+        let finest = [self.before, self.now].into_iter().map(|tracks| pieces(tracks.lineage()));
+        let changed = KeyRanges::of(finest.max_by_key(Vec::len).into_iter().flatten().filter(differs));
+        if changed.is_empty() || changed == KeyRanges::everything() {
+            return (Rank::Downtime, t!("The downtime is {now} instead of {before}.", now, before));
+        }
+        let keys = keys(&changed);
+        (
+            Rank::Downtime,
+            t!("The downtime is {now} instead of {before}; the difference is in {keys}.", now, before, keys),
+        )
+    }
+
+    /// `None` if the runs agree on the leaders, or if the cluster has other nodes or keys in the other run.
+    fn leaders(&self, cluster: ClusterId) -> Option<Sentence> {
+        let (old, new) = (self.before.lineage().get(cluster)?, self.now.lineage().get(cluster)?);
+        if old.members != new.members || old.ranges != new.ranges {
+            return None;
+        }
+        let [before, now] = [self.before, self.now].map(|tracks| tenures(tracks, cluster, &self.time()));
+        let (&(former, _), &(latest, _)) = (before.last()?, now.last()?);
+        let leader = self.names.of(latest);
+        let still_leads = |tracks: &Tracks| {
+            tracks
+                .phases(cluster, &self.time())
+                .last()
+                .is_some_and(|last| last.value.working_leader().is_some())
+        };
+        let mut sentence = if now.len() == 1 && before.len() > 1 && still_leads(self.now) {
+            t!("{leader} now stays leader.", leader)
+        } else if now.len() > 1 && before.len() == 1 && now[0].0 == former {
+            t!(
+                "{former} no longer stays leader. The last election goes to {leader}.",
+                former = self.names.of(former),
+                leader
+            )
+        } else if now.len() != before.len() {
+            tn!(
+                now.len() - 1,
+                "A leader is elected again {count} time instead of {before}.",
+                "A leader is elected again {count} times instead of {before}.",
+                before = before.len() - 1
+            )
+        } else if latest != former {
+            t!("The last leader is {leader} instead of {former}.", leader, former = self.names.of(former))
+        } else {
+            return None;
+        };
+        if self.now.lineage().iter().nth(1).is_some() {
+            sentence = with_colon(cluster, sentence);
+        }
+        Some((Rank::Leader, sentence))
+    }
+
+    fn request(&self, old: Option<&Request>, new: Option<&Request>) -> Option<Sentence> {
+        let request = new.or(old)?;
+        let what = subject(request);
+        let is_edit = Some(request.began.at_us) == self.removed_us;
+        let rank_of_single = if is_edit { Rank::Background } else { Rank::Ending };
+        let Some(new) = new else { return Some((rank_of_single, t!("{what} no longer starts.", what))) };
+        let now = new.ending(self.end_us);
+        let present = self.present(&what, now);
+        let Some(old) = old else {
+            let rank = if matches!(now, Ending::Took { .. }) { Rank::Duration } else { Rank::Ending };
+            return Some((rank, present));
+        };
+        let before = old.ending(self.end_us);
+        if let (Ending::Took { us: before_us }, Ending::Took { us: now_us }) = (before, now) {
+            let [before, now] = [before_us, now_us].map(duration);
+            return if before != now {
+                Some((Rank::Duration, t!("{what} takes {now} instead of {before}.", what, now, before)))
+            } else if is_of_client(new) {
+                None
+            } else {
+                Some((Rank::Background, t!("{what} takes {now} in both runs.", what, now)))
+            };
+        }
+        let rank = if discriminant(&before) == discriminant(&now) { Rank::Background } else { Rank::Ending };
+        Some((rank, two_sentences(present, past(before))))
+    }
+
+    fn present(&self, what: &str, ending: Ending) -> String {
+        let end = duration(self.end_us);
+        match ending {
+            Ending::Open => t!("{what} has not finished by {end}.", what, end),
+            Ending::Unwritable => {
+                t!("{what} is committed, but its keys are not all writable again by {end}.", what, end)
+            }
+            Ending::Took { us } => t!("{what} takes {now}.", what, now = duration(us)),
+            Ending::Aborted { at_us } => t!("{what} is aborted at {at}.", what, at = duration(at_us)),
+            Ending::Dropped { at_us } => t!("{what} is dropped at {at}.", what, at = duration(at_us)),
+        }
+    }
+}
+
+fn past(ending: Ending) -> String {
+    match ending {
+        Ending::Open => t!("Before, it did not finish.").into(),
+        Ending::Unwritable => t!("Before, its keys did not all become writable again.").into(),
+        Ending::Took { us } => t!("Before, it took {before}.", before = duration(us)),
+        Ending::Aborted { at_us } => t!("Before, it was aborted at {at}.", at = duration(at_us)),
+        Ending::Dropped { at_us } => t!("Before, it was dropped at {at}.", at = duration(at_us)),
+    }
+}
+
+const fn is_of_client(request: &Request) -> bool {
+    matches!(request.goal, Goal::Response(..))
+}
+
+/// For how long any of these keys cannot be written.
+fn time_of(piece: &KeyRange, downtimes: &[Downtime]) -> u64 {
+    let piece = KeyRanges::of([piece.clone()]);
+    let own = downtimes.iter().filter(|downtime| downtime.keys.overlaps(&piece));
+    own.map(|downtime| downtime.time.end - downtime.time.start).sum()
+}
+
+/// The leaders of a cluster that have had a quorum, in order and each with its term.
+fn tenures(tracks: &Tracks, cluster: ClusterId, time: &Range<u64>) -> Vec<(NodeId, Option<Term>)> {
+    let mut tenures = Vec::new();
+    for span in tracks.phases(cluster, time) {
+        tenures.extend(
+            span.value.working_leader().map(|leader| (leader, tracks.led_term(leader, span.from_us))),
+        );
+    }
+    tenures.dedup();
+    tenures
 }
 
 /// Says whether two requests of different runs are the same one.
@@ -112,53 +295,6 @@ fn has_other_members(one: &Goal, other: &Goal) -> bool {
     }
 }
 
-fn request(old: Option<&Request>, new: Option<&Request>, end_us: u64) -> Option<(Weight, String)> {
-    let request = new.or(old)?;
-    let what = subject(request);
-    let is_of_client = matches!(request.goal, Goal::Response(..));
-    let outcome = if is_of_client { Weight::ClientOutcome } else { Weight::ReconfigurationOutcome };
-    let Some(new) = new else { return Some((outcome, t!("{what} no longer starts.", what))) };
-    let Some(old) = old else {
-        // A new write is usually the edit itself, and not its effect.
-        let weight = if is_of_client { Weight::Time(0) } else { outcome };
-        return Some((weight, t!("{what} is new in this run.", what)));
-    };
-    let end = duration(end_us);
-    Some(match (old.took_us(end_us), new.took_us(end_us)) {
-        (None, None) => (Weight::Same, t!("{what} has not finished by {end} in either run.", what, end)),
-        (None, Some(us)) => (
-            outcome,
-            t!(
-                "{what} now takes {now}. Before, it had not finished by {end}.",
-                what,
-                now = duration(us),
-                end
-            ),
-        ),
-        (Some(us), None) => (
-            outcome,
-            t!(
-                "{what} has not finished by {end}. Before, it took {before}.",
-                what,
-                end,
-                before = duration(us)
-            ),
-        ),
-        (Some(before_us), Some(now_us)) => {
-            let [before, now] = [before_us, now_us].map(duration);
-            if before != now {
-                let factor = if is_of_client { 1 } else { RECONFIGURATION_FACTOR };
-                let weight = Weight::Time(factor * before_us.abs_diff(now_us));
-                (weight, t!("{what} takes {now} instead of {before}.", what, now, before))
-            } else if is_of_client {
-                return None;
-            } else {
-                (Weight::Same, t!("{what} takes {now} in both runs.", what, now))
-            }
-        }
-    })
-}
-
 fn subject(request: &Request) -> String {
     let at = duration(request.began.at_us);
     match &request.goal {
@@ -173,51 +309,4 @@ fn subject(request: &Request) -> String {
             at
         ),
     }
-}
-
-fn leaderless(before: &Tracks, now: &Tracks, end_us: u64) -> Option<(Weight, String)> {
-    let times = [before, now].map(|tracks| leaderless_us(tracks, end_us));
-    let [before, now] = times.map(duration);
-    if before == now {
-        return None;
-    }
-    let sentence = t!(
-        "In the first {end}, the time without a working leader is {now} instead of {before}.",
-        end = duration(end_us),
-        now,
-        before
-    );
-    Some((Weight::Time(times[0].abs_diff(times[1])), sentence))
-}
-
-/// For how long at least one cluster has no leader with a quorum.
-fn leaderless_us(tracks: &Tracks, end_us: u64) -> u64 {
-    let phases = tracks.lineage().iter().flat_map(|record| tracks.phases(record.cluster, &(0..end_us)));
-    let mut gaps: Vec<(u64, u64)> = phases
-        .filter(|span| span.value.working_leader().is_none())
-        .map(|span| (span.from_us, span.until_us))
-        .collect();
-    gaps.sort_unstable();
-    let mut sum_us = 0;
-    let mut counted_until_us = 0;
-    for (from_us, until_us) in gaps {
-        sum_us += until_us.saturating_sub(from_us.max(counted_until_us));
-        counted_until_us = counted_until_us.max(until_us);
-    }
-    sum_us
-}
-
-fn elections(before: &Tracks, now: &Tracks, end_us: u64) -> Option<(Weight, String)> {
-    let [before, now] = [before, now].map(|tracks| tracks.elections_before(end_us));
-    if before == now {
-        return None;
-    }
-    let sentence = tn!(
-        now,
-        "In the first {end}, the nodes start {count} election instead of {before}.",
-        "In the first {end}, the nodes start {count} elections instead of {before}.",
-        end = duration(end_us),
-        before
-    );
-    Some((Weight::Time(before.abs_diff(now) as u64 * ELECTION_US), sentence))
 }

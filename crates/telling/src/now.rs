@@ -1,17 +1,20 @@
-//! Chooses what the headline tells: a broken rule, or else the latest step, or else the cluster that is worst off.
+//! Chooses what the headline tells: the latest step, or else the cluster that is worst off. A failed check stands above that.
 
 use recraft_checks::{Contradiction, Violation};
+use recraft_protocol::log::Payload;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::ClusterId;
 use recraft_sim::steps::{Phase, Reconfiguration, Step, StepKind, is_recent};
 use recraft_sim::world::World;
+use recraft_words::punctuation::paragraph;
 use recraft_words::t;
 
 use crate::account::{Account, leaders, left_behind};
 use crate::claims::{Claim, Note, Topic};
 use crate::diagnosis::{Diagnosis, with_partners};
 use crate::facts::Facts;
+use crate::words::lists::sentence;
 
 /// The headline in words.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,18 +34,63 @@ impl Now {
     /// The same, for a caller that keeps the diagnosis from one moment to the next.
     #[must_use]
     pub fn diagnosed(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId>) -> Self {
-        let Some(account) = headline(world, diagnosis, selected) else { return Self::default() };
-        let mut what = account.topic.words(world.names());
-        if world.lineage().iter().count() > 1 && !account.topic.needs_no_cluster() {
-            what = t!("{cluster}: {what}", cluster = account.cluster, what);
-        }
-        Self { what, why: account.sentences(world.names()) }
+        let Some(account) = narration(world, diagnosis, selected) else { return Self::default() };
+        let names = world.names();
+        let Some(alarm) = alarm(world, account.cluster) else {
+            return Self { what: title(&account, world), why: account.sentences(names) };
+        };
+        // The violation has the room, so the rest is only what happens, and what to do about it.
+        let mut why =
+            vec![alarm.sentences(names), t!("Now: {what}", what = sentence(&title(&account, world), names))];
+        why.extend(account.claims.iter().filter(|claim| is_guidance(claim)).map(|claim| claim.words(names)));
+        Self { what: title(&alarm, world), why: paragraph(&why) }
     }
 }
 
-/// The claims of the headline. A `selected` cluster comes first if it is stuck. `None` for a world without clusters.
+fn title(account: &Account, world: &World) -> String {
+    let what = account.topic.words(world.names());
+    if world.lineage().iter().count() > 1 && !account.topic.needs_no_cluster() {
+        return t!("{cluster}: {what}", cluster = account.cluster, what);
+    }
+    what
+}
+
+const fn is_guidance(claim: &Claim) -> bool {
+    matches!(
+        claim,
+        Claim::Advice(_)
+            | Claim::BeyondRepair
+            | Claim::Excluded { .. }
+            | Claim::RiskyRestart { .. }
+            | Claim::Note(Note::Risk | Note::Held)
+    )
+}
+
+/// The claims about lost entries or a failed check. They concern the whole run, so `cluster` can be any.
 #[must_use]
-pub fn headline(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId>) -> Option<Account> {
+pub fn alarm(world: &World, cluster: ClusterId) -> Option<Account> {
+    let of_run = |topic, claims| Some(Account { cluster, phase: Phase::of(world, cluster), topic, claims });
+    if let Some((cluster, entries)) = Facts::of(world).lost_entries() {
+        let checks = world.checks();
+        let is_no_op = |index| {
+            let entry = checks.committed_entry(cluster, index).and_then(|id| checks.entry(cluster, id));
+            entry.is_some_and(|entry| entry.payload == Payload::Noop)
+        };
+        let mut claims = vec![Claim::Note(Note::OnNoDisk)];
+        if entries.clone().all(is_no_op) {
+            claims.push(Claim::Note(Note::OnlyNoOps));
+        }
+        return of_run(Topic::Lost { cluster, entries }, claims);
+    }
+    let first = main_violation(world)?;
+    let violation = Box::new(first.clone());
+    let evidence = Claim::Evidence { violation: violation.clone(), is_past: world.now_us() > first.at_us };
+    of_run(Topic::Violation(violation), vec![evidence])
+}
+
+/// The claims about what happens now. A `selected` cluster comes first if it is stuck. `None` for a world without clusters.
+#[must_use]
+pub fn narration(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId>) -> Option<Account> {
     let live: Vec<ClusterId> = world.lineage().live().map(|record| record.cluster).collect();
     let worst = *live
         .iter()
@@ -50,15 +98,6 @@ pub fn headline(world: &World, diagnosis: &Diagnosis, selected: Option<ClusterId
         .max_by_key(|&&cluster| (diagnosis.is_stuck(cluster), trouble(Phase::of(world, cluster))))?;
     let of_run =
         |topic, claims| Some(Account { cluster: worst, phase: Phase::of(world, worst), topic, claims });
-    if let Some((cluster, entries)) = Facts::of(world).lost_entries() {
-        return of_run(Topic::Lost { cluster, entries }, vec![Claim::Note(Note::OnNoDisk)]);
-    }
-    if let Some(first) = main_violation(world, diagnosis) {
-        let violation = Box::new(first.clone());
-        let evidence =
-            Claim::Evidence { violation: violation.clone(), is_past: world.now_us() > first.at_us };
-        return of_run(Topic::Violation(violation), vec![evidence]);
-    }
     if let Some(cluster) = selected
         && diagnosis.is_stuck(cluster)
     {
@@ -110,15 +149,11 @@ fn cut_off_clients(world: &World, diagnosis: &Diagnosis, live: &[ClusterId]) -> 
 }
 
 /// The first violation, because the others usually follow from it. But if the old majority returns after a forced recovery,
-/// that is a new failure. So is a cluster that is stuck again after the recovery has lost data.
-fn main_violation<'a>(world: &'a World, diagnosis: &Diagnosis) -> Option<&'a Violation> {
+/// that is a new failure.
+fn main_violation(world: &World) -> Option<&Violation> {
     let is_of_old_majority =
         |violation: &&Violation| matches!(*violation.what, Contradiction::ExcludedLeaderCommits { .. });
-    let is_outdated = |violation: &Violation| match *violation.what {
-        Contradiction::LostInRecovery { cluster, .. } => diagnosis.is_stuck(cluster),
-        _ => false,
-    };
-    let all = || world.checks().violations().filter(|violation| !is_outdated(violation));
+    let all = || world.checks().violations();
     all().find(is_of_old_majority).or_else(|| all().min_by_key(|violation| violation.at_us))
 }
 

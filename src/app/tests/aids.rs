@@ -56,11 +56,16 @@ fn one_click_divides_a_slow_write_into_waits_that_add_up() {
         "400 ms k1 waits for n1, which is down.",
         "176 ms n2 and n4 reply that they know no leader.",
         "400 ms k1 waits for n5, which is down.",
-        "118 ms k1 finds n2, which carries out the request.",
+        "62 ms n3 and n4 redirect k1.",
+        "11 ms The request travels to n2.",
+        "31 ms n2 has appended the request, and waits until it is committed.",
+        "14 ms The response travels to k1.",
     ];
     assert_eq!(lab.answer(), waits);
-    for (id, time) in [("without-3", " 59 ms"), ("without-2", " 483 ms"), ("without-1", " 515 ms")] {
-        assert!(lab.text(id).ends_with(time), "{}", lab.text(id));
+    for (id, time) in
+        [("without-3", "takes 59 ms"), ("without-2", "takes 483 ms"), ("without-1", "takes 515 ms")]
+    {
+        assert!(lab.text(id).contains(time), "{}", lab.text(id));
     }
     lab.run("#why-line-1");
     assert_eq!(lab.session().world().now_us(), 1_325_129);
@@ -93,16 +98,12 @@ fn a_crown_names_its_timer_and_votes_also_while_the_user_follows_its_lines() {
     lab.run("#offer-fault");
     lab.play_for_ms(1_000);
     let new = lab.leader();
-    lab.run(&format!("{} #why-crown #why-line-0", new.0));
+    lab.run(&format!("{} #why-crown #why-cause-0", new.0));
     assert_eq!(lab.session().world().now_us(), 1_000_000);
     assert_eq!(lab.text("why-question"), format!("Why does {new} become leader?"));
+    assert_eq!(lab.text("why-cause-0"), format!("{old}, the leader, is down. at 1.00 s"));
     let answer = lab.answer().join("\n");
-    for part in [
-        format!("The leader {old} crashes"),
-        "runs out first".into(),
-        format!("vote for {new}"),
-        format!("{old}, which is down"),
-    ] {
+    for part in ["runs out first".into(), format!("vote for {new}"), format!("{old}, which is down")] {
         assert!(answer.contains(&part), "{part} is not in {answer}");
     }
     assert!(lab.text("without-0").contains(&format!("{old} leads")));
@@ -118,7 +119,7 @@ fn a_stuck_step_names_the_missing_quorum_and_a_tried_repair() {
             && answer.contains("Restart n1. This has worked in a replay."),
         "{answer}"
     );
-    assert!(lab.text("without-2").contains("no working leader for"), "{}", lab.text("without-2"));
+    assert!(lab.text("without-2").ends_with("downtime 221 ms"), "{}", lab.text("without-2"));
     lab.run("#why-repair");
     assert!(
         lab.session().world().server(NodeId(1)).unwrap().is_up() && lab.session().world().now_us() >= 800_000
@@ -282,8 +283,9 @@ fn the_card_of_a_client_follows_its_latest_request_and_names_a_missing_quorum() 
     lab.play_for_ms(60);
     lab.command(Command::Heal);
     let answer = lab.answer();
-    assert_eq!(answer[0], format!("60 ms {leader} has the request, but no quorum."));
-    assert!(answer[1].ends_with("carries out the request, and responds."), "{answer:?}");
+    assert_eq!(answer[0], format!("60 ms k1 waits for {leader}, which has no quorum."));
+    assert!(answer[1].ends_with("waits until it is committed."), "{answer:?}");
+    assert!(lab.text("why-cause-0").starts_with(&format!("A partition separates {leader} from")));
 }
 
 #[test]

@@ -145,8 +145,9 @@ fn a_pin_that_is_switched_off_is_measured_and_its_repair_says_why_it_is_hollow()
     let mut lab = Lab::with_scenario(SLOW_WRITE);
     lab.run("#pin-1 #pin-switch #lanes-before reload");
     let note = lab.text("lanes-note");
-    assert!(note.starts_with("The split at 489 ms takes 273 ms instead of 1.03 s."), "{note}");
-    assert!(note.contains("The write at 925 ms takes 515 ms instead of 1.09 s."), "{note}");
+    assert!(note.starts_with("The downtime is 458 ms instead of 1.20 s."), "{note}");
+    assert!(note.contains("The split at 489 ms takes 502 ms instead of 1.24 s."), "{note}");
+    assert_eq!(lab.session().differences()[4], "The write at 925 ms takes 515 ms instead of 1.09 s.");
     assert!(lab.text("outline-lanes").contains("crash n5. This command is switched off."));
     lab.run("#lanes-later #lanes-later #pin-6");
     assert_eq!(lab.text("pin-idle"), "It does not work here: n5 is already running.");
@@ -184,11 +185,7 @@ fn two_actions_compare_a_finished_run_with_another_setting() {
     lab.command(Command::CutLink { from: lab.leader(), to: NodeId(5) });
     lab.play_for_ms(5_000);
     lab.run("#lane-settings #with-pre-vote");
-    assert!(
-        lab.text("lanes-note").contains("the nodes start 1 election instead of"),
-        "{}",
-        lab.text("lanes-note")
-    );
+    assert_eq!(lab.text("lanes-note"), "The downtime is 0 ms instead of 18 ms. n1 now stays leader.");
     assert_eq!(lab.session().run().commands.len(), 2);
 
     let mut lab = Lab::led("three");
@@ -276,31 +273,32 @@ fn a_comparison_covers_what_was_played_and_ends_with_the_next_command() {
     lab.play_for_ms(5_000);
     lab.run("#pin-0 #pin-later #pin-switch #pin-switch");
     assert!(
-        lab.text("lanes-note").starts_with("In the first 6.00 s, the time without a working leader"),
+        lab.text("lanes-note").starts_with("The downtime is 240 ms instead of 0 ms."),
         "{}",
         lab.text("lanes-note")
     );
+    assert_eq!(lab.session().lanes_before().unwrap().end_us, 6_000_000);
     lab.play_for_ms(7_000);
-    assert!(lab.text("lanes-note").starts_with("In the first 9.00 s"));
+    assert_eq!(lab.session().lanes_before().unwrap().end_us, 9_000_000);
     lab.run("#offer-write");
     assert!(lab.session().before_branch().is_none());
 }
 
 #[test]
-fn the_sentence_puts_the_outcome_of_a_split_first() {
+fn the_sentence_puts_the_outcome_of_a_split_first_but_does_not_repeat_the_edit() {
     for (presses, sentence) in [
-        ("#pin-2 #pin-switch", "The split at 489 ms no longer starts."),
-        ("#pin-2 #pin-switch #pin-switch", "The split at 489 ms is new in this run."),
+        ("#pin-2 #pin-switch", "The downtime is 221 ms instead of 1.20 s."),
+        ("#pin-2 #pin-switch #pin-switch", "The downtime is 1.20 s instead of 221 ms."),
     ] {
         let mut lab = Lab::with_scenario(SLOW_WRITE);
         lab.run(presses);
-        assert_eq!(lab.text("lanes-note"), sentence);
+        assert_eq!(lab.session().differences()[0], sentence);
     }
     let mut lab = Lab::with_scenario(&SLOW_WRITE.replace("restart n5", ""));
     lab.run("#pin-5 #pin-switch");
     assert_eq!(
-        lab.text("lanes-note"),
-        "The split at 489 ms has not finished by 4.00 s. Before, it took 1.03 s."
+        lab.session().differences()[0],
+        "The split at 489 ms has not finished by 4.00 s. Before, it took 1.24 s."
     );
 }
 
@@ -316,7 +314,8 @@ fn the_sentence_puts_a_failed_safety_check_before_everything_else() {
     lab.run("#pin-1 #pin-switch #pin-3 #pin-switch");
     lab.send(Msg::Act(Action::Travel(Travel::Compare(Some(recraft_history::BranchId(1))))));
     assert!(
-        lab.text("lanes-note").starts_with("Now no safety check has failed by 4.00 s. Before, one failed at"),
+        lab.text("lanes-note")
+            .starts_with("Now no data is lost by 4.00 s. Before, committed data was lost at"),
         "{}",
         lab.text("lanes-note")
     );

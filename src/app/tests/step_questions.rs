@@ -16,7 +16,7 @@ const N2: NodeId = NodeId(2);
 
 impl Lab {
     /// Opens the card of a step. Returns its question, and the lines of the answer.
-    fn ask_about(&mut self, step: &str) -> String {
+    pub(super) fn ask_about(&mut self, step: &str) -> String {
         let bar = self.picture().steps().find(|bar| bar.labels[0] == step).expect(step).clone();
         self.send(Msg::Lanes(LanesMsg::Open(LaneItem::Step(bar))));
         self.wait();

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use recraft_scene::lanes::{Lane, PinKey};
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
+use recraft_words::wide::columns;
 
 use super::Lanes;
 use super::map::outcome_at;
@@ -22,8 +23,11 @@ use crate::ui::icon::Icon;
 use crate::ui::press::{act, press, word_button};
 use crate::ui::words::milliseconds;
 
-/// How many differences two unfolded runs get.
-const DIFFERENCES_MAX: usize = 3;
+/// How many differences two runs get, folded and unfolded.
+const DIFFERENCES_FOLDED: usize = 2;
+const DIFFERENCES_UNFOLDED: usize = 4;
+/// How much of a sentence fits on one line of the bar.
+const LINE_COLUMNS: usize = 48;
 
 /// The row above the lanes.
 pub fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
@@ -70,6 +74,12 @@ fn row(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
     // A selected fault is there to be moved, so what an edit has changed comes first. Its card explains the map.
     let explains_map = session.fault_map().is_some()
         && (!has_before || matches!(session.map_choice(), Some(MapChoice::Request(..))));
+    // The folded bar has two lines.
+    let has_room = has_before
+        && !is_dragging
+        && !explains_map
+        && !session.is_revising()
+        && session.differences().first().is_some_and(|first| columns(first) <= LINE_COLUMNS);
     let text = match landing {
         _ if session.is_revising() => t!("The lanes still show the run before your change.").into(),
         Some(landing) => landing,
@@ -88,8 +98,9 @@ fn row(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
         }
         None => t!("Drag a pin, or click a lane or a step.").into(),
     };
-    let others = session.differences().iter().take(DIFFERENCES_MAX).skip(1).cloned().collect::<Vec<_>>();
-    let others = is_unfolded.then(|| span("hint").child(" ").child(paragraph(&others)));
+    let shown = if is_unfolded { DIFFERENCES_UNFOLDED } else { DIFFERENCES_FOLDED };
+    let others = session.differences().iter().take(shown).skip(1).cloned().collect::<Vec<_>>();
+    let others = (is_unfolded || has_room).then(|| span("hint").child(" ").child(paragraph(&others)));
     // The name of a branch is about an older edit. Beside the sentence about the latest one, it would mislead.
     let branches = branches_menu(timeline, session.compared_branch(), on);
     Some(

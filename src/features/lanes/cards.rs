@@ -6,11 +6,12 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Lane, NamedPin};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::steps::{Phase, Reconfiguration};
+use recraft_telling::account::caution;
 use recraft_telling::words::lists::{duration, sentence};
 use recraft_words::t;
 use yew::prelude::*;
 
-use super::{Lanes, map, notes};
+use super::{Lanes, downtime, map, notes};
 use crate::browser::value_of;
 use crate::features::inspector::view::parts::action_row;
 use crate::features::other_settings::{Alternative, other_settings};
@@ -34,6 +35,8 @@ pub fn card(lanes: &Lanes, page: &Page) -> Option<Element> {
         LaneItem::Pin(id) => of_pin(page.session.pin(*id)?, lanes, page),
         LaneItem::Note(id) => notes::card(page.session.note(*id)?, &lanes.picture, page),
         LaneItem::Step(step) => of_step(present_step(lanes, &page.session).unwrap_or(step), page),
+        LaneItem::Downtime(_) => downtime::card(page),
+        LaneItem::Lane(Lane::Downtime) => downtime::list(page),
         LaneItem::Lane(Lane::Settings) => of_settings(page),
         LaneItem::Lane(lane) => {
             let (row, _) = lanes.picture.rows.iter().find(|(row, _)| row.lane == *lane)?;
@@ -59,7 +62,7 @@ pub(super) fn frame(title: &str, detail: String, page: &Page) -> Element {
         .child(el("header").child(heading).child(close))
 }
 
-fn of_pin(NamedPin { pin, label, title }: &NamedPin, lanes: &Lanes, page: &Page) -> Element {
+fn of_pin(NamedPin { pin, label, title, .. }: &NamedPin, lanes: &Lanes, page: &Page) -> Element {
     let on = &page.on;
     let names = page.session.names();
     let tied = if pin.can_move() { None } else { Some(edit_error(EditError::TiedToMessage)) };
@@ -78,6 +81,8 @@ fn of_pin(NamedPin { pin, label, title }: &NamedPin, lanes: &Lanes, page: &Page)
         Some(button("button").id("pin-remove").on_click(press(on, removal)).child(t!("Remove")))
     };
     let is_cut = matches!(pin.command, Command::CutLink { .. });
+    let is_recovery = matches!(pin.command, Command::ForceMembers { .. })
+        && page.session.lanes_now().pins.iter().any(|other| other.is_hidden && other.pin.at_us == pin.at_us);
     let has_repair = page.session.lanes_now().pins.iter().any(|other| other.pin.fault() == Some(pin.id));
     let place = pin.can_move().then(|| {
         div("row").child(time_field(pin, page)).child(pin.node().map(|node| node_menu(pin, node, page)))
@@ -101,6 +106,9 @@ fn of_pin(NamedPin { pin, label, title }: &NamedPin, lanes: &Lanes, page: &Page)
         .child(why_idle(pin, names).map(|why| p("note warn").id("pin-idle").child(why)))
         .child(between_steps(pin.at_us, &page.session))
         .child(has_repair.then(|| p("dim small").child(t!("Its repair moves with it."))))
+        .child(
+            is_recovery.then(|| p("dim small").child(t!("This pin also stops and restarts the survivors."))),
+        )
         .child(is_cut.then(|| other_settings(&[Alternative::PreVote], page)))
         .child(below)
         .child(if explains { variants(page) } else { None })
@@ -162,6 +170,10 @@ fn additions(lane: Lane, page: &Page) -> Element {
     match lane {
         Lane::Node(node) if session.world().server(node).is_some() => fragment()
             .child(el("h3").child(t!("Add a fault or a repair")))
+            .child(
+                caution(node, session.world())
+                    .map(|claim| p("note warn").child(claim.words(session.names()))),
+            )
             .child(faults(node).child(inspect(Selection::Node(node)))),
         Lane::Cluster(cluster) if let Some(view) = session.world().cluster(cluster) => {
             let Some(leader) = view.leader else {
@@ -180,7 +192,7 @@ fn additions(lane: Lane, page: &Page) -> Element {
                 .children(buttons)
                 .child(more(Msg::ShowAt(Column::Tab(ColumnTab::State), "key".into())))
         }
-        Lane::Network | Lane::Settings | Lane::Steps | Lane::Notes => action_row()
+        Lane::Network | Lane::Settings | Lane::Steps | Lane::Downtime | Lane::Notes => action_row()
             .child(session.act_on(None, "heal").map(|heal| act_button(&heal, on)))
             .child(more(Msg::ShowAt(Column::Tab(ColumnTab::Settings), "latency".into()))),
     }

@@ -13,6 +13,7 @@ use recraft_telling::words::lists::duration;
 use recraft_words::punctuation::paragraph;
 use recraft_words::{t, tn};
 
+use super::map_summary::summary;
 use super::{Lanes, go_to};
 use crate::features::why::{WHY, request_name, second_fault_button};
 use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
@@ -99,13 +100,18 @@ pub(super) fn add_regions<'a>(rows: impl Iterator<Item = &'a mut Row>, session: 
         };
         let Some((_, regions)) = map.rows.iter().find(|(fault, _)| is_here(fault)) else { continue };
         let bar = |region: &Region| {
-            let Look { shade, name, short_name } = look(region.outcome);
+            let short_name = look(region.outcome).short_name;
+            let mut labels = vec![region_words(region, map)];
+            match added(region, map) {
+                Some(time) => labels.extend([format!("{short_name} · +{time}"), format!("+{time}")]),
+                None => labels.push(short_name.into()),
+            }
             Bar {
                 from_us: region.time.start.max(time.start),
                 until_us: region.time.end.min(time.end),
                 level: row.levels - 1,
-                fill: Fill::Region(shade),
-                labels: vec![name.into(), short_name.into()],
+                fill: Fill::Region(shade_of(region, map)),
+                labels,
                 ..Bar::default()
             }
         };
@@ -132,19 +138,48 @@ pub(super) fn add_missing_lanes(rows: &mut Vec<Row>, session: &Session) {
 }
 
 struct Look {
-    shade: Shade,
+    /// `None` if the shade shows the downtime.
+    shade: Option<Shade>,
     name: &'static str,
     short_name: &'static str,
 }
 
+/// A request that completes has the shade of its added downtime.
+fn shade_of(region: &Region, map: &FaultMap) -> Shade {
+    look(region.outcome).shade.unwrap_or_else(|| match region.added_downtime_us {
+        Some(us) => Shade::Delay((us / map.grade_us) as u8),
+        None => Shade::Delay(0),
+    })
+}
+
+/// The added downtime, if it is more than a matter of chance.
+fn added(region: &Region, map: &FaultMap) -> Option<String> {
+    let us = region.added_downtime_us?;
+    if us >= map.grade_us { Some(duration(us)) } else { None }
+}
+
+/// The outcome of a region, with its downtime.
+fn region_words(region: &Region, map: &FaultMap) -> String {
+    let outcome = look(region.outcome).name;
+    match added(region, map) {
+        Some(time) => t!("{outcome}; up to {time} more downtime", outcome, time),
+        None => outcome.into(),
+    }
+}
+
+pub(super) fn outcome_words(outcome: Outcome) -> &'static str {
+    look(outcome).name
+}
+
 fn look(outcome: Outcome) -> Look {
+    let timed = |name, short_name| Look { shade: None, name, short_name };
     let (shade, name, short_name) = match outcome {
-        Outcome::Completed => (Shade::Grey, t!(in "outcome": "completed"), t!(in "outcome": "completed")),
+        Outcome::Completed => return timed(t!(in "outcome": "completed"), t!(in "outcome": "completed")),
         Outcome::Election => {
-            (Shade::Green, t!("completed, but a leader is replaced"), t!(in "outcome": "election"))
+            return timed(t!("completed, but a leader is replaced"), t!(in "outcome": "election"));
         }
-        Outcome::NewLeader => (Shade::Blue, t!("a new leader completes it"), t!(in "outcome": "new leader")),
-        Outcome::Retried => (Shade::Yellow, t!("written after a retry"), t!(in "outcome": "retry")),
+        Outcome::NewLeader => return timed(t!("a new leader completes it"), t!(in "outcome": "new leader")),
+        Outcome::Retried => return timed(t!("written after a retry"), t!(in "outcome": "retry")),
         Outcome::Dropped => {
             (Shade::Yellow, t!("dropped: the cluster continues without it"), t!(in "outcome": "dropped"))
         }
@@ -163,13 +198,18 @@ fn look(outcome: Outcome) -> Look {
             (Shade::Blank, t!("undecided: the run does not settle"), t!(in "outcome": "undecided"))
         }
     };
-    Look { shade, name, short_name }
+    Look { shade: Some(shade), name, short_name }
+}
+
+fn words_at(node: Option<NodeId>, at_us: u64, session: &Session) -> Option<String> {
+    let map = session.fault_map()?;
+    let (_, regions) = map.rows.iter().find(|(fault, _)| fault.node() == node)?;
+    Some(region_words(regions.iter().find(|region| region.time.contains(&at_us))?, map))
 }
 
 /// What the map says about the place of a fault.
 pub(super) fn outcome_at(pin: &Pin, session: &Session) -> Option<String> {
-    let (_, regions) = session.fault_map()?.rows.iter().find(|(fault, _)| fault.node() == pin.node())?;
-    let outcome = look(regions.iter().find(|region| region.time.contains(&pin.at_us))?.outcome).name;
+    let outcome = words_at(pin.node(), pin.at_us, session)?;
     Some(t!(
         "For {request}, with this seed and no later commands: {outcome}.",
         request = request_name(session.mapped_request()?),
@@ -221,6 +261,7 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
             p("dim").child(t!("There is no map, because the request or the fault does not work here."))
         }
         Some(map) => fragment()
+            .child(summary(map, choice, name, page))
             .child(left_out(session))
             .child(legend(map, page))
             .child(limits(map, page))
@@ -247,9 +288,13 @@ pub(super) fn hide_button(page: &Page) -> Option<Element> {
 fn offer_at_cursor(node: NodeId, page: &Page) -> Option<Element> {
     let session = &page.session;
     let at_us = session.world().now_us();
-    let (_, regions) = session.fault_map()?.rows.iter().find(|(fault, _)| fault.node() == Some(node))?;
-    let outcome = look(regions.iter().find(|region| region.time.contains(&at_us))?.outcome).name;
-    let replaced = session.replaced_by_fault().len();
+    let outcome = words_at(Some(node), at_us, session)?;
+    let replaced = session
+        .replaced_by_fault()
+        .into_iter()
+        .filter_map(|id| session.pin(id))
+        .filter(|named| !named.is_hidden)
+        .count();
     let effect = tn!(
         replaced,
         "This switches {count} other pin off. Undo takes it back.",
@@ -290,16 +335,25 @@ fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Ele
 
 /// Says that the map of a request is without the faults that follow it.
 fn left_out(session: &Session) -> Option<Element> {
-    let first = session.pin(*session.left_out_of_map().first()?)?;
+    let mut pins = session.left_out_of_map().iter().filter_map(|&id| session.pin(id));
+    let first = pins.find(|named| !named.is_hidden)?;
     let text = t!("This map leaves out “{command}”, and any later fault or load.", command = first.title);
     Some(p("small").id("map-other").child(text))
 }
 
 fn legend(map: &FaultMap, page: &Page) -> Element {
-    let outcomes: SmallSet<Outcome> =
-        map.rows.iter().flat_map(|(_, regions)| regions).map(|region| region.outcome).collect();
-    el("ul").class("map-legend").id("map-legend").children(outcomes.iter().map(|&outcome| {
-        let Look { shade, name, .. } = look(outcome);
+    let regions = map.rows.iter().flat_map(|(_, regions)| regions);
+    let key_of =
+        |region: &Region| (shade_of(region, map), look(region.outcome).shade.map(|_| region.outcome));
+    let keys: SmallSet<(Shade, Option<Outcome>)> = regions.map(key_of).collect();
+    el("ul").class("map-legend").id("map-legend").children(keys.iter().map(|&(shade, outcome)| {
+        let grade = if let Shade::Delay(grade) = shade { u64::from(grade) } else { 0 };
+        let [from, until] = [grade, grade + 1].map(|grade| duration(grade * map.grade_us));
+        let name = match outcome {
+            Some(outcome) => look(outcome).name.into(),
+            None if grade == 0 => t!("less than {until} more downtime", until),
+            None => t!("{from} to {until} more downtime", from, until),
+        };
         let colour = rgb(Ink::Region(shade), page.device.palette()).hex();
         el("li").child(span("shade").style(format!("background:{colour}"))).child(name)
     }))
@@ -350,7 +404,7 @@ fn list(map: &FaultMap, choice: MapChoice, page: &Page) -> Element {
             "{from} to {until} ms: {outcome}",
             from = milliseconds(at_us),
             until = milliseconds(region.time.end),
-            outcome = look(region.outcome).name
+            outcome = region_words(region, map)
         );
         let name = node.map(|node| el("b").child(page.session.names().of(node)));
         el("li").child(

@@ -8,7 +8,9 @@
 //! | `bar` | the line above the lanes: a hint, or what differs between Before and Now |
 //! | `overview` | the frame and the pins on the row of steps above the diagram |
 //! | `cards` | the cards of a pin, a lane and a step |
+//! | `downtime` | the cards of the lane Downtime, and its item in the legend |
 //! | `map` | the fault map, in the lanes and in a card |
+//! | `map_summary` | the worst case of a fault map |
 //! | `notes` | the card of a note |
 //! | `letters` | the letters of a figure from a paper |
 //! | `words` | the picture as text |
@@ -18,8 +20,10 @@
 
 pub mod bar;
 pub mod cards;
+pub mod downtime;
 pub mod letters;
 mod map;
+mod map_summary;
 pub mod model;
 mod notes;
 mod overview;
@@ -262,7 +266,7 @@ impl Lanes {
         let at_us = match *item {
             LaneItem::Pin(id) => page.session.pin(id).map(|named| named.pin.at_us),
             LaneItem::Note(id) => page.session.note(id).map(|note| note.at_us),
-            LaneItem::Lane(_) | LaneItem::Step(_) => None,
+            LaneItem::Lane(_) | LaneItem::Step(_) | LaneItem::Downtime(_) => None,
         };
         let Some(at_us) = at_us else { return };
         let plot = self.picture.plot();
@@ -324,7 +328,7 @@ impl Lanes {
         let is_gone = match self.selected {
             Some(LaneItem::Pin(id)) => session.pin(id).is_none() && !session.is_reading_pins(),
             Some(LaneItem::Note(id)) => session.note(id).is_none(),
-            Some(LaneItem::Lane(_) | LaneItem::Step(_)) | None => false,
+            Some(LaneItem::Lane(_) | LaneItem::Step(_) | LaneItem::Downtime(_)) | None => false,
         };
         if is_gone || !is_editable(page) || session.selection().is_some() {
             self.selected = None;
@@ -416,6 +420,7 @@ fn subject_of(item: &LaneItem, now_us: u64) -> Option<Subject> {
         LaneItem::Step(step) => {
             Some(Subject::Step(step.cluster?, now_us.clamp(step.from_us, step.until_us - 1)))
         }
+        LaneItem::Downtime(us) => Some(Subject::Downtime(*us)),
         LaneItem::Lane(_) | LaneItem::Note(_) => None,
     }
 }

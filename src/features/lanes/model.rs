@@ -56,6 +56,9 @@ pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -
     if let Some(before) = before {
         let is_unfolded = session.compared_branch().is_some();
         let mut earlier = rows_of(session, &before, if is_unfolded { detail } else { Detail::Steps }, &time);
+        if !is_unfolded && !session.sees_only_own_node() {
+            earlier.push(before.row_of_downtime(&time));
+        }
         earlier.retain(|row| !is_unused(row));
         for row in &mut earlier {
             row.is_before = true;
@@ -76,7 +79,9 @@ pub fn rows_of_now(session: &Session, detail: Detail, time: &Range<u64>) -> Vec<
     let mut rows = rows_of(session, &session.lanes_now(), detail, time);
     if detail != Detail::Steps && session.has_pins() {
         if !session.notes().is_empty() {
-            rows.insert(usize::from(!rows.is_empty()), Row::of_notes(session.notes(), time));
+            let below_downtime =
+                rows.iter().position(|row| row.lane == Lane::Downtime).map_or(0, |index| index + 1);
+            rows.insert(below_downtime, Row::of_notes(session.notes(), time));
         }
         map::add_missing_lanes(&mut rows, session);
     }

@@ -216,6 +216,7 @@ impl Lanes {
         if is_editable(page) {
             let item = match (self.picture.bar_at(at), lane) {
                 (Some(bar), _) if bar.fill.is_step() => Some(LaneItem::Step(bar.clone())),
+                (Some(bar), Some(Lane::Downtime)) => Some(LaneItem::Downtime(bar.from_us)),
                 (Some(bar), Some(Lane::Client(client))) => {
                     let is_its_pin = |named: &&NamedPin| {
                         named.pin.works()

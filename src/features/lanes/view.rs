@@ -168,6 +168,7 @@ pub(super) fn id_of(item: &LaneItem) -> String {
         LaneItem::Lane(Lane::Client(client)) => format!("lane-{client}"),
         LaneItem::Lane(Lane::Network) => "lane-network".into(),
         LaneItem::Lane(Lane::Settings) => "lane-settings".into(),
+        LaneItem::Lane(Lane::Downtime) | LaneItem::Downtime(_) => "lane-downtime".into(),
         LaneItem::Note(id) => format!("note-{id}"),
         LaneItem::Lane(Lane::Steps | Lane::Notes) | LaneItem::Step(_) => SLIDER.into(),
     }
@@ -227,8 +228,12 @@ fn lane_buttons(picture: &Picture, page: &Page) -> Element {
         .iter()
         .filter(|(row, _)| !row.is_before && !matches!(row.lane, Lane::Steps | Lane::Notes));
     let lanes = lanes.map(|(row, frame)| {
-        opening(LaneItem::Lane(row.lane), name_frame(*frame))
-            .label(t!("Add a pin to the lane “{name}”", name = row.name))
+        let label = if row.lane == Lane::Downtime {
+            t!("List the downtimes").into()
+        } else {
+            t!("Add a pin to the lane “{name}”", name = row.name)
+        };
+        opening(LaneItem::Lane(row.lane), name_frame(*frame)).label(label)
     });
     fragment().child(div("pins").children(pins)).child(div("lane-names").children(lanes)).child(
         span("")

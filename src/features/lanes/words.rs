@@ -1,6 +1,6 @@
 //! The lanes as text, for the outline, tooltips and screen readers.
 
-use recraft_scene::lanes::{Fill, NamedPin, Picture};
+use recraft_scene::lanes::{Fill, Lane, NamedPin, Picture};
 use recraft_sim::order::Order;
 use recraft_telling::words::steps::step_name;
 use recraft_words::punctuation::{paragraph, with_brackets, with_colon};
@@ -29,7 +29,7 @@ pub fn lines(picture: &Picture, session: &Session) -> Vec<String> {
     }
     let now = session.lanes_now();
     let view = picture.time_in_view();
-    let pins = now.pins.iter().filter(|named| view.contains(&named.pin.at_us));
+    let pins = now.pins.iter().filter(|named| !named.is_hidden && view.contains(&named.pin.at_us));
     let mut lines: Vec<(u64, String)> =
         pins.map(|named| (named.pin.at_us, pin_words(named, now.names))).collect();
     let notes = session.notes().iter().filter(|note| view.contains(&note.at_us));
@@ -56,6 +56,9 @@ pub fn lines(picture: &Picture, session: &Session) -> Vec<String> {
                 ));
             } else if !row.is_before && matches!(bar.fill, Fill::Member | Fill::Request) {
                 lines.push((bar.from_us, with_colon(&row.name, label)));
+            } else if !row.is_before && row.lane == Lane::Downtime {
+                let when = t!("Downtime, from {at} ms", at = milliseconds(bar.from_us));
+                lines.push((bar.from_us, with_colon(when, label)));
             } else if !row.is_before && bar.fill == Fill::CutOff {
                 lines.push((bar.from_us, with_colon(&row.name, bar.timed_label().as_ref().unwrap_or(label))));
             }

@@ -13,6 +13,7 @@ use recraft_sim::server::Server;
 use recraft_sim::steps::Phase;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
+use recraft_telling::account::caution;
 use recraft_telling::facts::{ClusterFacts, Facts};
 use recraft_words::t;
 
@@ -31,7 +32,7 @@ pub struct Offers {
     /// Open the editor for the members of the cluster that `write` addresses. A stuck cluster cannot change them, so it
     /// offers a forced recovery.
     pub members: Act,
-    /// Crash the leader, or restart a node that is down.
+    /// Crash the leader, or look after a node that is down.
     pub fault: Act,
     pub write: Act,
     /// A write for each cluster, if there are several.
@@ -79,11 +80,9 @@ impl Offers {
             None => Act::new(title, "", Action::TogglePlay)
                 .unless(Some(t!("This works again when there is a leader."))),
         };
-        let down = restartable(session);
-        let fault = match down {
-            Some(down) => node::crash(session, down),
-            None => fault_of(node::crash, t!("Crash the leader")),
-        };
+        let repair = repair(session);
+        let repair_words = repair.as_ref().map(Words::of);
+        let fault = repair.unwrap_or_else(|| fault_of(node::crash, t!("Crash the leader")));
         let heal = session.act_on(None, "heal");
         let latest = latest(&facts);
         let (crash, cut_off) = if latest.len() > 1 {
@@ -91,7 +90,7 @@ impl Offers {
         } else {
             (t!("Crash the leader"), t!("Cut the leader off"))
         };
-        let fault_words = if down.is_some() { Words::of(&fault) } else { Words::new(crash, t!("Crash")) };
+        let fault_words = repair_words.unwrap_or_else(|| Words::new(crash, t!("Crash")));
         let cut_words = heal.as_ref().map_or_else(|| Words::new(cut_off, t!("Cut off")), Words::of);
         let keys = keys_to_write(&latest, working.map(|(view, _)| view), session.world());
         Some(Self {
@@ -183,16 +182,29 @@ fn merge(facts: &Facts) -> Option<Act> {
     Some(cluster::merge(first.cluster, second.cluster).unless(why_not))
 }
 
-/// A node that the user can restart: the one that the headline advises, or else the first.
-pub fn restartable(session: &Session) -> Option<NodeId> {
+/// The next step for a node that is down. The restart that the headline advises comes first, and one that needs a warning last.
+/// A node that a forced recovery has excluded gets its disk deleted instead.
+fn repair(session: &Session) -> Option<Act> {
     let world = session.world();
-    let can_restart = |server: &&Server| !server.is_up() && !world.manager().has_stopped(server.id());
-    let first = world.servers().find(can_restart)?;
-    let advised = session.advised_restart().and_then(|node| world.server(node));
-    match advised {
-        Some(server) if can_restart(&server) => Some(server.id()),
-        _ => Some(first.id()),
-    }
+    let is_excluded = |server: &&Server| world.is_excluded(server.node_or_disk());
+    let is_awaited = |server: &&Server| {
+        // Nothing waits for a node that has no data and is no member.
+        let is_wiped = world.has_lost_data(server.id())
+            && server.node_or_disk().cluster().is_none()
+            && caution(server.id(), world).is_none();
+        !server.is_up() && !world.manager().has_stopped(server.id()) && !is_excluded(server) && !is_wiped
+    };
+    let advised = session.advised_restart();
+    let down = world.servers().filter(is_awaited).map(Server::id);
+    let Some(node) = down.min_by_key(|&node| (Some(node) != advised, caution(node, world).is_some())) else {
+        let excluded = world.servers().find(is_excluded)?;
+        return session.act_on(Some(Selection::Node(excluded.id())), "lose-disk");
+    };
+    let Some(warning) = caution(node, world) else { return Some(node::crash(session, node)) };
+    // The card has the warning above its own button.
+    let show_card = Action::Select(Some(Selection::Node(node)));
+    let title = t!("Restart {node}…", node = session.names().of(node));
+    Some(Act { name: t!("Restart…").into(), ..Act::new(title, warning.words(session.names()), show_card) })
 }
 
 /// The clusters that have not ended.

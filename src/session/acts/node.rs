@@ -8,6 +8,7 @@ use recraft_sim::command::Command;
 use recraft_sim::environment::Change;
 use recraft_sim::server::Server;
 use recraft_sim::world::USUAL_PPM;
+use recraft_telling::account::caution;
 use recraft_telling::facts::Facts;
 use recraft_words::t;
 
@@ -161,10 +162,12 @@ pub fn crash(session: &Session, node: NodeId) -> Act {
     let crash = Action::Do(Command::Crash { node });
     let world = session.world();
     if !world.server(node).is_some_and(Server::is_up) {
-        let about = if Facts::of(world).lost_entries().is_some() {
-            t!("It restarts with what is on its disk. This does not bring the lost entries back.")
+        let about = if let Some(warning) = caution(node, world) {
+            warning.words(names)
+        } else if Facts::of(world).lost_entries().is_some() {
+            t!("It restarts with what is on its disk. This does not bring the lost entries back.").into()
         } else {
-            t!("It restarts with what is on its disk, and catches up with the others.")
+            t!("It restarts with what is on its disk, and catches up with the others.").into()
         };
         return Act::new(
             t!("Restart {node}", node = names.of(node)),

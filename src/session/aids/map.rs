@@ -15,8 +15,8 @@ use recraft_sim::tracks::{NodeState, Status, Tracks};
 use recraft_sim::world::World;
 
 use crate::session::Session;
+use crate::session::pins::companions::{companions_of, with_repairs};
 use crate::session::pins::editing::{EditRequest, Sequel};
-use crate::session::pins::twins::{companions_of, with_repairs};
 
 /// How far a map reaches before and after a fault that comes long after the request.
 const BEFORE_FAULT_US: u64 = 2_000_000;
@@ -123,12 +123,18 @@ impl Session {
                     Command::Deliver { .. } | Command::Arrive { .. } | Command::FireTimer { .. }
                 );
             let is_load = matches!(pin.command, Command::Load { .. });
-            (is_fault || is_load)
+            (is_fault || is_load || matches!(pin.command, Command::ForceMembers { .. }))
                 && !is_progress
                 && pin.is_on
                 && down != Some(Edit::Switch { pin: pin.id, on: false })
         };
-        let faults: SmallSet<PinId> = later.filter(is_left_out).map(|pin| pin.id).collect();
+        let mut faults = SmallSet::new();
+        for pin in later.filter(is_left_out) {
+            faults.insert(pin.id);
+            if matches!(pin.command, Command::ForceMembers { .. }) {
+                faults.extend(companions_of(pin.id, pins));
+            }
+        }
         let belongs =
             |pin: &&Pin| faults.contains(&pin.id) || pin.fault().is_some_and(|fault| faults.contains(&fault));
         pins.iter().filter(belongs).map(|pin| pin.id).collect()

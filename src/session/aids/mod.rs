@@ -10,7 +10,7 @@ mod why;
 
 pub use map::{FaultKind, MapChoice, can_be_mapped, has_map};
 pub use subject::Subject;
-pub use why::Why;
+pub use why::{Judgement, Variant, Why};
 
 use recraft_history::BranchId;
 use recraft_search::explore::shrink::Shortening;

@@ -1,20 +1,20 @@
 //! Finds the question that belongs to the item of a card.
 
-use recraft_history::edit::{Editor, Pin, PinId};
+use recraft_history::edit::{Editor, Pin, PinId, Rerun};
 use recraft_protocol::log::Payload;
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::{ClusterId, LogId, NodeId};
+use recraft_protocol::types::{ClusterId, Index, LogId, NodeId};
+use recraft_sim::command::Command;
+use recraft_sim::downtime::{pieces, stretches_of};
 use recraft_sim::event::What;
+use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{Phase, Reconfiguration, StepKind};
 use recraft_sim::tracks::{Span, Status, StepName, Tracks};
 use recraft_sim::world::World;
 use recraft_telling::why::Question;
 
-use super::why::{Case, Start, Why};
+use super::why::{Case, Others, Start, Why};
 use crate::session::{Selection, Session};
-
-/// For how long a stuck cluster is followed.
-const STUCK_US_MAX: u64 = 5_000_000;
 
 /// What a card explains. It does not depend on the cursor, so the user can follow the answer through time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,6 +25,8 @@ pub enum Subject {
     Entry(ClusterId, LogId),
     /// The step of a cluster at this time.
     Step(ClusterId, u64),
+    /// The keys that cannot be written at this time.
+    Downtime(u64),
 }
 
 impl Subject {
@@ -76,8 +78,9 @@ impl Session {
             Subject::Crown(node, us) => run.crown(node, us)?,
             Subject::Entry(cluster, id) => run.entry(cluster, id),
             Subject::Step(cluster, us) => run.step(cluster, us)?,
+            Subject::Downtime(us) => run.downtime(us)?,
         };
-        Some(Why::new(editor, case))
+        Some(Why::new(editor, lanes.tracks.clone(), lanes.end_us, case))
     }
 }
 
@@ -95,7 +98,7 @@ impl KnownRun<'_> {
             return None;
         }
         let start = Start { question: Question::Request, at_us: pin.at_us, pin: Some(pin.id) };
-        Some(Case { other: Some(start.clone()), own: start, until_us: self.end_us })
+        Some(Case { others: Others::Question(start.clone()), own: start })
     }
 
     fn crown(&self, node: NodeId, us: u64) -> Option<Case> {
@@ -113,8 +116,7 @@ impl KnownRun<'_> {
         let own = Start::at(led_until_us.min(bid_us).saturating_sub(1), Question::Crown { node, at_us });
         Some(Case {
             own,
-            other: Some(Start::at(at_us, Question::Leader { key: self.key_of(cluster)? })),
-            until_us: self.end_us,
+            others: Others::Question(Start::at(at_us, Question::Leader { key: self.key_of(cluster)? })),
         })
     }
 
@@ -126,7 +128,7 @@ impl KnownRun<'_> {
                 || world.committed_up_to(cluster) >= id.index
         });
         let start = Start::at(before_us, Question::Entry { cluster, id, may_be_lost });
-        Case { other: Some(start.clone()), own: start, until_us: self.end_us }
+        Case { others: Others::Question(start.clone()), own: start }
     }
 
     /// Each step has a question. If it leads to nothing that can be followed, the card says what the cluster waits for.
@@ -139,9 +141,8 @@ impl KnownRun<'_> {
                 self.catch_up(cluster, step.from_us)
             }
             StepName::Phase(Phase::Leading { leader }) => self.crown(leader, us),
-            // A change of the learners is no request, and must not get the answer of an earlier one.
-            StepName::Phase(Phase::Reconfiguring { step, .. }) if step != Reconfiguration::Members => {
-                self.request(|pin| pin.at_us <= us && pin.command.reconfigured_clusters().contains(&cluster))
+            StepName::Phase(Phase::Reconfiguring { step, index, .. }) => {
+                self.change(cluster, step, index, us)
             }
             StepName::Phase(Phase::Leaderless | Phase::PreVote | Phase::Election { .. })
             | StepName::SplitVote => {
@@ -156,28 +157,63 @@ impl KnownRun<'_> {
     fn state(&self, cluster: ClusterId, step: &Span<StepName>, us: u64) -> Option<Case> {
         let question = Question::Step { cluster, step: step.value };
         if !matches!(step.value, StepName::Phase(Phase::Stuck | Phase::Stalled { .. })) {
-            return Some(Case { own: Start::at(us, question), other: None, until_us: us });
+            return Some(Case { own: Start::at(us, question), others: Others::Nothing });
         }
         // A command within an outage can change what the cluster lacks, so the question begins at the latest one.
         let commands = self.editor.pins().iter().filter(|pin| pin.works() && pin.at_us <= us);
         let at_us = commands.map(|pin| pin.at_us).fold(step.from_us, u64::max);
-        Some(Case {
-            own: Start::at(at_us, question),
-            other: Some(Start::at(at_us, Question::Outage { key: self.key_of(cluster)? })),
-            until_us: (step.until_us - 1).min(at_us + STUCK_US_MAX),
-        })
+        Some(Case { own: Start::at(at_us, question), others: Others::Downtime })
+    }
+
+    /// The request to which the entry of a step belongs. Other requests can name the same cluster at the same time.
+    fn change(&self, cluster: ClusterId, step: Reconfiguration, index: Index, us: u64) -> Option<Case> {
+        match step {
+            // A change of the learners is no request, and must not get the answer of an earlier one.
+            Reconfiguration::Members => None,
+            Reconfiguration::Membership(_) | Reconfiguration::Joint => {
+                let changes_members = |pin: &&Pin| matches!(pin.command, Command::ChangeMembers { cluster: own, .. } | Command::Promote { cluster: own, .. } if own == cluster);
+                let earlier = self.editor.pins().iter().filter(|pin| pin.works() && pin.at_us <= us);
+                let latest = earlier.rev().find(changes_members)?.id;
+                self.request(|pin| pin.id == latest)
+            }
+            _ => {
+                let rerun = self.played_to(us);
+                let entry = latest_leader(rerun.world(), cluster)?.log().get(index)?.config()?;
+                self.request(|pin| pin.has_planned(entry))
+            }
+        }
+    }
+
+    /// Of the keys that cannot be written at this time, it follows the one that has the longest downtime.
+    fn downtime(&self, us: u64) -> Option<Case> {
+        let downtimes = self.tracks.downtimes(&(0..self.end_us));
+        let present = downtimes.iter().find(|downtime| downtime.time.contains(&us))?;
+        let mut stretches = Vec::new();
+        for piece in
+            pieces(self.tracks.lineage()).into_iter().filter(|piece| present.keys.contains(&piece.start))
+        {
+            let time = stretches_of(&piece.start, &downtimes).into_iter().find(|time| time.contains(&us))?;
+            stretches.push((time, piece.start));
+        }
+        let (time, key) = stretches.into_iter().rev().max_by_key(|(time, _)| time.end - time.start)?;
+        Some(Case { own: Start::at(time.start, Question::Downtime { key }), others: Others::Downtime })
+    }
+
+    fn played_to(&self, us: u64) -> Rerun {
+        let mut rerun = self.editor.rerun(&[], us);
+        while rerun.step(us).is_some() {}
+        rerun
     }
 
     fn catch_up(&self, cluster: ClusterId, at_us: u64) -> Option<Case> {
-        let mut rerun = self.editor.rerun(&[], at_us);
-        while rerun.step(at_us).is_some() {}
+        let rerun = self.played_to(at_us);
         let node = rerun.world().steps().iter().rev().find_map(|step| match &step.kind {
             StepKind::News(news) if step.cluster == cluster => news.lagging_node(),
             _ => None,
         })?;
         // Only the replay shows when the lag began.
         let own = Start::at(0, Question::CatchUp { node, at_us });
-        Some(Case { own, other: None, until_us: self.end_us })
+        Some(Case { own, others: Others::Nothing })
     }
 
     /// The entry that a node deletes at this time. Of several, it is the first one with any content.
@@ -188,13 +224,24 @@ impl KnownRun<'_> {
         }
         let before = rerun.world().clone();
         while rerun.step(at_us).is_some() {}
-        rerun.world().events_since(before.last_seq()).find_map(|event| {
-            let What::Observed { node, observation: Observation::Truncated { first, last } } = event.what
-            else {
+        let events: Vec<&What> =
+            rerun.world().events_since(before.last_seq()).map(|event| &event.what).collect();
+        events.iter().enumerate().find_map(|(position, what)| {
+            let What::Observed { node, observation: Observation::Truncated { first, last } } = **what else {
                 return None;
             };
             let log = before.nodes_in(cluster).find(|own| own.id() == node)?.log();
-            Some(log.slice(first, last).min_by_key(|entry| entry.payload == Payload::Noop)?.id)
+            // A leader that resumes can append an entry, and lose it at once.
+            let appended = events[..position].iter().filter_map(|what| match what {
+                What::Observed { node: own, observation: Observation::Proposed { entry } }
+                    if *own == node =>
+                {
+                    Some(entry)
+                }
+                _ => None,
+            });
+            let deleted = log.slice(first, last).chain(appended.filter(|entry| entry.id.index >= first));
+            Some(deleted.min_by_key(|entry| entry.payload == Payload::Noop)?.id)
         })
     }
 

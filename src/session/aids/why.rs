@@ -2,18 +2,29 @@
 
 use recraft_history::edit::{Editor, PinId, Played, Rerun};
 use recraft_sim::command::{Command, CommandKind};
+use recraft_sim::downtime::Total;
+use recraft_sim::tracks::Tracks;
 use recraft_telling::why::{Answer, Inquiry, Question, Verdict};
 
-use crate::session::pins::twins::twin_of;
+use crate::session::pins::companions::{companions_of, hidden_pins};
 
 /// How many pins are left out in turn.
-const VARIANTS_MAX: usize = 5;
+const VARIANTS_MAX: usize = 8;
+/// A long run is judged only this far beyond the end of the answer, because each pin needs a replay.
+const JUDGED_US_MAX: u64 = 10_000_000;
 
 pub(super) struct Case {
     pub own: Start,
-    /// What the runs without a pin are asked. `None` if they cannot be compared.
-    pub other: Option<Start>,
-    pub until_us: u64,
+    pub others: Others,
+}
+
+/// What the runs without a pin are good for.
+pub(super) enum Others {
+    Nothing,
+    /// Only their downtime and their checks can be compared.
+    Downtime,
+    /// They also answer this question.
+    Question(Start),
 }
 
 /// A question, and the moment at which its inquiry begins.
@@ -33,31 +44,50 @@ impl Start {
 
 pub struct Why {
     editor: Editor,
+    /// The run as far as the lanes know it.
+    tracks: Tracks,
+    until_us: u64,
     case: Case,
     probe: Option<Probe>,
     /// `None` until the first replay has ended.
     pub answer: Option<Answer>,
+    /// The judgement of the run itself. `None` if it has no variants.
+    pub own: Option<Judgement>,
     /// The latest pin comes first.
     pub variants: Vec<Variant>,
 }
 
-/// The same run without one pin.
+/// The same run without one pin and its companions.
 pub struct Variant {
-    pub pin: PinId,
+    /// That pin comes first.
+    pub without: Vec<PinId>,
+    /// `None` until its replay has ended.
+    pub judgement: Option<Judgement>,
+}
+
+/// What becomes of a whole run, and of the question in it.
+pub struct Judgement {
     pub answer: Option<Answer>,
+    pub end_us: u64,
+    pub downtime: Total,
+    pub is_unsafe: bool,
 }
 
 /// One replay with its inquiry.
 struct Probe {
     rerun: Rerun,
-    start: Start,
+    /// `None` if there is no question.
+    start: Option<Start>,
     inquiry: Option<Inquiry>,
+    answer: Option<Answer>,
+    /// `None` in the run itself, which ends with its answer.
+    tracks: Option<Tracks>,
 }
 
 impl Why {
-    pub(super) fn new(editor: Editor, case: Case) -> Self {
-        let probe = Some(Probe::new(&editor, &[], case.own.clone()));
-        Self { editor, case, probe, answer: None, variants: Vec::new() }
+    pub(super) fn new(editor: Editor, tracks: Tracks, until_us: u64, case: Case) -> Self {
+        let probe = Some(Probe::new(editor.rerun(&[], case.own.at_us), Some(case.own.clone())));
+        Self { editor, tracks, until_us, case, probe, answer: None, own: None, variants: Vec::new() }
     }
 
     pub const fn question(&self) -> &Question {
@@ -75,97 +105,146 @@ impl Why {
 
     /// Whether the answer is open only because it ends before this time.
     pub(super) fn is_cut_before(&self, end_us: u64) -> bool {
-        let is_open =
-            |answer: &Answer| matches!(answer.verdict, Verdict::Unfinished | Verdict::Uncommitted { .. });
-        self.case.until_us < end_us && self.answer.as_ref().is_some_and(is_open)
+        let is_open = |answer: &Answer| {
+            matches!(answer.verdict, Verdict::Unfinished | Verdict::Unwritable | Verdict::Uncommitted { .. })
+        };
+        self.until_us < end_us && self.answer.as_ref().is_some_and(is_open)
     }
 
     /// Plays one step, if any work is left.
     pub(super) fn advance(&mut self) {
-        let Some(mut answer) = self.probe.as_mut().and_then(|probe| probe.advance(self.case.until_us)) else {
+        let until_us = self.own.as_ref().map_or(self.until_us, |own| own.end_us);
+        let Some(Probe { answer, tracks, .. }) = self.probe.take_if(|probe| !probe.advance(until_us)) else {
             return;
         };
-        if let Some(own) = &self.answer {
-            if answer.verdict.entry() != own.verdict.entry() {
-                answer.verdict = Verdict::Missing;
-            }
-            if let Some(variant) = self.variants.iter_mut().find(|variant| variant.answer.is_none()) {
-                variant.answer = Some(answer);
-            }
-        } else {
-            self.variants = self.recent_pins(&answer);
-            self.answer = Some(answer);
+        match tracks {
+            None => self.note_answer(answer),
+            Some(tracks) => self.note_variant(Judgement::of(answer, &tracks, until_us)),
         }
-        self.probe = self.variants.iter().find(|variant| variant.answer.is_none()).and_then(|variant| {
-            let without: Vec<PinId> =
-                twin_of(variant.pin, self.editor.pins()).into_iter().chain([variant.pin]).collect();
-            let mut start = self.case.other.clone()?;
-            // Without the pin, the entry can be appended earlier.
-            if matches!(start.question, Question::Entry { .. }) {
-                start.at_us = self.editor.rerun(&without, start.at_us).world().now_us();
-            }
-            Some(Probe::new(&self.editor, &without, start))
-        });
+        let next = self.variants.iter().find(|variant| variant.judgement.is_none());
+        self.probe = next.map(|variant| self.probe_without(&variant.without));
     }
 
-    /// The latest pins that can have had an effect. Repairs are left out, and a link that is cut in both directions counts once.
-    fn recent_pins(&self, answer: &Answer) -> Vec<Variant> {
-        if self.case.other.is_none() {
-            return Vec::new();
+    fn note_answer(&mut self, answer: Option<Answer>) {
+        if let Some(answer) = &answer
+            && !matches!(self.case.others, Others::Nothing)
+        {
+            let end_us = self.until_us.min(answer.end_us + JUDGED_US_MAX);
+            self.own = Some(Judgement::of(self.comparable(answer), &self.tracks, end_us));
+            self.variants = self.recent_pins(answer);
         }
+        self.answer = answer;
+    }
+
+    /// The answer of the run itself to the question that the other runs get.
+    fn comparable(&self, answer: &Answer) -> Option<Answer> {
+        if matches!(self.case.others, Others::Question(_)) { Some(answer.clone()) } else { None }
+    }
+
+    fn note_variant(&mut self, mut judgement: Judgement) {
+        if let (Some(answer), Some(own)) = (&mut judgement.answer, &self.answer)
+            && answer.verdict.entry() != own.verdict.entry()
+        {
+            answer.verdict = Verdict::Missing;
+        }
+        if let Some(variant) = self.variants.iter_mut().find(|variant| variant.judgement.is_none()) {
+            variant.judgement = Some(judgement);
+        }
+    }
+
+    fn probe_without(&self, without: &[PinId]) -> Probe {
+        let mut start =
+            if let Others::Question(start) = &self.case.others { Some(start.clone()) } else { None };
+        let rerun = self.editor.rerun(without, start.as_ref().map_or(self.until_us, |start| start.at_us));
+        // Without the pin, the entry can be appended earlier.
+        if let Some(start @ Start { question: Question::Entry { .. }, .. }) = &mut start {
+            start.at_us = rerun.world().now_us();
+        }
+        Probe { tracks: Some(self.tracks.until(rerun.world())), ..Probe::new(rerun, start) }
+    }
+
+    /// The latest pins that can have had an effect. Repairs are left out, and companions count as one pin.
+    fn recent_pins(&self, answer: &Answer) -> Vec<Variant> {
         let last_us = match answer.verdict {
             Verdict::Committed { at_us, .. } => at_us,
-            Verdict::OutageOf { .. } | Verdict::OngoingOutage => self.case.own.at_us,
             Verdict::Overwritten { .. } => answer.lines.last().map_or(0, |line| line.at_us),
             _ => answer.end_us,
         };
         let pins = self.editor.pins();
-        let candidates = pins.iter().rev().filter(|pin| {
-            pin.works()
-                && pin.at_us <= last_us
-                && Some(pin.id) != self.request()
-                && pin.command.kind() != CommandKind::Repair
-                && !matches!(pin.command, Command::AddSpare { .. })
-                && twin_of(pin.id, pins).is_none_or(|twin| twin > pin.id)
-        });
-        candidates.take(VARIANTS_MAX).map(|pin| Variant { pin: pin.id, answer: None }).collect()
+        let mut taken = hidden_pins(pins);
+        taken.extend(self.request());
+        let mut variants = Vec::new();
+        for pin in pins.iter().rev().filter(|pin| pin.works() && pin.at_us <= last_us) {
+            if variants.len() == VARIANTS_MAX {
+                break;
+            }
+            let is_repair = pin.command.kind() == CommandKind::Repair || pin.cuts_off() == Some(false);
+            if is_repair || matches!(pin.command, Command::AddSpare { .. }) || taken.contains(&pin.id) {
+                continue;
+            }
+            let mut without = companions_of(pin.id, pins);
+            without.insert(0, pin.id);
+            taken.extend(&without);
+            variants.push(Variant { without, judgement: None });
+        }
+        variants
+    }
+}
+
+impl Judgement {
+    fn of(answer: Option<Answer>, tracks: &Tracks, end_us: u64) -> Self {
+        let downtime = Total::of(&tracks.counted_downtimes(end_us), end_us);
+        Self { answer, end_us, downtime, is_unsafe: !tracks.violations(&(0..end_us + 1)).is_empty() }
     }
 }
 
 impl Probe {
-    fn new(editor: &Editor, without: &[PinId], start: Start) -> Self {
-        let rerun = editor.rerun(without, start.at_us);
+    fn new(rerun: Rerun, start: Option<Start>) -> Self {
         // These inquiries must also see the commands at the very beginning of a run.
-        let begins_now =
-            start.at_us == 0 && matches!(start.question, Question::Crown { .. } | Question::Entry { .. });
-        let inquiry = if begins_now { Inquiry::new(&start.question, rerun.world()) } else { None };
-        Self { rerun, start, inquiry }
+        let inquiry = match &start {
+            Some(Start {
+                question: question @ (Question::Crown { .. } | Question::Entry { .. }),
+                at_us: 0,
+                ..
+            }) => Inquiry::new(question, rerun.world()),
+            _ => None,
+        };
+        Self { rerun, start, inquiry, answer: None, tracks: None }
     }
 
-    fn advance(&mut self, until_us: u64) -> Option<Answer> {
-        let Some(inquiry) = &mut self.inquiry else { return self.approach() };
-        if let Some(answer) = inquiry.follow(self.rerun.world()) {
-            return Some(answer);
-        }
-        if self.rerun.step(until_us).is_none() {
-            Some(inquiry.answer_at_end(self.rerun.world()))
+    /// Plays one step. Returns whether there are more.
+    fn advance(&mut self, until_us: u64) -> bool {
+        let mut is_at_end = false;
+        if self.answer.is_some() || self.start.is_none() {
+            is_at_end = self.tracks.is_none() || self.rerun.step(until_us).is_none();
+        } else if let Some(inquiry) = &mut self.inquiry {
+            self.answer = inquiry.follow(self.rerun.world());
+            if self.answer.is_none() && self.rerun.step(until_us).is_none() {
+                self.answer = Some(inquiry.answer_at_end(self.rerun.world()));
+            }
         } else {
-            None
+            self.approach();
         }
+        if let Some(tracks) = &mut self.tracks {
+            tracks.follow(self.rerun.world());
+        }
+        !is_at_end
     }
 
-    /// Plays one step towards the start. Returns an answer only if the question makes no sense there.
-    fn approach(&mut self) -> Option<Answer> {
-        let played = self.rerun.step(self.start.at_us);
-        if played.is_some() && played != self.start.pin.map(Played::Pin) {
-            return None;
+    /// Plays one step towards the start. This gives an answer only if the question makes no sense there.
+    fn approach(&mut self) {
+        let Some(start) = &self.start else { return };
+        let played = self.rerun.step(start.at_us);
+        if played.is_some() && played != start.pin.map(Played::Pin) {
+            return;
         }
-        if self.start.pin.is_none_or(|pin| self.rerun.command_of(pin).is_some()) {
-            self.inquiry = Inquiry::new(&self.start.question, self.rerun.world());
+        if start.pin.is_none_or(|pin| self.rerun.command_of(pin).is_some()) {
+            self.inquiry = Inquiry::new(&start.question, self.rerun.world());
         }
-        if self.inquiry.is_some() {
-            return None;
+        if self.inquiry.is_none() {
+            let verdict = Verdict::Missing;
+            self.answer =
+                Some(Answer { verdict, causes: Vec::new(), lines: Vec::new(), end_us: start.at_us });
         }
-        Some(Answer { verdict: Verdict::Missing, lines: Vec::new(), end_us: self.start.at_us })
     }
 }

@@ -11,7 +11,7 @@ use recraft_telling::now::Now;
 use recraft_telling::words::steps::beginning;
 use recraft_words::NodeNames;
 
-use super::twins::with_companions;
+use super::companions::with_companions;
 use super::words::{edit_error, named};
 use crate::session::Session;
 

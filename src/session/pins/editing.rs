@@ -6,7 +6,7 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::{codec_of_choice, codec_of_record};
 
-use super::twins::with_companions;
+use super::companions::with_companions;
 use crate::session::aids::FaultKind;
 use crate::session::replays::Purpose;
 use crate::session::undo::change_of_commands;

@@ -1,10 +1,10 @@
 //! The commands of the run as pins, which the user can move, switch off and add. [`recraft_history::edit`] does the replays.
 
+pub(super) mod companions;
 mod drag;
 pub(super) mod editing;
 mod overview;
 mod reading;
-pub(super) mod twins;
 pub mod words;
 
 use recraft_history::BranchId;
@@ -83,7 +83,7 @@ impl Session {
         let done = match *action {
             _ if !self.has_pins() => Err(EditError::InTask),
             PinAction::Remove(pin) => self.history.editor().and_then(|editor| {
-                self.edit_run(&Edit::Remove(twins::with_repairs(pin, editor.pins())), None)
+                self.edit_run(&Edit::Remove(companions::with_repairs(pin, editor.pins())), None)
             }),
             PinAction::TryFault(node) => self.try_fault(node),
             PinAction::RandomFaults => self.add_random_faults(),

@@ -3,10 +3,10 @@
 //! All this takes replays. So it is made again when the commands change, and not while time passes.
 
 use recraft_history::edit::PREVIEW_US;
-use recraft_history::{Branch, BranchId, Forecast, History};
+use recraft_history::{Branch, BranchId, Forecast, Fork, History};
 use recraft_scene::lanes::{NamedPin, Source};
 use recraft_sim::tracks::Tracks;
-use recraft_telling::difference::differences;
+use recraft_telling::difference::Comparison;
 
 use super::reading::Attempt;
 use super::words::named;
@@ -84,7 +84,15 @@ impl Session {
         let before = before.map(overview_of);
         let differences = before.as_ref().map_or_else(Vec::new, |before| {
             let end_us = before.forecast.end_us().min(now.forecast.end_us());
-            differences(&before.forecast, &now.forecast, end_us)
+            let removed_us = self.before_branch().and_then(|before| removed_us(before, branch));
+            Comparison {
+                before: &before.forecast,
+                now: &now.forecast,
+                end_us,
+                removed_us,
+                names: self.names(),
+            }
+            .differences()
         });
         self.record.pins.overview = Some(Overview { key, until_us, now, before, differences });
         self.add_pins_to_overview();
@@ -191,6 +199,14 @@ impl Session {
         let end_us = tracks.end_us().min(self.hidden_from_us().unwrap_or(u64::MAX));
         Source { tracks, pins, names: self.names(), played_us, end_us }
     }
+}
+
+/// The time of the command whose removal has started a branch.
+fn removed_us(before: &Branch, now: &Branch) -> Option<u64> {
+    let Fork { with: None, without: Some(removed), .. } = now.fork()? else { return None };
+    let mut gone =
+        before.commands().filter(|old| old.command == *removed && now.commands().all(|new| new != *old));
+    Some(gone.next()?.at_us)
 }
 
 /// Two runs are compared as far as the user has seen one of them, up to a whole second.

@@ -3,21 +3,36 @@
 use recraft_history::edit::{EditError, Pin};
 use recraft_history::{BRANCHES_MAX, Misfit};
 use recraft_scene::lanes::NamedPin;
-use recraft_sim::command::CommandError;
+use recraft_sim::command::{Command, CommandError};
+use recraft_telling::words::lists::all_clauses;
 use recraft_telling::words::outside::{command_error, command_words};
 use recraft_telling::words::pins::pin_label;
 use recraft_telling::words::sentence;
 use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t};
 
+use super::companions::hidden_pins;
 use crate::session::branches::{network_changes, protocol_changes};
 
 pub fn named(pins: &[Pin], names: &NodeNames) -> Vec<NamedPin> {
-    pins.iter().map(|pin| name(pin, names)).collect()
+    let hidden = hidden_pins(pins);
+    pins.iter().map(|pin| NamedPin { is_hidden: hidden.contains(&pin.id), ..name(pin, names) }).collect()
+}
+
+/// All that an edit of the first of these pins takes along, such as "cut both directions between n1 and n5".
+pub fn group_words(group: &[&NamedPin], names: &NodeNames) -> String {
+    if let [first, _] = group
+        && let Command::CutLink { from, to } = first.pin.command
+    {
+        let [one, other] = [from.min(to), from.max(to)].map(|node| names.of(node));
+        return t!("cut both directions between {one} and {other}", one, other);
+    }
+    all_clauses(group.iter().filter(|named| !named.is_hidden).map(|named| named.title.clone()))
 }
 
 fn name(pin: &Pin, names: &NodeNames) -> NamedPin {
-    let with = |label: &str, title| NamedPin { pin: pin.clone(), label: label.into(), title };
+    let with =
+        |label: &str, title| NamedPin { pin: pin.clone(), label: label.into(), title, is_hidden: false };
     let mut changes = Vec::new();
     if let Some((old, new)) = pin.settings_change() {
         changes = protocol_changes(old, new);

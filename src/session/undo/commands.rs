@@ -6,7 +6,7 @@ use recraft_telling::words::outside::command_words;
 use recraft_words::t;
 
 use crate::session::Session;
-use crate::session::pins::twins::is_followed_by_companion;
+use crate::session::pins::companions::is_followed_by_companion;
 
 impl Session {
     pub(super) fn undo_command(&mut self) {

@@ -93,6 +93,10 @@ impl Ledger {
             return;
         }
         self.faults.retain(|fault, _| !fault.is_repaired_by(&pin.intent));
+        // The restart of a survivor belongs to its recovery, and must not move with an earlier crash.
+        if let Command::ForceMembers { members, .. } = &pin.command {
+            self.faults.retain(|fault, _| !matches!(fault, Fault::Down(node) if members.contains(*node)));
+        }
         let Some(fault) = Fault::begun_by(&pin.intent) else { return };
         if fault == Fault::Partition {
             // It replaces all earlier groups.

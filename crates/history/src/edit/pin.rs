@@ -1,5 +1,6 @@
 //! A pin: a command as a thing that you can edit.
 
+use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClusterId, NodeId, TxId};
 use recraft_sim::command::{Command, CommandError, TimedCommand};
@@ -76,6 +77,20 @@ impl Pin {
     #[must_use]
     pub const fn works(&self) -> bool {
         self.is_in_run && self.misfit.is_none()
+    }
+
+    /// Whether the entry belongs to the split or the merge that this pin has requested.
+    #[must_use]
+    pub fn has_planned(&self, entry: &ConfigEntry) -> bool {
+        match entry {
+            ConfigEntry::SplitJoint(plan) | ConfigEntry::SplitNew(plan) => {
+                plan.subs.iter().any(|sub| self.made.clusters.contains(&sub.cluster))
+            }
+            ConfigEntry::MergePrepare(plan) => self.made.merge == Some(plan.txid),
+            ConfigEntry::MergeNew(decision) => self.made.merge == Some(decision.txid),
+            ConfigEntry::MergeAbort { txid, .. } => self.made.merge == Some(*txid),
+            _ => false,
+        }
     }
 
     /// A pin for a single message cannot move, because this message is on its way only for a moment.

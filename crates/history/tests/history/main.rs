@@ -2,6 +2,7 @@
 
 mod branches;
 mod decisions;
+mod downtime;
 mod edits;
 mod later;
 mod measurement;

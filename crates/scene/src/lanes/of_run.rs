@@ -5,11 +5,13 @@ use std::ops::Range;
 use recraft_checks::lineage::ClusterRecord;
 use recraft_history::Note;
 use recraft_history::edit::Pin;
+use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::command::{Command, CommandKind};
+use recraft_sim::downtime::Downtime;
 use recraft_sim::steps::Phase;
-use recraft_sim::tracks::{Bid, Goal, Span, Status, StepName, Tracks};
+use recraft_sim::tracks::{Bid, Ending, Goal, Span, Status, StepName, Tracks};
 use recraft_telling::words::keys::keys;
 use recraft_telling::words::lists::{all_of, duration};
 use recraft_telling::words::steps::{short_step_name, step_name};
@@ -41,6 +43,8 @@ pub struct NamedPin {
     pub label: String,
     /// The whole command, such as "crash n1".
     pub title: String,
+    /// Whether another pin stands for it, as that of a forced recovery does for the crashes and restarts of its survivors.
+    pub is_hidden: bool,
 }
 
 /// A run, as far as the lanes may show it.
@@ -56,12 +60,7 @@ pub struct Source<'a> {
 impl Source<'_> {
     /// The rows for a part of the run.
     pub fn rows(&self, detail: Detail, time: &Range<u64>) -> Vec<Row> {
-        let part = Part {
-            source: self,
-            time: time.start..time.end.min(self.end_us),
-            kin: Kin::of_all(self.tracks.lineage()),
-            is_folded: detail == Detail::Clusters || self.tracks.nodes().len() > NODES_MAX,
-        };
+        let part = self.part(detail, time);
         let mut rows = if detail == Detail::Steps { vec![part.row_of_steps()] } else { part.lanes(time) };
         if let Some(first) = rows.first_mut() {
             first
@@ -73,6 +72,25 @@ impl Source<'_> {
             row.end_us = self.end_us;
         }
         rows
+    }
+
+    /// The lane of the downtime alone.
+    #[must_use]
+    pub fn row_of_downtime(&self, time: &Range<u64>) -> Row {
+        Row {
+            played_us: self.played_us,
+            end_us: self.end_us,
+            ..self.part(Detail::Steps, time).row_of_downtime()
+        }
+    }
+
+    fn part(&self, detail: Detail, time: &Range<u64>) -> Part<'_> {
+        Part {
+            source: self,
+            time: time.start..time.end.min(self.end_us),
+            kin: Kin::of_all(self.tracks.lineage()),
+            is_folded: detail == Detail::Clusters || self.tracks.nodes().len() > NODES_MAX,
+        }
     }
 }
 
@@ -89,8 +107,9 @@ impl Part<'_> {
         let mut rows = Vec::new();
         if self.is_folded {
             rows.extend(self.clusters().map(|record| self.lane_of_cluster(record)));
+            rows.push(self.row_of_downtime());
         } else {
-            rows.push(self.row_of_steps());
+            rows.extend([self.row_of_steps(), self.row_of_downtime()]);
             rows.extend(tracks.nodes().map(|node| self.lane_of_node(node)));
         }
         let clients: SmallSet<ClientId> = pins.iter().filter_map(|named| client_of(&named.pin)).collect();
@@ -98,7 +117,7 @@ impl Part<'_> {
 
         let mut network = Row::new(Lane::Network, t!("Network").into());
         let mut settings = Row::new(Lane::Settings, t!(in "lane": "Settings").into());
-        for named in pins.iter().filter(|named| time_of_pins.contains(&named.pin.at_us)) {
+        for named in pins.iter().filter(|named| !named.is_hidden && time_of_pins.contains(&named.pin.at_us)) {
             let lane = self.lane_of(&named.pin);
             let row = match rows.iter_mut().find(|row| Some(row.lane) == lane) {
                 Some(row) => row,
@@ -145,6 +164,20 @@ impl Part<'_> {
         }
         row.levels = free_from_us.len().max(1);
         row
+    }
+
+    fn row_of_downtime(&self) -> Row {
+        let bar = |Downtime { time, keys: ranges }| {
+            let keys = keys(&ranges);
+            let labels = match self.duration_us(&time).map(duration) {
+                Some(time) => vec![format!("{keys} · {time}"), time],
+                None => vec![keys],
+            };
+            let fill = Fill::Downtime { is_total: ranges == KeyRanges::everything() };
+            Bar { from_us: time.start, until_us: time.end, fill, labels, ..Bar::default() }
+        };
+        let bars = self.source.tracks.downtimes(&self.time).into_iter().map(bar).collect();
+        Row { bars, ..Row::new(Lane::Downtime, t!(in "lane": "Downtime").into()) }
     }
 
     fn steps(&self, cluster: ClusterId, level: usize) -> Vec<Bar> {
@@ -268,9 +301,10 @@ impl Part<'_> {
             let from_us = request.began.at_us.max(self.time.start);
             let until_us = request.finished.map_or(u64::MAX, |at| at.at_us).min(self.time.end);
             if from_us < until_us && matches!(request.goal, Goal::Response(own, _) if own == client) {
-                let label = request
-                    .took_us(self.source.end_us + 1)
-                    .map_or_else(|| t!("no response yet").into(), duration);
+                let label = match request.ending(self.source.end_us + 1) {
+                    Ending::Took { us } => duration(us),
+                    _ => t!("no response yet").into(),
+                };
                 row.bars.push(Bar {
                     from_us,
                     until_us,
@@ -320,7 +354,7 @@ fn client_of(pin: &Pin) -> Option<ClientId> {
     pin.command.client().or(pin.command.placed_client())
 }
 
-fn mark_of(NamedPin { pin, label, title }: &NamedPin, lane: Lane) -> PinMark {
+fn mark_of(NamedPin { pin, label, title, .. }: &NamedPin, lane: Lane) -> PinMark {
     let must_name_node = pin.node().is_some() && !matches!(lane, Lane::Node(_) | Lane::Client(_));
     let label = if must_name_node { title } else { label };
     let state = if !pin.is_on {

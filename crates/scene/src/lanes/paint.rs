@@ -155,6 +155,16 @@ fn bar(bar: &Bar, frame: Rect, brush: &mut dyn Brush) {
             let block = Rect { w: (frame.w - 1.0).max(1.0), h: frame.h - 1.0, ..frame };
             brush.blocks(&mut [block].into_iter(), Ink::Region(shade), 1.0);
         }
+        Fill::Downtime { is_total } => {
+            let block = Rect { w: (frame.w - 1.0).max(1.0), h: strip.h + 2.0, y: strip.y - 1.0, ..strip };
+            let edge = Rect { y: block.bottom(), h: 1.0, ..block };
+            brush.blocks(
+                &mut [block].into_iter(),
+                Ink::Region(Shade::Lilac),
+                if is_total { 1.0 } else { 0.55 },
+            );
+            brush.blocks(&mut [edge].into_iter(), Ink::Region(Shade::Purple), 1.0);
+        }
         Fill::CutOff => hatch(strip, brush),
         Fill::Hint => brush.blocks(&mut [strip].into_iter(), Ink::Stage, 1.0),
         Fill::Paused => across(frame, Stroke::new(ink(Tone::Line), 2.0).dashed(7.0, 6.0), brush),

@@ -11,6 +11,8 @@ use crate::text::width;
 pub enum Lane {
     /// The steps of all clusters. Clusters that exist at the same time have different levels.
     Steps,
+    /// The times in which keys cannot be written.
+    Downtime,
     /// The steps of one cluster, and below them its origin and the pins of its nodes.
     Cluster(ClusterId),
     Node(NodeId),
@@ -101,6 +103,10 @@ pub enum Fill {
     CutOff,
     /// A client waits for its response.
     Request,
+    /// Some keys cannot be written, or none can.
+    Downtime {
+        is_total: bool,
+    },
     /// Only words, which say what an empty lane is for.
     Hint,
     Region(Shade),
@@ -109,9 +115,8 @@ pub enum Fill {
 /// The colours of a fault map, from harmless to bad.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Shade {
-    Grey,
-    Green,
-    Blue,
+    /// The grade of the added downtime, from 0 to 3.
+    Delay(u8),
     Yellow,
     Lilac,
     Purple,

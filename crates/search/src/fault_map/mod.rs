@@ -6,9 +6,12 @@
 //! The map does not sample. The effect of a crash can change only when its victim handles something. That of a cut can also
 //! change when a message passes the middle of its link. So one copy stands for all moments up to the next such change.
 //!
-//! `rest` says when a copy has played long enough, and `watch` names its outcome.
+//! `rest` says when a copy has played long enough, `watch` names its outcome, and `cost` measures its downtime. `summary` joins
+//! the copies into regions.
 
+mod cost;
 mod rest;
+mod summary;
 mod watch;
 
 use std::ops::Range;
@@ -20,6 +23,8 @@ use recraft_sim::flight::{Endpoint, Flight};
 use recraft_sim::progress::{Pending, Progress};
 use recraft_sim::world::World;
 
+pub use cost::Cost;
+pub use summary::Case;
 pub use watch::Outcome;
 use watch::Watch;
 
@@ -54,7 +59,12 @@ pub struct Plan {
 pub struct FaultMap {
     /// A row has no region where its fault is impossible, for example while the node is down.
     pub rows: Vec<(Fault, Vec<Region>)>,
-    /// How many copies were played.
+    /// How much added downtime one grade covers. Regions with the same outcome are apart only if their grades differ.
+    pub grade_us: u64,
+    /// The fault that does the most harm, and the one that delays the request most. `None` if no fault does so.
+    pub worst: Option<(Fault, Case)>,
+    pub slowest: Option<(Fault, Case)>,
+    /// How many copies with a fault were played.
     pub runs: u32,
     /// Whether a load was stopped at the beginning of the map.
     pub stops_load: bool,
@@ -66,6 +76,8 @@ pub struct FaultMap {
 pub struct Region {
     pub time: Range<u64>,
     pub outcome: Outcome,
+    /// The most downtime that a fault in this time adds. `None` if the downtime does not end.
+    pub added_downtime_us: Option<u64>,
 }
 
 /// A map that is being made.
@@ -81,12 +93,17 @@ pub struct Survey {
     end_us: Option<u64>,
     /// The rows that need a copy at the present moment of the baseline.
     untried: Vec<usize>,
+    /// The cost without a fault. `None` if it needs a new copy, because the baseline has got another command.
+    usual: Option<Cost>,
     trial: Option<Trial>,
+    /// The finished copies of each row.
+    cases: Vec<Vec<Case>>,
     map: FaultMap,
 }
 
 struct Trial {
-    row: usize,
+    /// `None` for the copy without a fault.
+    row: Option<usize>,
     world: World,
     watch: Watch,
 }
@@ -129,6 +146,7 @@ impl Survey {
     #[must_use]
     pub fn new(editor: &Editor, plan: Plan) -> Self {
         let request_us = editor.pins().iter().find(|pin| pin.id == plan.request).map_or(0, |pin| pin.at_us);
+        let cases = vec![Vec::new(); plan.faults.len()];
         let rows = plan.faults.into_iter().map(|fault| (fault, Vec::new())).collect();
         Self {
             request: plan.request,
@@ -138,7 +156,9 @@ impl Survey {
             has_begun: false,
             end_us: None,
             untried: Vec::new(),
+            usual: None,
             trial: None,
+            cases,
             map: FaultMap { rows, ..FaultMap::default() },
         }
     }
@@ -149,9 +169,12 @@ impl Survey {
             self.approach();
         } else if self.trial.is_some() {
             self.continue_trial();
+        } else if self.usual.is_none() && self.watch.is_some() {
+            self.trial = self.new_trial(None);
         } else if let Some(row) = self.untried.pop() {
-            self.trial = self.new_trial(row);
+            self.trial = self.new_trial(Some(row));
         } else if !self.go_to_next_moment() {
+            self.map.sum_up(&self.cases);
             return Some(std::mem::take(&mut self.map));
         }
         None
@@ -196,12 +219,12 @@ impl Survey {
         let middles = world.flights().map(passes_middle_us).filter(|&us| us > before_us);
         let now_us =
             middles.chain(world.next_event_us()).chain(self.baseline.next_pin_us()).fold(end_us, u64::min);
-        for (fault, regions) in &mut self.map.rows {
-            if let Some(region) = regions.last_mut()
-                && region.time.end == before_us
+        for ((fault, _), cases) in self.map.rows.iter().zip(&mut self.cases) {
+            if let Some(case) = cases.last_mut()
+                && case.time.end == before_us
                 && fault.commands(world).is_some()
             {
-                region.time.end = now_us;
+                case.time.end = now_us;
             }
         }
         if now_us >= end_us || self.map.runs >= RUNS_MAX {
@@ -217,6 +240,9 @@ impl Survey {
             }
         }
         self.stop_load();
+        if has_pin {
+            self.usual = None;
+        }
         let affects_all = has_pin || self.watch.as_ref().map(Watch::standing) != Some(standing);
         let world = self.baseline.world();
         let passing: Vec<&Flight> =
@@ -246,14 +272,16 @@ impl Survey {
         self.end_us.map_or(limit_us, |us| us.min(limit_us))
     }
 
-    fn new_trial(&mut self, row: usize) -> Option<Trial> {
-        let (fault, _) = &self.map.rows[row];
-        let commands = fault.commands(self.baseline.world())?;
+    fn new_trial(&mut self, row: Option<usize>) -> Option<Trial> {
+        let commands = match row {
+            Some(row) => self.map.rows[row].0.commands(self.baseline.world())?,
+            None => Vec::new(),
+        };
         let mut world = self.baseline.world().clone().without_record();
         for command in commands {
             world.command(command).ok()?;
         }
-        self.map.runs += 1;
+        self.map.runs += u32::from(row.is_some());
         Some(Trial { row, watch: self.watch.as_ref()?.after_fault(&world), world })
     }
 
@@ -267,9 +295,10 @@ impl Survey {
         world.run_until(look_us);
         let Some(outcome) = watch.outcome(world) else { return };
         let fault_us = self.baseline.world().now_us();
-        let (_, regions) = &mut self.map.rows[*row];
-        if regions.last().is_none_or(|last| last.outcome != outcome || last.time.end != fault_us) {
-            regions.push(Region { time: fault_us..fault_us, outcome });
+        let cost = watch.stopwatch.cost();
+        let usual = *self.usual.get_or_insert(cost);
+        if let Some(row) = *row {
+            self.cases[row].push(Case { time: fault_us..fault_us, outcome, cost, usual });
         }
         self.trial = None;
     }

@@ -9,6 +9,7 @@ use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight};
 use recraft_sim::progress::{Pending, Progress};
 use recraft_sim::world::World;
 
+use super::cost::Stopwatch;
 use super::rest::{Silence, is_idle, lacks_quorum, patience_us, sample_keys, writer};
 
 /// What becomes of a request. None of these means that the run is safe.
@@ -60,6 +61,7 @@ pub(super) struct Watch {
     /// How many violations the checks had found before the request.
     old_violations: usize,
     silence: Silence,
+    pub(super) stopwatch: Stopwatch,
     deadline_us: u64,
 }
 
@@ -84,15 +86,19 @@ impl Watch {
             detour: None,
             has_election: false,
             silence: Silence::new(world),
+            stopwatch: Stopwatch::new(world.now_us()),
             deadline_us: u64::MAX,
         }
     }
 
-    /// The watch for a copy of the world that has just got its fault.
+    /// The watch for a copy of the world that has just got its fault, or gets none.
     pub(super) fn after_fault(&self, world: &World) -> Self {
         let detour = if self.progress == Progress::Open { self.detour } else { None };
+        let mut stopwatch = self.stopwatch.clone();
+        stopwatch.look_at_keys(world);
         Self {
             detour,
+            stopwatch,
             has_election: false,
             silence: Silence::new(world),
             deadline_us: world.now_us() + patience_us(world),
@@ -111,12 +117,13 @@ impl Watch {
             for leader in world.active_nodes().filter(|node| node.is_leader()) {
                 self.note_leader(leader);
             }
+            self.stopwatch.look_at_keys(world);
         }
-        if self.progress != Progress::Open {
-            return;
+        if self.progress == Progress::Open {
+            self.progress = self.pending.progress(world);
+            self.follow_write(world);
         }
-        self.progress = self.pending.progress(world);
-        self.follow_write(world);
+        self.stopwatch.look_at_request(&self.pending, self.progress, world);
     }
 
     /// A slow response also makes the client send its write again. So a retry counts only if it leads to an entry that is needed.

@@ -16,6 +16,7 @@ use recraft_search::fault_map::Outcome::{
 use recraft_search::fault_map::{Fault, FaultMap, Outcome, Plan, Survey};
 use recraft_sim::chance::Chance;
 use recraft_sim::command::{Command, Part, TimedCommand};
+use recraft_sim::downtime::Total;
 use recraft_sim::event::{Event, What};
 use recraft_sim::placement::Clients;
 use recraft_sim::run::Run;
@@ -98,6 +99,7 @@ fn survey(run: &Run, faults: Vec<Fault>) -> FaultMap {
 
 /// Replays both ends and the middle of each region.
 fn check(map: &FaultMap, run: &Run) {
+    let usual_us = downtime_us(run, None);
     for (fault, regions) in &map.rows {
         assert!(regions.windows(2).all(|pair| pair[0].time.end == pair[1].time.start), "{regions:?}");
         for region in regions {
@@ -111,9 +113,32 @@ fn check(map: &FaultMap, run: &Run) {
                     run.setup.seed,
                     run.commands
                 );
+                if let Some(most_us) = region.added_downtime_us {
+                    let added_us = downtime_us(run, Some((fault, at_us))).saturating_sub(usual_us);
+                    assert!(added_us <= most_us, "{added_us} µs for {fault:?} at {at_us} µs in {region:?}");
+                }
             }
         }
     }
+    if let Some((fault, case)) = &map.worst
+        && let Some(worst_us) = case.cost.downtime_us
+    {
+        assert_eq!(worst_us, downtime_us(run, Some((fault, case.time.start))), "{fault:?} {case:?}");
+        assert_eq!(case.usual.downtime_us, Some(usual_us));
+    }
+}
+
+/// The downtime from the request on, as the lanes show it.
+fn downtime_us(run: &Run, fault: Option<(&Fault, u64)>) -> u64 {
+    const END_US: u64 = REQUEST_US + 2_500_000;
+    let mut run = run.clone();
+    if let Some((fault, at_us)) = fault {
+        let commands = fault.commands(&run.play(at_us)).unwrap();
+        run.commands.extend(commands.into_iter().map(|command| TimedCommand { at_us, command }));
+    }
+    let mut history = History::new(run);
+    history.play_to(END_US);
+    Total::of(&history.branch().tracks().downtimes(&(REQUEST_US..END_US)), END_US).us
 }
 
 /// The outcome according to the events of an ordinary run.
@@ -199,7 +224,9 @@ fn accepts_write(world: &World, key: &str) -> bool {
 }
 
 fn row(map: &FaultMap, index: usize) -> Vec<Outcome> {
-    map.rows[index].1.iter().map(|region| region.outcome).collect()
+    let mut outcomes: Vec<Outcome> = map.rows[index].1.iter().map(|region| region.outcome).collect();
+    outcomes.dedup();
+    outcomes
 }
 
 fn map_of(name: &str) -> FaultMap {

@@ -120,6 +120,19 @@ impl Phase {
         }
     }
 
+    /// Whether the leader would append a write at once, and could commit it. It holds writes back during a transfer, and as soon as it
+    /// has appended the N of a split or a merge.
+    #[must_use]
+    pub const fn takes_writes(self) -> bool {
+        match self {
+            Self::Leading { .. } => true,
+            Self::Reconfiguring { step, .. } => {
+                !matches!(step, Reconfiguration::SplitEnd | Reconfiguration::Decision)
+            }
+            _ => false,
+        }
+    }
+
     /// The phase of a cluster whose leader reaches a quorum. `None` if it has no such leader.
     #[must_use]
     pub fn under_leader(world: &World, cluster: ClusterId) -> Option<Self> {

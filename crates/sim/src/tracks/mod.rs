@@ -12,7 +12,7 @@ use std::ops::Range;
 use recraft_checks::lineage::Lineage;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet, Term};
+use recraft_protocol::types::{ClusterId, NodeId, Term};
 
 use crate::event::What;
 use crate::run::Moment;
@@ -21,7 +21,7 @@ use crate::steps::{News, Phase, StepKind};
 use crate::world::World;
 
 use cut_off::cut_off_nodes;
-pub use requests::{Goal, Request};
+pub use requests::{Ending, Goal, Request};
 pub use track::Span;
 use track::Track;
 
@@ -72,6 +72,7 @@ pub struct Tracks {
     seq: u64,
     /// How many named steps have been read.
     step_count: u64,
+    first_disturbed_us: Option<u64>,
     lineage: Lineage,
     phases: Table<ClusterId, Track<Phase>>,
     news: Table<ClusterId, Track<StepName>>,
@@ -80,10 +81,11 @@ pub struct Tracks {
     led_terms: Table<NodeId, Track<Term>>,
     cut_offs: Table<NodeId, Track<bool>>,
     bids: Table<NodeId, Track<Bid>>,
-    violations: Track<()>,
+    /// Whether a violation proves that data is lost.
+    violations: Track<bool>,
     requests: Vec<Request>,
-    /// The last entries of membership changes, with their members.
-    committed_changes: Vec<(Moment, LogId, NodeSet)>,
+    /// The indexes of the reconfigurations among them that have not ended.
+    open_changes: Vec<usize>,
 }
 
 impl Tracks {
@@ -104,6 +106,8 @@ impl Tracks {
                 self.note_request(&event.what, world);
             }
             self.seq = world.last_seq();
+            self.first_disturbed_us = world.first_disturbed_us();
+            self.follow_changes(world);
         }
         if world.steps().count() > self.step_count {
             self.note_steps(world);
@@ -118,6 +122,7 @@ impl Tracks {
             end,
             seq: world.last_seq(),
             step_count: world.steps().count(),
+            first_disturbed_us: world.first_disturbed_us(),
             lineage: world.lineage().clone(),
             ..self.clone()
         };
@@ -129,11 +134,7 @@ impl Tracks {
         tracks.cut_offs.values_mut().for_each(|track| track.forget_after(end));
         tracks.bids.values_mut().for_each(|track| track.forget_after(end));
         tracks.violations.forget_after(end);
-        tracks.committed_changes.retain(|(at, ..)| *at <= end);
-        tracks.requests.retain(|request| request.began <= end);
-        for request in &mut tracks.requests {
-            request.finished.take_if(|finished| *finished > end);
-        }
+        tracks.rewind_requests();
         tracks
     }
 
@@ -158,7 +159,7 @@ impl Tracks {
             What::Commanded { .. } | What::Crashed { .. } | What::Managed { .. } => {
                 self.note_all_nodes(world);
             }
-            What::Violated { .. } => self.violations.push(self.end, ()),
+            What::Violated { violation } => self.violations.push(self.end, violation.what.loses_data()),
             _ => {}
         }
     }
@@ -209,13 +210,16 @@ impl Tracks {
         self.note_cut_offs(world);
         if self.lineage != *world.lineage() {
             self.lineage = world.lineage().clone();
-            self.finish_epochs();
         }
     }
 
     /// How far the tracks reach.
     pub const fn end_us(&self) -> u64 {
         self.end.at_us
+    }
+
+    pub(crate) const fn first_disturbed_us(&self) -> Option<u64> {
+        self.first_disturbed_us
     }
 
     pub const fn lineage(&self) -> &Lineage {
@@ -292,16 +296,16 @@ impl Tracks {
         self.bids.get(&node).into_iter().flat_map(|track| track.points(time, POINTS_MAX)).collect()
     }
 
-    /// How many elections the nodes have started before this time. Pre-votes do not count.
-    pub fn elections_before(&self, us: u64) -> usize {
-        let time = 0..us;
-        let bids = self.bids.values().flat_map(|track| track.points(&time, usize::MAX));
-        bids.filter(|(_, bid)| *bid == Bid::Votes).count()
-    }
-
     /// When safety properties were violated. Of several hundred times, this is a sample that has the first one.
     pub fn violations(&self, time: &Range<u64>) -> Vec<u64> {
-        self.violations.points(time, POINTS_MAX).map(|(at_us, ())| at_us).collect()
+        self.violations.points(time, POINTS_MAX).map(|(at_us, _)| at_us).collect()
+    }
+
+    /// When a check first found that data is lost, if that was before `end_us`.
+    #[must_use]
+    pub fn first_loss_us(&self, end_us: u64) -> Option<u64> {
+        let (at_us, _) = self.violations.points(&(0..end_us), usize::MAX).find(|(_, is_loss)| *is_loss)?;
+        Some(at_us)
     }
 
     /// A time around `us` in which no cluster has more than `count` phases on either side. It can reach beyond the end.

@@ -1,16 +1,15 @@
-//! When each request of a client or an administrator began, and when it finished.
+//! When each request of a client or an administrator began, and how it ended.
 
-use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::io::AdminRequest;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::observation::Observation;
-use recraft_protocol::quorum::majority;
 use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId, NodeSet};
 
 use super::Tracks;
 use crate::client::FIRST_LOAD_CLIENT;
 use crate::command::Command;
 use crate::event::What;
+use crate::progress::{Change, Progress};
 use crate::run::Moment;
 use crate::world::World;
 
@@ -19,8 +18,28 @@ use crate::world::World;
 pub struct Request {
     pub goal: Goal,
     pub began: Moment,
-    /// When the client got its response, or when the last entry of the reconfiguration was committed.
+    /// When the client got its response, or when the reconfiguration was committed and all its keys could be written again.
     pub finished: Option<Moment>,
+    change: Option<Change>,
+    /// When the reconfiguration was committed, aborted or dropped.
+    decided: Option<(Moment, Progress)>,
+}
+
+/// What has become of a request up to some time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    Open,
+    /// The reconfiguration is committed, but some of its keys cannot be written yet.
+    Unwritable,
+    Took {
+        us: u64,
+    },
+    Aborted {
+        at_us: u64,
+    },
+    Dropped {
+        at_us: u64,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,10 +53,40 @@ pub enum Goal {
 }
 
 impl Request {
-    /// How long it took, if it finished before `end_us`.
-    pub fn took_us(&self, end_us: u64) -> Option<u64> {
-        let finished_us = self.finished?.at_us;
-        if finished_us < end_us { Some(finished_us - self.began.at_us) } else { None }
+    /// What has become of it before `end_us`.
+    #[must_use]
+    pub fn ending(&self, end_us: u64) -> Ending {
+        if let Some(finished) = self.finished
+            && finished.at_us < end_us
+        {
+            return Ending::Took { us: finished.at_us - self.began.at_us };
+        }
+        match self.decided {
+            Some((Moment { at_us, .. }, progress)) if at_us < end_us => match progress {
+                Progress::Open => Ending::Open,
+                Progress::Finished => Ending::Unwritable,
+                Progress::Aborted => Ending::Aborted { at_us },
+                Progress::Dropped => Ending::Dropped { at_us },
+            },
+            _ => Ending::Open,
+        }
+    }
+
+    fn is_open_change(&self) -> bool {
+        self.change.is_some() && matches!(self.ending(u64::MAX), Ending::Open | Ending::Unwritable)
+    }
+
+    fn follow_change(&mut self, world: &World, now: Moment) {
+        let Some(change) = &self.change else { return };
+        if self.decided.is_none() {
+            match change.progress(world) {
+                Progress::Open => return,
+                progress => self.decided = Some((now, progress)),
+            }
+        }
+        if self.ending(u64::MAX) == Ending::Unwritable && change.cluster_without_writes(world).is_none() {
+            self.finished = Some(now);
+        }
     }
 }
 
@@ -46,69 +95,57 @@ impl Tracks {
         match what {
             What::Commanded {
                 command: Command::Request { client, operation } | Command::RequestAt { client, operation, .. },
-            } if *client < FIRST_LOAD_CLIENT => self.begin(Goal::Response(*client, operation.clone())),
+            } if *client < FIRST_LOAD_CLIENT => self.begin(Goal::Response(*client, operation.clone()), None),
             What::ClientAnswered { client, operation, .. } if *client < FIRST_LOAD_CLIENT => {
-                self.finish(&Goal::Response(*client, operation.clone()));
-            }
-            What::Observed { node, observation: Observation::RequestAccepted { request, .. } } => {
-                if let Some(goal) = goal_of(request, *node, world) {
-                    self.begin(goal);
+                let goal = Goal::Response(*client, operation.clone());
+                if let Some(request) = self.requests.iter_mut().rfind(|request| request.goal == goal) {
+                    request.finished.get_or_insert(self.end);
                 }
             }
-            What::Observed {
-                observation:
-                    Observation::ConfigurationCommitted {
-                        entry: ConfigEntry::Membership { members, quorum, target, .. },
-                        id,
-                    },
-                ..
-            } if members == target && *quorum == majority(members.len()) => {
-                self.finish_change(*id, members);
+            What::Observed { node, observation: Observation::RequestAccepted { request, id } } => {
+                if let Some((goal, change)) = accepted(request, *id, *node, world) {
+                    self.open_changes.push(self.requests.len());
+                    self.begin(goal, Some(change));
+                }
             }
             _ => {}
         }
     }
 
-    /// Finishes the splits and merges whose old clusters have all ended.
-    pub(super) fn finish_epochs(&mut self) {
-        let lineage = &self.lineage;
-        for request in &mut self.requests {
-            if let Goal::Split(new, _) | Goal::Merge(new, _) = request.goal
-                && let Some(record) = lineage.get(new)
-                && record.parents.iter().all(|parent| lineage.has_ended(*parent))
-            {
-                request.finished.get_or_insert(self.end);
+    pub(super) fn follow_changes(&mut self, world: &World) {
+        self.open_changes.retain(|&index| {
+            self.requests[index].follow_change(world, self.end);
+            self.requests[index].is_open_change()
+        });
+    }
+
+    /// Forgets what has happened to the requests after the end of the tracks.
+    pub(super) fn rewind_requests(&mut self) {
+        let end = self.end;
+        self.requests.retain(|request| request.began <= end);
+        self.open_changes.clear();
+        for (index, request) in self.requests.iter_mut().enumerate() {
+            request.finished.take_if(|finished| *finished > end);
+            request.decided.take_if(|(decided, _)| *decided > end);
+            if request.is_open_change() {
+                self.open_changes.push(index);
             }
         }
     }
 
-    /// Only the first commit of an entry counts: a node that restarts or catches up commits old entries again.
-    fn finish_change(&mut self, id: LogId, members: &NodeSet) {
-        if self.committed_changes.iter().all(|(_, known, nodes)| *known != id || nodes != members) {
-            self.committed_changes.push((self.end, id, members.clone()));
-            self.finish(&Goal::Members(members.clone()));
-        }
-    }
-
-    fn begin(&mut self, goal: Goal) {
-        self.requests.push(Request { goal, began: self.end, finished: None });
-    }
-
-    fn finish(&mut self, goal: &Goal) {
-        if let Some(request) = self.requests.iter_mut().rfind(|request| request.goal == *goal) {
-            request.finished.get_or_insert(self.end);
-        }
+    fn begin(&mut self, goal: Goal, change: Option<Change>) {
+        self.requests.push(Request { goal, began: self.end, finished: None, change, decided: None });
     }
 }
 
-fn goal_of(request: &AdminRequest, leader: NodeId, world: &World) -> Option<Goal> {
-    let members = &world.server(leader)?.node_or_disk().configuration().members;
-    match request {
-        AdminRequest::Split { subs } => Some(Goal::Split(subs.first()?.cluster, members.clone())),
-        AdminRequest::Merge { into, .. } => Some(Goal::Merge(*into, members.clone())),
-        AdminRequest::ChangeMembers { add, remove } => {
-            Some(Goal::Members(members.union(add).without(remove)))
-        }
-        _ => None,
-    }
+fn accepted(request: &AdminRequest, id: LogId, leader: NodeId, world: &World) -> Option<(Goal, Change)> {
+    let node = world.server(leader)?.node_or_disk();
+    let members = &node.configuration().members;
+    let goal = match request {
+        AdminRequest::Split { subs } => Goal::Split(subs.first()?.cluster, members.clone()),
+        AdminRequest::Merge { into, .. } => Goal::Merge(*into, members.clone()),
+        AdminRequest::ChangeMembers { add, remove } => Goal::Members(members.union(add).without(remove)),
+        _ => return None,
+    };
+    Some((goal, Change::accepted(request, id, node.cluster()?, members)?))
 }

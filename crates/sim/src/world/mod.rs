@@ -76,6 +76,7 @@ const APPLIED_LIKE_A_HAPPENING: u64 = 8;
 pub const MAX_NODES: u32 = 100;
 pub use clock::USUAL_PPM;
 pub use disk_faults::losable_entries;
+pub use reach::TOTAL_LOSS_PPM;
 
 /// How many clients send requests all the time, and how often.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -14,7 +14,7 @@ use crate::server::Server;
 use super::World;
 
 /// The loss at which no message arrives.
-const TOTAL_LOSS_PPM: u32 = 1_000_000;
+pub const TOTAL_LOSS_PPM: u32 = 1_000_000;
 
 impl World {
     /// The nodes that handle messages and timers: they are up, and not paused.

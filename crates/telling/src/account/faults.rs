@@ -4,6 +4,7 @@ use recraft_protocol::message::Body;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::flight::{Cargo, Fate};
+use recraft_sim::server::Server;
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
@@ -42,6 +43,18 @@ impl Cluster<'_> {
         let lacking = self.members.without(&self.world.complete_nodes(self.id).map(Node::id).collect());
         about(self.among(&lacking, |node| self.world.has_lost_data(node.id())), |nodes| Claim::DiskLoss {
             nodes,
+        })
+    }
+
+    /// The members that are down after a loss of data.
+    pub(super) fn risky_restarts(&self) -> NodeSet {
+        let Some(Claim::DiskLoss { nodes }) = self.disk_loss() else { return NodeSet::new() };
+        self.among(&nodes, |node| !self.is_up(node.id()))
+    }
+
+    pub(super) fn excluded(&self) -> NodeSet {
+        self.among(&self.world.everyone(), |node| {
+            node.cluster() == Some(self.id) && self.world.is_excluded(node)
         })
     }
 
@@ -109,6 +122,9 @@ impl Account {
                 _ => self.claims.push(Claim::Cause(fault)),
             }
         }
+        // The advice needs only some of them, but a sentence that named only those would sound complete.
+        down = with_peers(&down, world, |server| !server.is_up());
+        paused = with_peers(&paused, world, |server| world.is_paused(server.id()));
         match self.topic {
             Topic::AllDown => down = NodeSet::new(),
             Topic::LeaderDown { leader } => _ = down.remove(leader),
@@ -127,4 +143,14 @@ impl Account {
         self.claims.extend(about(paused, Claim::Paused));
         self.claims.push(Claim::Advice(faults.to_vec()));
     }
+}
+
+/// These nodes, and the others of their clusters that are in the same state.
+fn with_peers(nodes: &NodeSet, world: &World, is_alike: impl Fn(&Server) -> bool) -> NodeSet {
+    let mut all = nodes.clone();
+    for cluster in nodes.iter().filter_map(|node| world.server(node)?.node_or_disk().cluster()) {
+        let peers = world.nodes_in(cluster).map(Node::id);
+        all = all.union(&peers.filter(|&peer| world.server(peer).is_some_and(&is_alike)).collect());
+    }
+    all
 }

@@ -49,12 +49,18 @@ impl Account {
     pub fn diagnosed(world: &World, cluster: ClusterId, diagnosis: &Diagnosis) -> Self {
         let cluster = Cluster::new(world, cluster, diagnosis.is_stuck(cluster));
         let mut account = cluster.account();
+        account.claims.extend(about(cluster.excluded(), |nodes| Claim::Excluded { nodes }));
         if let Some(remedy) = diagnosis.remedy(cluster.id) {
             cluster.add_remedy(&mut account, remedy);
         } else if world.is_held() {
             account.claims.push(Claim::Note(Note::Held));
         } else if account.phase != Phase::Ended {
             account.claims.extend(cluster.delays());
+            let nodes = cluster.risky_restarts();
+            if !nodes.is_empty() {
+                account.claims.retain(|claim| *claim != Claim::DiskLoss { nodes: nodes.clone() });
+                account.claims.push(Claim::RiskyRestart { nodes });
+            }
             if let Topic::CutOffClients { clients, leader } = account.topic {
                 account.claims.extend(diagnosis.advice_for_clients(clients, leader));
             }
@@ -88,6 +94,24 @@ impl Account {
     #[must_use]
     pub fn sentences(&self, names: &NodeNames) -> String {
         paragraph(&self.claims.iter().map(|claim| claim.words(names)).collect::<Vec<_>>())
+    }
+}
+
+/// Why it is dangerous to let this node run with the disk that it has. `None` if it is not.
+#[must_use]
+pub fn caution(node: NodeId, world: &World) -> Option<Claim> {
+    let nodes = NodeSet::from_iter([node]);
+    if world.is_excluded(world.server(node)?.node_or_disk()) {
+        return Some(Claim::Excluded { nodes });
+    }
+    if !world.has_lost_data(node) {
+        return None;
+    }
+    let mut clusters = world.lineage().live().map(|record| Cluster::new(world, record.cluster, false));
+    if clusters.any(|cluster| cluster.risky_restarts().contains(node)) {
+        Some(Claim::RiskyRestart { nodes })
+    } else {
+        None
     }
 }
 

@@ -15,15 +15,7 @@ impl Cluster<'_> {
         let of_any_configuration: NodeSet =
             self.world.complete_nodes(self.id).flat_map(|node| node.configuration().members.iter()).collect();
         if !is_any_up(&self.members) && !is_any_up(&of_any_configuration) {
-            let mut claims = Vec::new();
-            if self.world.committed_up_to(self.id) > 0
-                && self
-                    .world
-                    .complete_nodes(self.id)
-                    .any(|node| self.members.contains(node.id()) && node.exchange().is_none())
-            {
-                claims.push(Claim::Note(Note::OnDisks));
-            }
+            let claims = self.kept_entries().into_iter().collect();
             return self.says(Topic::AllDown, claims);
         }
         let active_leader = match self.leader {
@@ -72,6 +64,16 @@ impl Cluster<'_> {
             Topic::NoLeader
         };
         self.says(topic, claims)
+    }
+
+    /// Which disks have the committed entries. It names them only if others have lost data.
+    fn kept_entries(&self) -> Option<Claim> {
+        let complete = self.world.complete_nodes(self.id).filter(|node| node.exchange().is_none());
+        let nodes = self.members.intersection(&complete.map(Node::id).collect());
+        if self.world.committed_up_to(self.id) == 0 || nodes.is_empty() {
+            return None;
+        }
+        Some(if self.disk_loss().is_some() { Claim::Keepers { nodes } } else { Claim::Note(Note::OnDisks) })
     }
 
     pub(super) fn stalled(&self, leader: &Node) -> Account {

@@ -61,7 +61,10 @@ impl Fault {
             faults.push(Self::Loss { ppm: network.loss_ppm });
         }
         for server in world.servers().rev() {
-            if !server.is_up() && !world.manager().has_stopped(server.id()) {
+            // A node that a forced recovery has excluded must stay down.
+            let is_kept_down =
+                world.manager().has_stopped(server.id()) || world.is_excluded(server.node_or_disk());
+            if !server.is_up() && !is_kept_down {
                 faults.push(Self::Down(server.id()));
             }
         }

@@ -2,12 +2,14 @@
 
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
+use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
 
+use super::cause::Causes;
 use super::{Finding, Line, Observer, Recovery, Verdict};
 
 pub(super) struct LaggingNode {
@@ -89,9 +91,13 @@ impl LaggingNode {
 }
 
 impl Observer for LaggingNode {
-    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
+    fn observe(&mut self, events: &[&What], world: &World, _: &mut Causes) -> Option<Verdict> {
         let node = world.server(self.node)?.node_or_disk();
         let at_us = world.now_us();
+        let loses_data = |what: &&What| matches!(what, What::EntriesLost { node, .. } | What::Commanded { command: Command::LoseDisk { node } } if *node == self.node);
+        if events.iter().any(loses_data) && world.has_lost_data(self.node) {
+            self.steps.push((at_us, Recovery::LostData));
+        }
         self.look_at_conditions(world);
         for what in events {
             if let What::Observed { node: id, observation } = what
@@ -126,7 +132,7 @@ impl Observer for LaggingNode {
             }
             return None;
         } else {
-            self.steps.push((at_us, Recovery::UpToDate { cluster }));
+            self.steps.push((at_us, arrival(node, cluster, world)));
             return Some(Verdict::CaughtUp);
         };
         self.note_lag(lag, at_us);
@@ -137,6 +143,18 @@ impl Observer for LaggingNode {
         let line = |(at_us, step)| Line { at_us, finding: Finding::Recovery { node: self.node, step } };
         self.steps.iter().cloned().map(line).collect()
     }
+}
+
+/// After a violation, the same commit index no longer proves the same entries.
+fn arrival(node: &Node, cluster: ClusterId, world: &World) -> Recovery {
+    if world.checks().first_violation().is_none() {
+        return Recovery::UpToDate { cluster };
+    }
+    let log = node.log();
+    let mut own = log.slice(log.base().index + 1, log.last().index).map(|entry| entry.id);
+    let is_other =
+        |id: &LogId| world.checks().committed_entry(cluster, id.index).is_some_and(|first| first != *id);
+    Recovery::Level { cluster, index: own.find(is_other).map(|id| id.index) }
 }
 
 fn process(id: NodeId, world: &World) -> Recovery {

@@ -1,59 +1,123 @@
-//! Divides the time of a split, a merge or a membership change into the phases of its cluster.
+//! Divides the time of a split, a merge or a membership change into the phases of its clusters, until its keys can be written.
 
-use recraft_protocol::types::ClusterId;
+use recraft_protocol::config::{AbortReason, ConfigEntry};
+use recraft_protocol::io::Refusal;
+use recraft_protocol::observation::Observation;
+use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::event::What;
-use recraft_sim::progress::{Change, Pending, Progress};
-use recraft_sim::steps::Phase;
+use recraft_sim::progress::{Change, Progress};
+use recraft_sim::steps::phase::latest_leader;
+use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_sim::world::World;
 
-use super::{Finding, Line, Observer, Verdict};
+use super::cause::{self, Cause, Causes};
+use super::phases::Phases;
+use super::{Line, Observer, Verdict};
 
-pub(super) struct Phases {
-    clusters: Vec<ClusterId>,
-    pending: Pending,
+pub(super) struct Course {
+    change: Change,
     began_us: u64,
-    lines: Vec<Line>,
+    is_committed: bool,
+    /// The refusals of the merge so far, each with its time and the node that gave it.
+    refusals: Vec<(u64, NodeId, Refusal)>,
+    phases: Phases,
 }
 
-impl Phases {
+impl Course {
     pub(super) fn new(change: Change, began_us: u64) -> Self {
-        Self {
-            clusters: change.clusters.clone(),
-            pending: Pending::Change(change),
-            began_us,
-            lines: Vec::new(),
+        Self { change, began_us, is_committed: false, refusals: Vec::new(), phases: Phases::default() }
+    }
+
+    fn note_merge(&mut self, what: &What, world: &World, causes: &mut Causes) {
+        let What::Observed { node, observation } = what else { return };
+        match observation {
+            Observation::MergeVoteRefused { txid, reason, .. } if Some(*txid) == self.change.merge() => {
+                self.refusals.push((world.now_us(), *node, reason.clone()));
+            }
+            // An abort that is only appended can still be overwritten.
+            Observation::ConfigurationCommitted {
+                entry: ConfigEntry::MergeAbort { txid, reason }, ..
+            } if Some(*txid) == self.change.merge() => {
+                let (at_us, cause) =
+                    self.vote(*reason, world).unwrap_or((world.now_us(), Cause::Abort(*reason)));
+                causes.add(at_us, cause);
+            }
+            _ => {}
         }
+    }
+
+    /// The vote behind an abort, with its time.
+    fn vote(&self, abort: AbortReason, world: &World) -> Option<(u64, Cause)> {
+        let AbortReason::VotedNo(cluster) = abort else { return None };
+        let members = cause::voters(cluster, world);
+        let (at_us, _, reason) = self.refusals.iter().find(|(_, node, _)| members.contains(*node))?;
+        Some((*at_us, Cause::VotesNo { cluster, reason: reason.clone() }))
+    }
+
+    /// The old clusters that have not ended, and then those that have come from them.
+    fn clusters(&self, world: &World) -> Vec<ClusterId> {
+        let mut clusters = self.change.clusters.clone();
+        clusters.extend(world.lineage().descendants(clusters[0]).into_vec().into_iter().skip(1));
+        clusters.retain(|cluster| !world.lineage().has_ended(*cluster));
+        clusters
+    }
+
+    fn causes(&self, world: &World) -> Vec<Cause> {
+        let clusters = self.clusters(world);
+        let mut causes: Vec<Cause> =
+            clusters.iter().flat_map(|&cluster| cause::of_cluster(cluster, world)).collect();
+        let has_promised = |cluster: &ClusterId| {
+            matches!(Phase::of(world, *cluster), Phase::Reconfiguring { step: Reconfiguration::Promised, .. })
+        };
+        let leaders: NodeSet =
+            clusters.iter().filter_map(|&cluster| Some(latest_leader(world, cluster)?.id())).collect();
+        let are_apart = clusters.iter().any(has_promised) && !cause::cuts(&leaders, None, world).is_empty();
+        let is_overdue = self.phases.is_overdue(world);
+        if are_apart || is_overdue {
+            let add_voters = |all: NodeSet, cluster: &ClusterId| all.union(&cause::voters(*cluster, world));
+            let nodes = clusters.iter().fold(NodeSet::new(), add_voters);
+            causes.extend(if are_apart {
+                cause::cuts(&nodes, None, world)
+            } else {
+                cause::of_delay(&nodes, world)
+            });
+        }
+        causes
     }
 }
 
-impl Observer for Phases {
-    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
-        let at_us = world.now_us();
-        match self.pending.progress(world) {
-            Progress::Finished => return Some(Verdict::Took { us: at_us - self.began_us }),
-            Progress::Aborted => return Some(Verdict::Aborted),
-            Progress::Dropped => return Some(Verdict::Dropped),
-            Progress::Open if events.is_empty() && !self.lines.is_empty() => return None,
-            Progress::Open => {}
+impl Observer for Course {
+    fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
+        for what in events {
+            self.note_merge(what, world, causes);
         }
-        // After the coordinator has ended, a merge waits for the other clusters.
-        let cluster = *self.clusters.iter().find(|cluster| !world.lineage().has_ended(**cluster))?;
-        let phase = Phase::of(world, cluster);
-        let quorum = match phase {
-            Phase::Reconfiguring { leader, .. } if !world.changes_commit_quorum() => {
-                Some(world.server(leader)?.node()?.commit_quorum())
+        if !self.is_committed {
+            match self.change.progress(world) {
+                Progress::Finished => self.is_committed = true,
+                Progress::Aborted => return Some(Verdict::Aborted),
+                Progress::Dropped => return Some(Verdict::Dropped),
+                Progress::Open => {}
             }
-            _ => None,
-        };
-        let finding = Finding::Phase { cluster, phase, quorum };
-        self.lines.pop_if(|last| last.at_us == at_us);
-        if self.lines.last().is_none_or(|last| last.finding != finding) {
-            self.lines.push(Line { at_us, finding });
         }
+        let awaited = if self.is_committed {
+            self.change.cluster_without_writes(world)
+        } else {
+            // After the coordinator has ended, a merge waits for the other clusters.
+            self.clusters(world).first().copied()
+        };
+        let Some(cluster) = awaited else {
+            return Some(Verdict::Took { us: world.now_us() - self.began_us });
+        };
+        self.phases.look(cluster, world);
+        causes.note(world.now_us(), self.causes(world));
         None
     }
 
+    fn verdict_at_end(&self, _: &World) -> Verdict {
+        if self.is_committed { Verdict::Unwritable } else { Verdict::Unfinished }
+    }
+
     fn lines(&self) -> Vec<Line> {
-        self.lines.clone()
+        self.phases.lines.clone()
     }
 }

@@ -4,25 +4,25 @@ use std::ops::Range;
 
 use recraft_protocol::io::Timer;
 use recraft_protocol::message::Candidacy;
-use recraft_protocol::node::{Node, Role};
+use recraft_protocol::node::Role;
 use recraft_protocol::observation::{Leadership, Observation};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, EpochTerm, NodeId, NodeSet};
-use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::flight::{Endpoint, Loss};
 use recraft_sim::order::Order;
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
+use super::cause::{self, Causes};
 use super::{Finding, Line, Observer, Trigger, Verdict};
 use crate::claims::Claim;
 
 pub(super) struct Election {
     winner: NodeId,
     won_us: u64,
-    /// The crashes of leaders, the forced recoveries and the candidates, each since the last election of its cluster.
-    background: Vec<(ClusterId, Line)>,
+    /// The candidates, each since the last election of its cluster.
+    candidates: Vec<(ClusterId, Line)>,
     /// What has followed the latest candidacy of the winner.
     lines: Vec<Line>,
     /// The term of that candidacy, and the numbers of its requests.
@@ -30,8 +30,7 @@ pub(super) struct Election {
     requests: Range<u64>,
     /// The latest term with a leader in the cluster of the winner.
     last_led: Option<EpochTerm>,
-    /// The leaders and the number of sent messages before the present step.
-    leaders: NodeSet,
+    /// The number of sent messages before the present step.
     messages_sent: u64,
     next: Option<NextNode>,
 }
@@ -48,21 +47,25 @@ impl Election {
         Self {
             winner,
             won_us,
-            background: Vec::new(),
+            candidates: Vec::new(),
             lines: Vec::new(),
             term: None,
             requests: 0..0,
             last_led: None,
-            leaders: NodeSet::new(),
             messages_sent: 0,
             next: None,
         }
     }
 
-    fn note_background(&mut self, node: NodeId, finding: Finding, world: &World) {
-        if let Some(cluster) = cluster_of(node, world) {
-            self.background.push((cluster, Line { at_us: world.now_us(), finding }));
+    /// Only what has kept the cluster from working since its last leader can have led to this election.
+    fn look_at_causes(&self, events: &[&What], world: &World, causes: &mut Causes) {
+        let Some(cluster) = cluster_of(self.winner, world) else { return };
+        if world.takes_writes(cluster) {
+            *causes = Causes::default();
+            return;
         }
+        causes.note_recovery(cluster, events, world);
+        causes.note(world.now_us(), cause::of_cluster(cluster, world));
     }
 
     fn trigger(&self, node: NodeId, at: EpochTerm, events: &[&What], world: &World) -> Trigger {
@@ -117,7 +120,7 @@ impl Election {
         let mut failed_terms = SmallSet::new();
         let mut first_failure_us = None;
         for (_, line) in
-            self.background.iter().filter(|(cluster, _)| Some(*cluster) == cluster_of(leader, world))
+            self.candidates.iter().filter(|(cluster, _)| Some(*cluster) == cluster_of(leader, world))
         {
             match line.finding {
                 // A node that lags behind can stand for a term that has had a leader.
@@ -143,11 +146,11 @@ impl Election {
         let at_us = world.now_us();
         match *observation {
             Observation::StoodForElection { at, .. } => {
-                self.note_background(
-                    node,
-                    Finding::Candidate { node, at, trigger: self.trigger(node, at, events, world) },
-                    world,
-                );
+                if let Some(cluster) = cluster_of(node, world) {
+                    let finding =
+                        Finding::Candidate { node, at, trigger: self.trigger(node, at, events, world) };
+                    self.candidates.push((cluster, Line { at_us, finding }));
+                }
                 if node == self.winner {
                     self.lines.clear();
                     self.term = Some(at);
@@ -163,7 +166,7 @@ impl Election {
                     self.lines.push(Line { at_us, finding });
                 }
             }
-            Observation::BecameLeader { at: won, .. } => self.background.retain(|(cluster, line)| {
+            Observation::BecameLeader { at: won, .. } => self.candidates.retain(|(cluster, line)| {
                 Some(*cluster) != cluster_of(node, world)
                     || matches!(line.finding, Finding::Candidate { at, .. } if at > won)
             }),
@@ -173,7 +176,7 @@ impl Election {
 }
 
 impl Observer for Election {
-    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
+    fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         let leader = self.winner;
         if self.won_us == 0 && world.setup().stage.get(&leader).is_some_and(|stage| stage.leads) {
             self.lines.push(Line { at_us: 0, finding: Finding::StartsAsLeader { leader } });
@@ -189,13 +192,6 @@ impl Observer for Election {
                 }
                 What::Observed { node, ref observation } => {
                     self.note_observation(node, observation, events, world);
-                }
-                What::Crashed { node } if self.leaders.contains(node) => {
-                    self.note_background(node, Finding::LeaderCrashes { leader: node }, world);
-                }
-                What::Commanded { command: Command::ForceMembers { cluster, ref members } } => {
-                    let finding = Finding::ForcedRecovery { members: members.clone() };
-                    self.background.push((cluster, Line { at_us: world.now_us(), finding }));
                 }
                 What::MessageLost { flight, to: Endpoint::Node(voter), why, .. }
                     if self.requests.contains(&flight.0) =>
@@ -214,7 +210,7 @@ impl Observer for Election {
         self.last_led = cluster_of(leader, world)
             .and_then(|cluster| world.steps().tenure(cluster))
             .map(|tenure| tenure.at);
-        self.leaders = world.active_nodes().filter(|node| node.is_leader()).map(Node::id).collect();
+        self.look_at_causes(events, world, causes);
         None
     }
 
@@ -235,7 +231,7 @@ fn cluster_of(node: NodeId, world: &World) -> Option<ClusterId> {
 pub(super) struct NextLeader(pub(super) String);
 
 impl Observer for NextLeader {
-    fn observe(&mut self, _: &[&What], world: &World) -> Option<Verdict> {
+    fn observe(&mut self, _: &[&What], world: &World, _: &mut Causes) -> Option<Verdict> {
         let cluster = world.lineage().live().find(|record| record.ranges.contains(&self.0))?.cluster;
         Some(Verdict::Serves { leader: Phase::under_leader(world, cluster)?.working_leader()?, cluster })
     }

@@ -11,6 +11,7 @@ use recraft_sim::event::What;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
+use super::cause::{self, Cause, Causes};
 use super::{Finding, Line, Observer, Verdict, lacks_quorum};
 use crate::claims::Claim;
 use crate::node_log::NodeLog;
@@ -129,6 +130,21 @@ impl Life {
         }
     }
 
+    /// What keeps the entry from being committed, or has let a committed one be overwritten.
+    fn causes(&self, world: &World) -> Vec<Cause> {
+        if self.is_overwritten && self.committed_us.is_some() {
+            return cause::lost_data(&cause::voters(self.cluster, world), world).into_iter().collect();
+        }
+        if self.entry.is_none() || self.committed_us.is_some() || self.is_overwritten {
+            return Vec::new();
+        }
+        let has_it = |node: &&Node| node.is_leader() && self.holders.contains(node.id());
+        match world.nodes_in(self.cluster).filter(has_it).max_by_key(|node| node.at()) {
+            Some(leader) => cause::of_leader(leader, world),
+            None => cause::of_cluster(self.cluster, world),
+        }
+    }
+
     fn note_overwrite(&mut self, node: NodeId, events: &[&What], world: &World) {
         let leader = events.iter().find_map(|what| match what {
             What::Observed { observation: Observation::Appended { from, .. }, .. } => Some(*from),
@@ -200,7 +216,7 @@ impl Life {
 }
 
 impl Observer for Life {
-    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
+    fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         for what in events {
             match **what {
                 What::Observed { node, ref observation } => {
@@ -214,6 +230,7 @@ impl Observer for Life {
         }
         if !events.is_empty() {
             self.look(world);
+            causes.note(world.now_us(), self.causes(world));
         }
         let is_final = self.committed_us.is_some() && !self.may_be_lost;
         let is_gone = self.is_overwritten && self.holders.is_empty();

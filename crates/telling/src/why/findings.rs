@@ -21,7 +21,7 @@ pub enum Finding {
         nodes: Vec<NodeId>,
         wait: Wait,
     },
-    /// A reconfiguration waits for this phase of a cluster. `quorum` is what its leader needs to commit.
+    /// A reconfiguration or a key waits for this phase of a cluster. `quorum` is what its leader needs to commit.
     Phase {
         cluster: ClusterId,
         phase: Phase,
@@ -29,9 +29,6 @@ pub enum Finding {
     },
     LeaderCrashes {
         leader: NodeId,
-    },
-    ForcedRecovery {
-        members: NodeSet,
     },
     /// This many earlier terms have had a candidate, but no winner so far. The line is at the first of them.
     FailedTerms {
@@ -105,7 +102,7 @@ pub enum Finding {
     Claim(Claim),
 }
 
-/// How an attempt of a client goes.
+/// What a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
     /// The node is down when the request arrives.
@@ -116,27 +113,39 @@ pub enum Wait {
     Lost,
     /// A cut between the client and the node stops the request or its response.
     CutOff,
-    /// The node appends the request, but does not commit it.
-    Uncommitted,
-    /// The node has appended the request, and has no quorum.
+    /// The node is paused, and has the request among its waiting inputs.
+    Paused,
+    /// The node has the request and believes that it leads, but it has no quorum.
     NoQuorum,
-    /// No response arrives, and no event says why.
+    /// No response arrives, and nothing says why.
     Silence,
     NoLeaderKnown,
     /// The node names another node or cluster.
     Redirected,
     Merging,
-    /// The last node carries the request out. Those before it have redirected the client.
-    Served,
-    /// The three parts of `Served`, for a request that has had no trouble.
+    /// The request is on the network.
     Arrival,
+    /// The request has arrived, but the node waits for its disk.
+    Disk,
+    /// The leader holds the request back until its transfer has ended.
+    Transfer,
+    /// The same until its split has ended.
+    Split,
+    /// The leader has appended the request.
     Commit,
+    /// The node has appended the request, and has stepped down since.
+    Deposed,
+    /// The leader answers a read only after a quorum has confirmed that it still leads.
+    Confirmation,
+    /// The response is on the network.
     Response,
 }
 
 /// A step on the way of a node that lags behind and catches up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Recovery {
+    /// Its disk loses entries, or everything.
+    LostData,
     Down,
     Paused,
     Running,
@@ -187,6 +196,12 @@ pub enum Recovery {
     UpToDate {
         cluster: ClusterId,
     },
+    /// It has reached the commit index of its cluster, but a check has failed. With an `index`, its log shows that it has
+    /// another entry there than the one that was committed first.
+    Level {
+        cluster: ClusterId,
+        index: Option<Index>,
+    },
 }
 
 /// Why a node starts an election.
@@ -204,12 +219,15 @@ pub enum Trigger {
 /// The answer in short. Its time is the end of the answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
+    /// For a reconfiguration, this is the time until all its keys can be written again.
     Took {
         us: u64,
     },
     Aborted,
     Dropped,
     Unfinished,
+    /// The reconfiguration is committed, but some of its keys cannot be written.
+    Unwritable,
     /// The request or the entry does not exist in this run.
     Missing,
     Leads {
@@ -232,10 +250,8 @@ pub enum Verdict {
     Uncommitted {
         entry: Arc<Entry>,
     },
-    OutageOf {
-        us: u64,
-    },
-    OngoingOutage,
+    /// The question is about one moment, so nothing is left to wait for.
+    Described,
 }
 
 impl Verdict {

@@ -1,14 +1,18 @@
-//! Answers "why?" about a request, a crown, an entry, a lagging node or a step.
+//! Answers "why?" about a request, a crown, an entry, a lagging node, a step or a downtime.
 //!
-//! An [`Inquiry`] follows a replay of the run, and notes what it sees as [`Finding`]s. Like all [claims](crate::claims), they
+//! An [`Inquiry`] follows a replay of the run, and notes what holds its subject up as [`Cause`]s, and what it sees as
+//! [`Finding`]s. Like all [claims](crate::claims), they
 //! are data, and `tests/telling/claims` checks each kind in random runs. The same inquiry in a run without one command gives
 //! another [`Verdict`], which shows what this command has changed.
 
 mod catch_up;
+mod cause;
 mod change;
 mod crown;
+mod downtime;
 mod entry;
 mod findings;
+mod phases;
 mod request;
 mod step;
 
@@ -20,6 +24,8 @@ use recraft_sim::steps::phase::is_in_later_term;
 use recraft_sim::tracks::StepName;
 use recraft_sim::world::World;
 
+pub use cause::Cause;
+use cause::Causes;
 pub use findings::{Finding, Recovery, Trigger, Verdict, Wait};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,14 +42,16 @@ pub enum Question {
     CatchUp { node: NodeId, at_us: u64 },
     /// What does this cluster lack in its present step? If it is stuck, what frees it?
     Step { cluster: ClusterId, step: StepName },
-    /// For how long has the cluster with this key no leader with a quorum?
-    Outage { key: String },
+    /// Why can this key not be written now, and for how long?
+    Downtime { key: String },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     pub verdict: Verdict,
-    /// In order of time. For a request, each line lasts until the next one, and the last one until `end_us`.
+    /// The most important first, each with the time at which it first held. Empty if nothing has held the subject up.
+    pub causes: Vec<(u64, Cause)>,
+    /// In order of time. For a request or a downtime, each line lasts until the next one, and the last one until `end_us`.
     pub lines: Vec<Line>,
     /// How far the inquiry has followed the run.
     pub end_us: u64,
@@ -57,8 +65,8 @@ pub struct Line {
 
 /// The part of an inquiry that depends on its question.
 trait Observer {
-    /// Sees the events of one step, and the world after it. Returns the verdict as soon as there is one.
-    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict>;
+    /// Sees the events of one step, and the world after it, and notes the causes. Returns the verdict as soon as there is one.
+    fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict>;
 
     /// The verdict if the run ends before that.
     fn verdict_at_end(&self, _world: &World) -> Verdict {
@@ -72,6 +80,7 @@ trait Observer {
 
 pub struct Inquiry {
     observer: Box<dyn Observer>,
+    causes: Causes,
     /// The number of the last event that it has seen.
     seq: u64,
 }
@@ -88,10 +97,10 @@ impl Inquiry {
                 Box::new(entry::Life::new(cluster, id, may_be_lost, world))
             }
             Question::CatchUp { node, at_us } => Box::new(catch_up::LaggingNode::new(node, at_us)),
-            Question::Step { cluster, step } => Box::new(step::Outage::explained(cluster, step, world)?),
-            Question::Outage { ref key } => Box::new(step::Outage::of_key(key)),
+            Question::Step { cluster, step } => Box::new(step::State::new(cluster, step, world)?),
+            Question::Downtime { ref key } => Box::new(downtime::UnwritableKey::new(key, world.now_us())),
         };
-        Some(Self { observer, seq: world.last_seq() })
+        Some(Self { observer, causes: Causes::default(), seq: world.last_seq() })
     }
 
     fn of_request(world: &World) -> Option<Self> {
@@ -100,28 +109,30 @@ impl Inquiry {
             _ => None,
         })?;
         let observer: Box<dyn Observer> = match Pending::of(command, world)? {
-            Pending::Client(client, request) => Box::new(request::Attempts::new(client, request.seq)),
-            Pending::Change(change) => Box::new(change::Phases::new(change, world.now_us())),
+            Pending::Client(client, request) => {
+                Box::new(request::Attempts::new(client, request.seq, request.operation.key()))
+            }
+            Pending::Change(change) => Box::new(change::Course::new(change, world.now_us())),
         };
-        Some(Self { observer, seq })
+        Some(Self { observer, causes: Causes::default(), seq })
     }
 
     /// Call this at once, and then after each step and command, until it returns the answer.
     pub fn follow(&mut self, world: &World) -> Option<Answer> {
         let events: Vec<&What> = world.events_since(self.seq).map(|event| &event.what).collect();
         self.seq = world.last_seq();
-        let verdict = self.observer.observe(&events, world)?;
-        Some(Answer { verdict, lines: self.observer.lines(), end_us: world.now_us() })
+        let verdict = self.observer.observe(&events, world, &mut self.causes)?;
+        Some(self.answer(verdict, world))
     }
 
     /// The answer for a run that ends here.
     #[must_use]
     pub fn answer_at_end(&self, world: &World) -> Answer {
-        Answer {
-            verdict: self.observer.verdict_at_end(world),
-            lines: self.observer.lines(),
-            end_us: world.now_us(),
-        }
+        self.answer(self.observer.verdict_at_end(world), world)
+    }
+
+    fn answer(&self, verdict: Verdict, world: &World) -> Answer {
+        Answer { verdict, causes: self.causes.list(), lines: self.observer.lines(), end_us: world.now_us() }
     }
 }
 

@@ -1,179 +1,300 @@
-//! Divides the time of a client's request into its attempts.
+//! Divides the time of a client's request by what it waits for.
+//!
+//! The wait is read from the state after each step. Only a failure renames a part afterwards: the way of a request that is lost or
+//! turned away belongs to that failure.
 
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::log::Payload;
+use recraft_protocol::machine::Command;
+use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::{ClientId, NodeId};
+use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_sim::event::What;
-use recraft_sim::flight::{Endpoint, Flight, FlightId, Loss};
+use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
 use recraft_sim::world::World;
 
+use super::cause::{self, Cause, Causes};
 use super::{Finding, Line, Observer, Verdict, Wait, lacks_quorum};
 
 pub(super) struct Attempts {
     client: ClientId,
     seq: u64,
-    list: Vec<Attempt>,
+    key: String,
+    attempt: Option<Attempt>,
+    parts: Vec<Part>,
+}
+
+/// The latest time that the client has sent its request.
+struct Attempt {
+    node: NodeId,
+    at_us: u64,
+    /// Its message and the copies of it, as long as none has arrived.
+    flights: Vec<FlightId>,
+    has_arrived: bool,
+    is_appended: bool,
+    has_responded: bool,
+    /// What the client waits for until its next attempt.
+    failure: Option<Wait>,
 }
 
 #[derive(Clone, Copy)]
-struct Attempt {
+struct Part {
     at_us: u64,
     node: NodeId,
-    /// Older messages belong to an earlier attempt.
-    messages_before: FlightId,
-    /// When the node has appended the request, and when it has sent a response.
-    appended_us: Option<u64>,
-    responded_us: Option<u64>,
     wait: Wait,
 }
 
 impl Attempts {
-    pub(super) const fn new(client: ClientId, seq: u64) -> Self {
-        Self { client, seq, list: Vec::new() }
+    pub(super) fn new(client: ClientId, seq: u64, key: &str) -> Self {
+        Self { client, seq, key: key.into(), attempt: None, parts: Vec::new() }
     }
 
-    fn note(&mut self, what: &What, at_us: u64) {
-        let Some(attempt) = self.list.last_mut() else { return };
-        let is_request = |payload: &Payload| match payload {
-            Payload::Command(command) => command.client == self.client && command.seq == self.seq,
-            _ => false,
-        };
-        let request = (Endpoint::Client(self.client), Endpoint::Node(attempt.node));
+    fn is_own(&self, command: &Command) -> bool {
+        command.client == self.client && command.seq == self.seq
+    }
+
+    fn note(&mut self, what: &What, causes: &mut Causes, world: &World) {
+        let Some(mut attempt) = self.attempt.take() else { return };
+        let ends = [Endpoint::Client(self.client), Endpoint::Node(attempt.node)];
         match *what {
-            What::MessageLost { flight, from, to, why } if flight > attempt.messages_before => {
-                let lost = if why == Loss::Cut { Wait::CutOff } else { Wait::Lost };
-                if (from, to) == request && attempt.wait == Wait::Silence {
-                    attempt.wait = if why == Loss::ReceiverDown { Wait::Down } else { lost };
-                } else if (to, from) == request {
-                    attempt.wait = lost;
+            What::MessageLost { flight, from, to, why } if ends.contains(&from) && ends.contains(&to) => {
+                let was_last_copy = attempt.flights == [flight];
+                attempt.flights.retain(|own| *own != flight);
+                if was_last_copy || (attempt.has_responded && to == ends[0]) {
+                    let (wait, cause) = self.loss(why, attempt.node, world);
+                    attempt.failure = Some(wait);
+                    if let Some(cause) = cause {
+                        causes.add(world.now_us(), cause);
+                    }
                 }
             }
-            What::Crashed { node } if node == attempt.node && attempt.responded_us.is_none() => {
-                if attempt.wait == Wait::NoQuorum {
-                    self.divide(at_us, Wait::Crash);
-                } else {
-                    attempt.wait = Wait::Crash;
-                }
+            What::Crashed { node }
+                if node == attempt.node && attempt.has_arrived && !attempt.has_responded =>
+            {
+                attempt.failure.get_or_insert(Wait::Crash);
             }
             What::Observed { node, observation: Observation::Proposed { ref entry } }
-                if node == attempt.node && attempt.responded_us.is_none() && is_request(&entry.payload) =>
+                if node == attempt.node
+                    && matches!(&entry.payload, Payload::Command(command) if self.is_own(command)) =>
             {
-                attempt.wait = Wait::Uncommitted;
-                attempt.appended_us.get_or_insert(at_us);
+                attempt.is_appended = true;
             }
             What::Observed { node, observation: Observation::ClientAnswered(ref reply) }
                 if node == attempt.node && (reply.client, reply.seq) == (self.client, self.seq) =>
             {
-                attempt.responded_us.get_or_insert(at_us);
-                attempt.wait = match reply.result {
-                    // If the response arrives in time, the attempt ends as served.
-                    ClientResult::Applied { .. } => Wait::Silence,
-                    // A leader that steps down refuses the request only after the client has waited for its commit.
-                    _ if matches!(attempt.wait, Wait::Uncommitted | Wait::NoQuorum) => attempt.wait,
-                    ClientResult::NotLeader { leader: None } => Wait::NoLeaderKnown,
-                    ClientResult::NotLeader { .. } | ClientResult::WrongShard { .. } => Wait::Redirected,
-                    ClientResult::Merging => Wait::Merging,
+                attempt.has_responded = true;
+                attempt.failure = match reply.result {
+                    ClientResult::Applied { .. } => None,
+                    ClientResult::NotLeader { leader: None } => Some(Wait::NoLeaderKnown),
+                    ClientResult::NotLeader { .. } | ClientResult::WrongShard { .. } => {
+                        Some(Wait::Redirected)
+                    }
+                    ClientResult::Merging => Some(Wait::Merging),
                 };
             }
             _ => {}
         }
+        self.attempt = Some(attempt);
     }
 
-    fn look_at_quorum(&mut self, world: &World) {
-        let Some(attempt) = self.list.last_mut() else { return };
-        let Some(node) = world.active_nodes().find(|node| node.id() == attempt.node) else { return };
-        if attempt.responded_us.is_some() || !node.is_leader() {
+    /// What a lost message between the client and a node means.
+    fn loss(&self, why: Loss, node: NodeId, world: &World) -> (Wait, Option<Cause>) {
+        let client = self.client;
+        match why {
+            // A paused node also loses messages, when too many wait for it.
+            Loss::ReceiverDown if world.server(node).is_some_and(|server| !server.is_up()) => {
+                (Wait::Down, Some(Cause::Down(NodeSet::from_iter([node]))))
+            }
+            Loss::Cut => (Wait::CutOff, None),
+            Loss::Chance => {
+                (Wait::Lost, cause::loss_between(Endpoint::Client(client), Endpoint::Node(node), world))
+            }
+            Loss::Dropped | Loss::ReceiverDown => (Wait::Lost, None),
+        }
+    }
+
+    /// Notes whether the request has arrived: one of its messages is gone, and was not lost.
+    fn look_at_flights(&mut self, world: &World) {
+        let Some(attempt) = &self.attempt else { return };
+        if attempt.has_arrived || attempt.failure.is_some() {
             return;
         }
-        match attempt.wait {
-            Wait::Uncommitted if lacks_quorum(node, world) => {
-                if attempt.appended_us == Some(world.now_us()) {
-                    attempt.wait = Wait::NoQuorum;
-                } else {
-                    self.divide(world.now_us(), Wait::NoQuorum);
-                }
+        let has_arrived = attempt.flights.iter().any(|&id| world.flight(id).is_none());
+        let is_its_message = |flight: &&Flight| {
+            let is_lost = matches!(flight.fate, Fate::Lost { at_us, .. } if at_us < world.now_us());
+            !is_lost
+                && flight.to == Endpoint::Node(attempt.node)
+                && flight.sent_us >= attempt.at_us
+                && matches!(&flight.cargo, Cargo::Request(command) if self.is_own(command))
+        };
+        let flights = world.flights().filter(is_its_message).map(|flight| flight.id).collect();
+        if let Some(attempt) = &mut self.attempt {
+            attempt.has_arrived = has_arrived;
+            attempt.flights = if has_arrived { Vec::new() } else { flights };
+        }
+    }
+
+    /// The node whose confirmation is on its way to the client. That can be the node of an earlier attempt.
+    fn responder(&self, world: &World) -> Option<NodeId> {
+        world.flights().find_map(|flight| match (flight.from, &flight.cargo) {
+            (Endpoint::Node(node), Cargo::Reply(reply))
+                if (reply.client, reply.seq) == (self.client, self.seq)
+                    && matches!(reply.result, ClientResult::Applied { .. })
+                    && flight.fate == Fate::Arrives =>
+            {
+                Some(node)
             }
-            Wait::NoQuorum if !lacks_quorum(node, world) => self.divide(world.now_us(), Wait::Silence),
+            _ => None,
+        })
+    }
+
+    fn present_wait(&self, attempt: &Attempt, world: &World) -> Wait {
+        if let Some(failure) = attempt.failure {
+            return failure;
+        }
+        if attempt.has_responded {
+            return Wait::Silence;
+        }
+        if !attempt.has_arrived {
+            return Wait::Arrival;
+        }
+        if world.is_paused(attempt.node) {
+            return Wait::Paused;
+        }
+        if !attempt.is_appended && world.write_ends_us(attempt.node).is_some() {
+            return Wait::Disk;
+        }
+        let Some(node) = running(attempt.node, world) else { return Wait::Silence };
+        let Role::Leader(leading) = node.role() else {
+            return if attempt.is_appended { Wait::Deposed } else { Wait::Silence };
+        };
+        if lacks_quorum(node, world) {
+            Wait::NoQuorum
+        } else if attempt.is_appended && leading.waiting.values().any(|own| *own == (self.client, self.seq)) {
+            Wait::Commit
+        } else if leading.held.iter().any(|command| self.is_own(command)) {
+            if leading.transfer.is_some() { Wait::Transfer } else { Wait::Split }
+        } else if leading.reads.pending.iter().any(|read| self.is_own(&read.command)) {
+            Wait::Confirmation
+        } else {
+            Wait::Silence
+        }
+    }
+
+    fn look(&mut self, world: &World) {
+        let Some(attempt) = &self.attempt else { return };
+        let mut part = Part { at_us: world.now_us(), node: attempt.node, wait: Wait::Response };
+        match self.responder(world) {
+            Some(node) => part.node = node,
+            None => part.wait = self.present_wait(attempt, world),
+        }
+        let is_replaced = |last: &mut Part| {
+            let is_absorbed = match last.wait {
+                Wait::Arrival => part.wait.includes_the_way(),
+                Wait::Response | Wait::Silence => {
+                    attempt.has_responded && matches!(part.wait, Wait::Lost | Wait::CutOff)
+                }
+                _ => false,
+            };
+            last.at_us == part.at_us || (is_absorbed && last.at_us >= attempt.at_us && last.node == part.node)
+        };
+        if let Some(last) = self.parts.pop_if(is_replaced) {
+            part.at_us = last.at_us;
+        }
+        let continues =
+            |last: &Part| (last.node, last.wait) == (part.node, part.wait) && last.at_us >= attempt.at_us;
+        if !self.parts.last().is_some_and(continues) {
+            self.parts.push(part);
+        }
+    }
+
+    /// What holds up the node that has the request, and the cluster that has its key.
+    fn causes(&self, world: &World) -> Vec<Cause> {
+        let Some(Part { node, wait, .. }) = self.parts.last().copied() else { return Vec::new() };
+        let client = self.client;
+        let mut causes = Vec::new();
+        if wait == Wait::Response {
+            return causes;
+        }
+        if let Some(owner) = world.lineage().live().find(|record| record.ranges.contains(&self.key)) {
+            causes = cause::of_cluster(owner.cluster, world);
+        }
+        match wait {
+            Wait::Paused => causes.push(Cause::Paused(NodeSet::from_iter([node]))),
+            Wait::NoQuorum => {
+                causes.extend(
+                    running(node, world).into_iter().flat_map(|leader| cause::of_leader(leader, world)),
+                );
+            }
+            Wait::CutOff if !world.client_reaches(client, node) => {
+                causes.push(Cause::ClientCutOff { client, node });
+            }
             _ => {}
         }
+        causes.extend(world.leader_out_of_reach(client).map(|node| Cause::ClientCutOff { client, node }));
+        causes
     }
+}
 
-    /// From this time on, the latest attempt waits for another reason.
-    fn divide(&mut self, at_us: u64, wait: Wait) {
-        if let Some(&attempt) = self.list.last() {
-            self.list.pop_if(|last| last.at_us == at_us);
-            self.list.push(Attempt { at_us, wait, ..attempt });
-        }
-    }
+fn running(node: NodeId, world: &World) -> Option<&Node> {
+    world.server(node)?.node()
+}
 
-    fn begin(&mut self, node: NodeId, world: &World) {
-        let is_new = |flight: &&Flight| {
-            flight.from == Endpoint::Client(self.client) && flight.sent_us == world.now_us()
-        };
-        let first = world.flights().find(is_new).map_or(world.messages_sent(), |flight| flight.id.0);
-        self.list.push(Attempt {
-            at_us: world.now_us(),
-            node,
-            messages_before: FlightId(first - 1),
-            appended_us: None,
-            responded_us: None,
-            wait: Wait::Silence,
-        });
-    }
-
-    fn finish(&mut self, world: &World) {
-        let Some(reply) = world.requests().of(self.client).and_then(|request| request.answer.as_ref()) else {
-            return;
-        };
-        if let Some((last, earlier)) = self.list.split_last_mut()
-            && last.node == reply.from
-            && earlier.iter().all(|attempt| attempt.wait == Wait::Redirected)
-            && let Some((appended_us, responded_us)) = last.appended_us.zip(last.responded_us)
-        {
-            last.wait = Wait::Arrival;
-            self.divide(appended_us, Wait::Commit);
-            return self.divide(responded_us, Wait::Response);
-        }
-        // The response to an earlier attempt can overtake the latest one.
-        if self.list.last().is_some_and(|last| last.node != reply.from) {
-            self.begin(reply.from, world);
-        } else {
-            let earlier = self.list.iter_mut().rev().skip(1);
-            earlier
-                .take_while(|attempt| attempt.wait == Wait::Redirected)
-                .for_each(|attempt| attempt.wait = Wait::Served);
-        }
-        if let Some(last) = self.list.last_mut() {
-            last.wait = Wait::Served;
-        }
+impl Wait {
+    /// Whether its sentence tells a whole attempt, from the moment at which the client sends the request.
+    const fn includes_the_way(self) -> bool {
+        matches!(
+            self,
+            Self::Down
+                | Self::Lost
+                | Self::CutOff
+                | Self::Paused
+                | Self::NoQuorum
+                | Self::NoLeaderKnown
+                | Self::Redirected
+                | Self::Merging
+        )
     }
 }
 
 impl Observer for Attempts {
-    fn observe(&mut self, events: &[&What], world: &World) -> Option<Verdict> {
+    fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         for what in events {
             match **what {
-                What::ClientAsked { client, node, .. } if client == self.client => self.begin(node, world),
+                What::ClientAsked { client, node, .. } if client == self.client => {
+                    self.attempt = Some(Attempt {
+                        node,
+                        at_us: world.now_us(),
+                        flights: Vec::new(),
+                        has_arrived: false,
+                        is_appended: false,
+                        has_responded: false,
+                        failure: None,
+                    });
+                }
                 What::ClientAnswered { client, took_us, .. } if client == self.client => {
-                    self.finish(world);
                     return Some(Verdict::Took { us: took_us });
                 }
-                _ => self.note(what, world.now_us()),
+                _ => self.note(what, causes, world),
             }
         }
-        self.look_at_quorum(world);
+        self.look_at_flights(world);
+        self.look(world);
+        causes.note(world.now_us(), self.causes(world));
         None
     }
 
     fn lines(&self) -> Vec<Line> {
-        let line = |alike: &[Attempt]| {
-            let nodes = alike.iter().map(|attempt| attempt.node).collect();
+        let line = |alike: &[Part]| {
+            let nodes = alike.iter().map(|part| part.node).collect();
             Line {
                 at_us: alike[0].at_us,
                 finding: Finding::Attempts { client: self.client, nodes, wait: alike[0].wait },
             }
         };
-        self.list.chunk_by(|one, next| one.wait == next.wait).map(line).collect()
+        let is_alike = |one: &Part, next: &Part| {
+            one.wait == next.wait && (one.node == next.node || one.wait.includes_the_way())
+        };
+        self.parts.chunk_by(is_alike).map(line).collect()
     }
 }

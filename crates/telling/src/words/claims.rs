@@ -161,6 +161,24 @@ impl Claim {
                 "The disks of {nodes} have lost entries.",
                 nodes = list(nodes)
             ),
+            Self::RiskyRestart { nodes } => tn!(
+                nodes.len(),
+                "Restarting {nodes} can lose committed data: its disk has lost entries, but its vote still counts.",
+                "Restarting {nodes} can lose committed data: their disks have lost entries, but their votes still count.",
+                nodes = list(nodes)
+            ),
+            Self::Excluded { nodes } => tn!(
+                nodes.len(),
+                "{nodes} is excluded, but has the old data. Delete its disk to avoid a split brain.",
+                "{nodes} are excluded, but have the old data. Delete their disks to avoid a split brain.",
+                nodes = list(nodes)
+            ),
+            Self::Keepers { nodes } => tn!(
+                nodes.len(),
+                "Everything committed is still on the disk of {nodes}.",
+                "Everything committed is still on the disks of {nodes}.",
+                nodes = list(nodes)
+            ),
             Self::Answered { answer, spread } => answered(answer, *spread),
             Self::Members { need, learners } if learners.is_empty() => {
                 t!("A quorum is now {quorum}.", quorum = quorum(need, names))
@@ -228,8 +246,8 @@ impl Claim {
             ),
             Self::StuckClusters(clusters) => tn!(
                 clusters.len(),
-                "{clusters} needs your help.",
-                "{clusters} need your help.",
+                "{clusters} is stuck: select it to see why.",
+                "{clusters} are stuck: select one to see why.",
                 clusters = all_of(clusters)
             ),
             Self::NotMember { node } => {
@@ -293,6 +311,7 @@ impl Note {
             Self::EnoughByThePapers => t!("Without a changed rule, that would have been enough."),
             Self::OnDisks => t!("Everything committed is still on their disks."),
             Self::OnNoDisk => t!("This part of the log was committed, but no disk has it any more."),
+            Self::OnlyNoOps => t!("It had only no-ops, so no write of a client was in it."),
             Self::OnlyManagerStarts => t!("The nodes that it has stopped do nothing until it starts them."),
             Self::OwnLogs => t!("Each cluster has its own keys and its own log."),
             Self::NotAlone => t!("After its promise (P), it may not decide alone."),
@@ -417,7 +436,7 @@ fn votes(node: &str, votes: &str, more: Option<usize>, need: &Need) -> String {
     }
 }
 
-fn stepped_down(node: &str, reason: StepDown, names: &NodeNames) -> String {
+pub(super) fn stepped_down(node: &str, reason: StepDown, names: &NodeNames) -> String {
     match reason {
         StepDown::HigherTerm { from, .. } => {
             t!("{node} stepped down, because {other} was in a later term.", node, other = names.of(from))

@@ -12,8 +12,10 @@
 
 mod advice;
 pub mod catch_up;
+mod causes;
 pub mod checks;
 mod claims;
+pub mod downtime;
 pub mod election;
 pub mod environment;
 mod extensions;

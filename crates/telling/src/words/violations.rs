@@ -253,7 +253,7 @@ pub fn detail(what: &Contradiction, names: &NodeNames) -> String {
             others = in_progress(*others)
         ),
         C::NotCommitted { client, operation } => t!(
-            "{client} was told that “{operation}” is done, but it has not been committed",
+            "{client} was told that “{operation}” is done, but it was never committed, or only in place of another committed entry",
             client,
             operation
         ),

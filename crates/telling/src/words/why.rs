@@ -24,9 +24,6 @@ impl Finding {
             Self::Attempts { client, nodes, wait } => attempts(*client, nodes, *wait, names),
             Self::Phase { cluster, phase, quorum } => phase_words(*cluster, *phase, quorum.as_ref(), names),
             Self::LeaderCrashes { leader } => t!("The leader {leader} crashes.", leader = names.of(leader)),
-            Self::ForcedRecovery { members } => {
-                t!("A forced recovery leaves only {members} in the cluster.", members = list(members))
-            }
             Self::FailedTerms { count } => {
                 tn!(*count, "{count} term passes without a winner.", "{count} terms pass without a winner.")
             }
@@ -106,55 +103,65 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
     let distinct: NodeSet = asked.iter().copied().collect();
     let count = distinct.len();
     let nodes = every_one(&distinct, names);
-    match (wait, asked) {
-        (Wait::Down, _) => tn!(
+    match wait {
+        Wait::Down => tn!(
             count,
             "{client} waits for {nodes}, which is down.",
             "{client} waits for {nodes}, which are down.",
             client,
             nodes
         ),
-        (Wait::Crash, _) => {
+        Wait::Crash => {
             tn!(count, "{nodes} crashes before it responds.", "{nodes} crash before they respond.", nodes)
         }
-        (Wait::NoQuorum, _) => tn!(
+        Wait::Paused => tn!(
             count,
-            "{nodes} has the request, but no quorum.",
-            "{nodes} have the request, but no quorum.",
+            "{client} waits for {nodes}, which is paused.",
+            "{client} waits for {nodes}, which are paused.",
+            client,
             nodes
         ),
-        (Wait::Lost, _) => t!("A message between {client} and {nodes} is lost.", client, nodes),
-        (Wait::CutOff, _) => t!("A cut separates {client} from {nodes}.", client, nodes),
-        (Wait::Uncommitted, _) => tn!(
+        Wait::NoQuorum => tn!(
             count,
-            "{nodes} appends the request, but does not commit it.",
-            "{nodes} append the request, but do not commit it.",
+            "{client} waits for {nodes}, which has no quorum.",
+            "{client} waits for {nodes}, which have no quorum.",
+            client,
             nodes
         ),
-        (Wait::Silence, _) => t!("{client} waits for a response from {nodes}.", client, nodes),
-        (Wait::NoLeaderKnown, _) => tn!(
+        Wait::Lost => t!("A message between {client} and {nodes} is lost.", client, nodes),
+        Wait::CutOff => t!("A cut separates {client} from {nodes}.", client, nodes),
+        Wait::Silence => t!("{client} waits for a response from {nodes}.", client, nodes),
+        Wait::NoLeaderKnown => tn!(
             count,
             "{nodes} replies that it knows no leader.",
             "{nodes} reply that they know no leader.",
             nodes
         ),
-        (Wait::Redirected, _) => {
+        Wait::Redirected => {
             tn!(count, "{nodes} redirects {client}.", "{nodes} redirect {client}.", nodes, client)
         }
-        (Wait::Arrival, _) => t!("The request travels to {leader}, which appends it.", leader = nodes),
-        (Wait::Commit, _) => t!("{leader} waits until the entry is committed.", leader = nodes),
-        (Wait::Response, _) => t!("The response travels to {client}.", client),
-        (Wait::Merging, _) => t!("{client} must wait for the end of a merge.", client),
-        (Wait::Served, [_, .., leader]) => {
-            t!("{client} finds {leader}, which carries out the request.", client, leader = names.of(leader))
+        Wait::Arrival => t!("The request travels to {node}.", node = nodes),
+        Wait::Disk => t!("{node} has the request, but waits for its disk.", node = nodes),
+        Wait::Transfer => {
+            t!("{leader} holds the request back while it tries to transfer its leadership.", leader = nodes)
         }
-        (Wait::Served, _) => t!("{leader} carries out the request, and responds.", leader = nodes),
+        Wait::Split => t!("{leader} holds the request back until N is committed.", leader = nodes),
+        Wait::Confirmation => {
+            t!("{leader} makes sure that it still leads, and that its data is current.", leader = nodes)
+        }
+        Wait::Commit => {
+            t!("{leader} has appended the request, and waits until it is committed.", leader = nodes)
+        }
+        Wait::Deposed => t!("{node} has appended the request, but no longer leads.", node = nodes),
+        Wait::Response => t!("The response travels to {client}.", client),
+        Wait::Merging => t!("{client} must wait for the end of a merge.", client),
     }
 }
 
 fn recovery(id: NodeId, step: &Recovery, names: &NodeNames) -> String {
     let node = names.of(id);
     match step {
+        Recovery::LostData => Claim::DiskLoss { nodes: NodeSet::from_iter([id]) }.words(names),
         Recovery::Down => down(&NodeSet::from_iter([id]), names),
         Recovery::Paused => paused(&NodeSet::from_iter([id]), names),
         Recovery::Cut { others } => t!(
@@ -210,6 +217,17 @@ fn recovery(id: NodeId, step: &Recovery, names: &NodeNames) -> String {
             entries = entries(*first, *last),
             other = names.of(from)
         ),
+        Recovery::Level { cluster, index: Some(index) } => t!(
+            "{node} has caught up, but it lacks the entry that {cluster} first committed at index {index}.",
+            node,
+            cluster,
+            index
+        ),
+        Recovery::Level { cluster, index: None } => t!(
+            "{node} has reached the commit index of {cluster}. A safety check has failed, so its data may still differ.",
+            node,
+            cluster
+        ),
         Recovery::UpToDate { cluster } => {
             t!("{node} is up to date with everything that {cluster} has committed.", node, cluster)
         }
@@ -232,6 +250,21 @@ fn phase_words(cluster: ClusterId, phase: Phase, need: Option<&Quorum>, names: &
             leader = names.of(leader),
             quorum = quorum(need, names)
         ),
+        (Phase::Exchange, _) => t!("The nodes of {cluster} collect the data of the old clusters.", cluster),
+        (Phase::Stalled { leader }, _) => {
+            t!(
+                "{leader} is still the leader of {cluster}, but cannot commit.",
+                leader = names.of(leader),
+                cluster
+            )
+        }
+        (Phase::Transfer { leader, to }, _) => {
+            t!(
+                "{leader} holds writes back, and waits for {node} to take over.",
+                leader = names.of(leader),
+                node = names.of(to)
+            )
+        }
         (Phase::Stuck, _) => t!("{cluster} is stuck without a quorum.", cluster),
         (Phase::Leaderless, _) => t!("{cluster} has no leader.", cluster),
         (Phase::Election { at }, _) => {
@@ -263,6 +296,7 @@ impl Answer {
             Verdict::Aborted => t!(in "outcome": "aborted").into(),
             Verdict::Dropped => t!(in "outcome": "dropped").into(),
             Verdict::Unfinished => t!("not finished by {end}", end),
+            Verdict::Unwritable => t!("committed, but not writable by {end}", end),
             Verdict::Missing => t!(in "outcome": "does not exist").into(),
             Verdict::Leads { leader } => t!("{leader} leads from {end}", leader = names.of(leader), end),
             Verdict::Serves { leader, cluster } => {
@@ -273,9 +307,7 @@ impl Answer {
             Verdict::Committed { at_us, .. } => t!("committed at {at}", at = duration(at_us)),
             Verdict::Overwritten { .. } => t!(in "outcome": "overwritten").into(),
             Verdict::Uncommitted { .. } => t!("not committed by {end}", end),
-            Verdict::OutageOf { us: 0 } => t!("a leader has a quorum").into(),
-            Verdict::OutageOf { us } => t!("no working leader for {time}", time = duration(us)),
-            Verdict::OngoingOutage => t!("no working leader at {end}", end),
+            Verdict::Described => String::new(),
         }
     }
 }

@@ -190,7 +190,7 @@ fn several_clusters_share_one_text_until_one_loses_its_majority() {
     for node in [1, 2] {
         run.command(Command::Crash { node: NodeId(node) });
     }
-    assert!(Now::of(&run.world).why.ends_with("Restart n1. c3 needs your help."));
+    assert!(Now::of(&run.world).why.ends_with("Restart n1. c3 is stuck: select it to see why."));
     let selected = Now::diagnosed(&run.world, &Diagnosis::of(&run.world), Some(ClusterId(3)));
     assert!(selected.why.ends_with("Restart n4."), "{selected:?}");
 }

@@ -9,6 +9,7 @@ use recraft_script::task::ActionKind;
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
+use recraft_telling::account::caution;
 use recraft_telling::facts::plain_raft;
 use recraft_telling::node_log::NodeLog;
 use recraft_telling::words::roles;
@@ -35,6 +36,8 @@ pub struct NodeCard {
     pub plain: bool,
     /// The role explained in a sentence.
     pub meaning: &'static str,
+    /// Why it is dangerous to let it run with its disk.
+    pub caution: Option<String>,
     pub hue: Option<u16>,
     pub cluster: Option<ClusterId>,
     pub variables: Variables,
@@ -107,6 +110,7 @@ impl NodeCard {
             is_leader: server.node().is_some_and(Node::is_leader),
             plain: plain_raft(world),
             meaning: meaning(server, world),
+            caution: caution(server.id(), world).map(|claim| claim.words(session.names())),
             hue: node.cluster().map(|cluster| session.hue_of(cluster)),
             cluster: node.cluster(),
             variables: Variables::of(server),

@@ -39,6 +39,7 @@ pub fn node_card(card: &NodeCard, props: &super::Props) -> Html {
         .attr("data-inspecting", card.id.to_string())
         .child(heading_with(&names.of(node), Some(linked_role), swatch(card, theme), on))
         .child(p("subtitle").id("next-timer").child(next_timer(card)))
+        .child(card.caution.as_ref().map(|warning| p("note warn").id("node-caution").child(warning)))
         .child(variables(card, theme, on, names))
         .child(actions(card.acts.iter(), on))
         // It comes and goes while the run plays, and must not move the buttons.

@@ -58,7 +58,7 @@ fn the_worked_example_ends_with_a_repaired_cluster() {
         click(page, "#offer-fault")?;
         let (x, y) = middle(page, "#pin-0")?;
         page.click_at(x, y)?;
-        for quote in ["Why does the split take 350 ms?", "225 ms", "69 ms"] {
+        for quote in ["Why does the split take 873 ms?", "n1, the leader, is down", "225 ms", "273 ms"] {
             expect_quote(page, quote)?;
         }
         Screenshot::take(page, "docs/pictures/why.png")?;

@@ -3,10 +3,12 @@
 use recraft_protocol::machine::Operation;
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::settings::Delay;
-use recraft_protocol::types::{ClientId, NodeId};
-use recraft_sim::command::Command;
+use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::environment::Change;
 use recraft_sim::placement::Clients;
 use recraft_sim::rng::Rng;
+use recraft_sim::run::Run as SavedRun;
 use recraft_sim::setup::{NetworkSetup, Setup};
 use recraft_sim::stage::{NodeStage, StagedEntry};
 use recraft_sim::world::World;
@@ -45,6 +47,56 @@ pub(super) fn begin(world: &mut World, rng: &mut Rng) -> Vec<Command> {
         }
     }
     given
+}
+
+/// The beginning of a run, followed by faults of a detour and then by their repairs. So questions can be asked about these, too.
+pub(super) fn with_other_faults(run: &SavedRun, rng: &mut Rng) -> SavedRun {
+    let mut at_us = 400_000 + rng.below(2_000_000);
+    let mut run = run.clone();
+    run.commands.retain(|timed| timed.at_us <= at_us);
+    let mut world = run.play(at_us);
+    for round in 0..6 {
+        let commands = match round {
+            0 => vec![Command::Load { clients: 0, pause_us: 1_000 }],
+            1..=3 if rng.percent(35) => hindrance(&world, rng),
+            1..=3 => fault(&world, rng),
+            _ => repairs(&world),
+        };
+        for command in commands {
+            if world.clone().command(command.clone()).is_ok() {
+                world.command(command.clone()).unwrap();
+                run.commands.push(TimedCommand { at_us, command });
+            }
+        }
+        at_us += rng.below(if round < 3 { 100_000 } else { 1_000_000 });
+        world.run_until(at_us);
+    }
+    run
+}
+
+/// Something that makes a leader hold a request back, although nothing is lost.
+fn hindrance(world: &World, rng: &mut Rng) -> Vec<Command> {
+    let views = world.clusters();
+    let view = rng.pick(&views).unwrap();
+    let members: Vec<NodeId> = view.configuration.members.iter().collect();
+    let Some(&to) = rng.pick(&members) else { return Vec::new() };
+    let mut settings = *world.settings();
+    settings.extensions.transfer = true;
+    if rng.percent(50) {
+        let write = Some(Delay::exactly(60_000));
+        return vec![Command::SetEnvironment { change: Change::Disk { node: view.leader, write } }];
+    }
+    vec![
+        Command::SetSettings { settings },
+        Command::Crash { node: to },
+        Command::TransferLeadership { cluster: view.cluster, to },
+    ]
+}
+
+fn repairs(world: &World) -> Vec<Command> {
+    let nodes = world.everyone();
+    let of_nodes = nodes.iter().flat_map(|node| [Command::Restart { node }, Command::Resume { node }]);
+    of_nodes.chain([Command::Release, Command::Heal]).collect()
 }
 
 fn fault(world: &World, rng: &mut Rng) -> Vec<Command> {
@@ -88,6 +140,8 @@ pub(super) fn staged() -> Vec<(&'static str, World)> {
     vec![
         ("all disks are lost", lost_disks()),
         ("a disk has lost a committed write", lost_write()),
+        ("only some disks have kept their data", some_lost_disks()),
+        ("a recovery has excluded a node", recovered()),
         ("only a risky repair is left", risky()),
         ("a request has arrived twice", repeated()),
         ("two leaders in one term", two_leaders()),
@@ -102,6 +156,21 @@ fn lost_disks() -> World {
     let mut run = Run::with_leader(3);
     run.run_ms(200);
     (1..=3).for_each(|node| run.command(Command::LoseDisk { node: NodeId(node) }));
+    run.world
+}
+
+fn some_lost_disks() -> World {
+    let mut run = Run::with_leader(3);
+    run.run_ms(200);
+    run.command(Command::Crash { node: NodeId(3) });
+    (1..=2).for_each(|node| run.command(Command::LoseDisk { node: NodeId(node) }));
+    run.world
+}
+
+fn recovered() -> World {
+    let mut run = Run::with_leader(3);
+    (1..=3).for_each(|node| run.command(Command::Crash { node: NodeId(node) }));
+    run.command(Command::ForceMembers { cluster: ClusterId(1), members: [3].into() });
     run.world
 }
 

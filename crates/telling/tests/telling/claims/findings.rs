@@ -1,34 +1,35 @@
 //! Checks the answers to "why?". Each line is held against the state at its time, and against the events of the whole run.
 
-use recraft_protocol::io::{ClientResult, Timer};
-use recraft_protocol::log::Payload;
+use recraft_protocol::io::Timer;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::{Leadership, Observation};
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::event::What;
-use recraft_sim::flight::{Endpoint, Loss};
+use recraft_sim::flight::Endpoint;
 use recraft_sim::placement::Clients;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_sim::stage::StagedEntry;
 use recraft_sim::steps::{News, Phase, Step, StepKind};
-use recraft_sim::tracks::StepName;
+use recraft_sim::tracks::{Ending, Goal, StepName, Tracks};
 use recraft_sim::world::World;
 use recraft_telling::claims::Claim;
-use recraft_telling::why::{Answer, Finding, Inquiry, Line, Question, Trigger, Verdict, Wait};
+use recraft_telling::why::{Answer, Cause, Finding, Inquiry, Line, Question, Trigger, Verdict, Wait};
 
 use super::witness::Witness;
-use super::{Audit, NUMBERS, kind};
+use super::{Audit, NUMBERS, describe, kind};
 
 /// How many questions of each kind a run gets, and for how long each one is followed.
 const QUESTIONS: usize = 3;
 const FOLLOWED_US: u64 = 1_500_000;
-const CLIENT: ClientId = ClientId(50);
+/// Questions begin up to this time.
+const ASKED_US: u64 = 6_000_000;
+pub(super) const CLIENT: ClientId = ClientId(50);
 
-/// What the explorer does not do: a run that starts with a leader and a committed entry, and a forced recovery.
+/// What the explorer does not do: a run that starts with a leader and a committed entry, a forced recovery, and a lost write.
 pub(super) fn staged() -> Vec<Run> {
     let mut run = Run::new(Setup::one_cluster(3, 1));
     for node in [1, 2, 3].map(NodeId) {
@@ -39,7 +40,7 @@ pub(super) fn staged() -> Vec<Run> {
         stage.vote = Some(NodeId(1));
         stage.leads = node == NodeId(1);
     }
-    vec![run, forced_recovery()]
+    vec![run, forced_recovery(), lost_write()]
 }
 
 fn forced_recovery() -> Run {
@@ -50,6 +51,27 @@ fn forced_recovery() -> Run {
     run.commands.extend(commands.into_iter().map(|command| TimedCommand { at_us: 1_000_000, command }));
     // The questions end at the last command, so one must follow the election.
     run.commands.push(TimedCommand { at_us: 2_000_000, command: Command::Heal });
+    run
+}
+
+/// Two of the three nodes with a committed write lose their disks, and the others catch up with a leader that lacks it.
+fn lost_write() -> Run {
+    let [n1, n2, n3] = [1, 2, 3].map(NodeId);
+    let operation = Operation::Delete { key: "apple".into() };
+    let commands = [
+        (0, Command::Timeout { node: n1 }),
+        (100, Command::Partition { groups: vec![[4].into(), [5].into()] }),
+        (200, Command::RequestAt { client: ClientId(1), node: n1, operation }),
+        (400, Command::LoseDisk { node: n2 }),
+        (400, Command::LoseDisk { node: n3 }),
+        (400, Command::Crash { node: n1 }),
+        (400, Command::Heal),
+        (500, Command::Restart { node: n2 }),
+        (500, Command::Restart { node: n3 }),
+        (2_000, Command::Heal),
+    ];
+    let mut run = Run::new(Setup::one_cluster(5, 3));
+    run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
     run
 }
 
@@ -78,6 +100,28 @@ impl Playback<'_> {
         }
         self.world.step()
     }
+
+    /// Several steps can have the same time. A statement about this time must be true at one of them.
+    fn is_ever_true_at(&self, at_us: u64, holds: impl Fn(&World) -> bool) -> bool {
+        let mut moment = self.clone();
+        while at_us > moment.world.now_us() && moment.step(at_us - 1) {}
+        while !holds(&moment.world) {
+            if !moment.step(at_us) {
+                return false;
+            }
+        }
+        true
+    }
+}
+
+/// The tracks of a run, as far as any question follows it.
+fn tracks_of(run: &Run) -> Tracks {
+    let mut playback = Playback { world: World::new(run.setup.clone()), commands: &run.commands };
+    let mut tracks = Tracks::new(&playback.world);
+    while playback.step(run.last_command_us().min(ASKED_US) + FOLLOWED_US) {
+        tracks.follow(&playback.world);
+    }
+    tracks
 }
 
 #[derive(Clone)]
@@ -88,9 +132,18 @@ struct Case<'a> {
 }
 
 /// The possible questions of a run, by their kind.
-fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
-    let [mut crowns, mut entries, mut doomed, mut changes, mut writes, mut outages, mut lags, mut steps] =
-        [const { Vec::new() }; 8];
+fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 9] {
+    let [
+        mut crowns,
+        mut entries,
+        mut doomed,
+        mut changes,
+        mut writes,
+        mut outages,
+        mut lags,
+        mut steps,
+        mut downtimes,
+    ] = [const { Vec::new() }; 9];
     let mut playback = Playback { world: World::new(run.setup.clone()), commands: &run.commands };
     let first = playback.clone();
     let case = |start: &Playback<'a>, cluster, question| Case { start: start.clone(), cluster, question };
@@ -108,7 +161,7 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
     let mut recent = first.clone();
     let mut seq = 0;
     let mut step_count = 0;
-    while playback.step(run.last_command_us().min(6_000_000)) {
+    while playback.step(run.last_command_us().min(ASKED_US)) {
         let world = &playback.world;
         let has_command = world.events_since(seq).any(|event| matches!(event.what, What::Commanded { .. }));
         for event in world.events_since(seq) {
@@ -144,6 +197,10 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
                 Some(question) => steps.push(case(&playback, step.cluster, question)),
                 None => {}
             }
+            if matches!(step.kind, StepKind::Phase(phase) if phase != Phase::Ended && !phase.takes_writes()) {
+                let key = &world.lineage().get(step.cluster).unwrap().ranges.ranges()[0].start;
+                downtimes.push(case(&playback, step.cluster, Question::Downtime { key: key.clone() }));
+            }
         }
         step_count = world.steps().count();
         if has_command {
@@ -151,20 +208,7 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
             let record = world.lineage().live().last().unwrap();
             let key = record.ranges.ranges()[0].start.as_str();
             let mut write = case(&playback, record.cluster, Question::Request);
-            if let Some(side) = world.partition().and_then(|sides| rng.pick(sides))
-                && writes.len() % 2 == 0
-            {
-                let placement = Command::PlaceClients { clients: Clients::One(CLIENT), beside: side.first() };
-                write.start.world.command(placement).unwrap();
-            }
-            write
-                .start
-                .world
-                .command(Command::Request {
-                    client: CLIENT,
-                    operation: Operation::Delete { key: key.into() },
-                })
-                .unwrap();
+            send_request(&mut write.start.world, record.cluster, writes.len() % 2 == 0, rng);
             writes.push(write);
             if Phase::of(world, record.cluster) == Phase::Stuck {
                 outages.push(case(
@@ -176,7 +220,23 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 8] {
             }
         }
     }
-    [crowns, entries, doomed, changes, writes, outages, lags, steps]
+    [crowns, entries, doomed, changes, writes, outages, lags, steps, downtimes]
+}
+
+/// Lets the client ask for a key of a cluster. In a partition, it can be placed on one side.
+fn send_request(world: &mut World, cluster: ClusterId, is_placed: bool, rng: &mut Rng) {
+    if is_placed && let Some(side) = world.partition().and_then(|sides| rng.pick(sides)) {
+        world.command(Command::PlaceClients { clients: Clients::One(CLIENT), beside: side.first() }).unwrap();
+    }
+    let key = world.lineage().get(cluster).unwrap().ranges.ranges()[0].start.as_str().into();
+    let operation = if rng.percent(20) { Operation::Get { key } } else { Operation::Delete { key } };
+    let request = match world.nodes_in(cluster).find(|node| node.is_leader()) {
+        Some(leader) if rng.percent(50) => {
+            Command::RequestAt { client: CLIENT, node: leader.id(), operation }
+        }
+        _ => Command::Request { client: CLIENT, operation },
+    };
+    world.command(request).unwrap();
 }
 
 fn question_of(step: &Step) -> Option<Question> {
@@ -195,13 +255,14 @@ fn question_of(step: &Step) -> Option<Question> {
 
 impl Audit {
     pub(super) fn inquire_into(&mut self, run: &Run, rng: &mut Rng) {
+        let tracks = tracks_of(run);
         for mut alike in cases(run, rng) {
             rng.shuffle(&mut alike);
-            alike.iter().take(QUESTIONS).for_each(|case| self.inquire(case));
+            alike.iter().take(QUESTIONS).for_each(|case| self.inquire(case, &tracks));
         }
     }
 
-    fn inquire(&mut self, case: &Case) {
+    fn inquire(&mut self, case: &Case, tracks: &Tracks) {
         let mut playback = case.start.clone();
         let Some(mut inquiry) = Inquiry::new(&case.question, &playback.world) else { return };
         let until_us = match case.question {
@@ -219,17 +280,23 @@ impl Audit {
         };
         let evidence = Evidence { case, answer: &answer, end: &playback.world };
         self.note_finding(kind("Verdict", &answer.verdict), evidence.confirms_verdict(), &evidence);
+        self.note_finding("the same ending in the lanes".into(), evidence.agrees_with(tracks), &evidence);
+        self.note_finding("a cause".into(), evidence.has_cause_if_held_up(), &evidence);
+        for (at_us, cause) in &answer.causes {
+            let is_true = case.start.is_ever_true_at(*at_us, |world| {
+                Witness { world, cluster: case.cluster, seed: 0 }.confirms_cause(cause)
+            });
+            self.note_finding(kind("Cause", cause), is_true, &evidence);
+        }
         let mut again = case.start.clone();
         for (index, line) in answer.lines.iter().enumerate() {
             while line.at_us > 0 && again.step(line.at_us - 1) {}
-            // Several steps can have the time of a line. It must be true at one of them.
-            let mut moment = again.clone();
-            let mut is_true = evidence.confirms(index, &moment.world);
-            while !is_true && moment.step(line.at_us) {
-                is_true = evidence.confirms(index, &moment.world);
-            }
+            let is_true = again.is_ever_true_at(line.at_us, |world| evidence.confirms(index, world));
             self.note_finding(kind("Finding", &line.finding), is_true, &evidence);
             match &line.finding {
+                Finding::Claim(claim) if !is_true => {
+                    self.note_finding(kind("Claim", claim), is_true, &evidence);
+                }
                 Finding::Attempts { wait, .. } => self.note_finding(kind("Wait", wait), is_true, &evidence),
                 Finding::Recovery { step, .. } => {
                     self.note_finding(kind("Recovery", step), is_true, &evidence);
@@ -250,25 +317,27 @@ impl Audit {
                 .map(|line| format!("{}: {}", line.at_us, line.finding.words(NUMBERS)))
                 .collect();
             self.failures.push(format!(
-                "{kind} fails in {}: {:?}, {}, {lines:?}",
+                "{kind} fails in {}: {:?}, {}, {:?}, {lines:?}\n{}",
                 self.origin,
                 case.question,
-                answer.verdict_words(NUMBERS)
+                answer.verdict_words(NUMBERS),
+                answer.causes,
+                describe(&case.start.world)
             ));
         }
         *self.kinds.entry(kind).or_default() += 1;
     }
 }
 
-struct Evidence<'a> {
+pub(super) struct Evidence<'a> {
     case: &'a Case<'a>,
-    answer: &'a Answer,
+    pub(super) answer: &'a Answer,
     /// The world at the end of the answer.
     end: &'a World,
 }
 
 impl Evidence<'_> {
-    fn events(&self, from_us: u64, until_us: u64) -> impl Iterator<Item = &What> {
+    pub(super) fn events(&self, from_us: u64, until_us: u64) -> impl Iterator<Item = &What> {
         self.end
             .events()
             .filter(move |event| (from_us..=until_us).contains(&event.at_us))
@@ -276,7 +345,7 @@ impl Evidence<'_> {
     }
 
     /// For how much of a time a condition holds.
-    fn time_us(&self, from_us: u64, until_us: u64, holds: impl Fn(&World) -> bool) -> u64 {
+    pub(super) fn time_us(&self, from_us: u64, until_us: u64, holds: impl Fn(&World) -> bool) -> u64 {
         let mut playback = self.case.start.clone();
         let mut sum_us = 0;
         while playback.world.now_us() < until_us {
@@ -291,17 +360,19 @@ impl Evidence<'_> {
     }
 
     fn confirms_verdict(&self) -> bool {
-        let Answer { verdict, end_us, lines } = self.answer;
+        let Answer { verdict, end_us, lines, .. } = self.answer;
         let start = &self.case.start.world;
         let witness = Witness { world: self.end, cluster: self.case.cluster, seed: 0 };
         let is_write = start.client(CLIENT).is_some();
-        let ends_request = |what: &What| match what {
-            What::ClientAnswered { client, .. } => *client == CLIENT,
-            What::Observed {
-                observation: Observation::EpochEntered { .. } | Observation::ConfigurationCommitted { .. },
-                ..
-            } => !is_write,
-            _ => false,
+        let ends_change = |what: &What| {
+            matches!(
+                what,
+                What::Observed {
+                    observation: Observation::EpochEntered { .. }
+                        | Observation::ConfigurationCommitted { .. },
+                    ..
+                }
+            )
         };
         let request_is_committed = || {
             start.events().rev().find_map(|event| match event.what {
@@ -317,12 +388,29 @@ impl Evidence<'_> {
         if let Question::CatchUp { node, at_us } = self.case.question {
             return at_us <= *end_us && witness.is_up_to_date(node) == (*verdict == Verdict::CaughtUp);
         }
+        if let Question::Downtime { key } = &self.case.question {
+            let is_writable = |world: &World| {
+                let mut owners = world.lineage().live().filter(|record| record.ranges.contains(key));
+                owners.any(|record| Witness { world, cluster: record.cluster, seed: 0 }.takes_writes())
+            };
+            let has_ended = *verdict == Verdict::Took { us: end_us - start.now_us() };
+            return self.time_us(0, *end_us, is_writable) == 0 && is_writable(self.end) == has_ended;
+        }
         match verdict {
             Verdict::CaughtUp => false,
             Verdict::Took { us } => {
+                let is_over = if is_write {
+                    self.events(*end_us, *end_us)
+                        .any(|what| matches!(what, What::ClientAnswered { client: CLIENT, .. }))
+                } else {
+                    let heirs = self.end.lineage().descendants(witness.cluster);
+                    let mut live = self.end.lineage().live().filter(|record| heirs.contains(&record.cluster));
+                    self.events(start.now_us(), *end_us).any(ends_change)
+                        && live.all(|record| witness.about(record.cluster).takes_writes())
+                };
                 start.now_us() + us == *end_us
                     && self.answer.waits_ms().iter().sum::<u64>() == us / 1_000
-                    && self.events(*end_us, *end_us).any(ends_request)
+                    && is_over
             }
             Verdict::Aborted => self.end.statistics().merges_aborted > start.statistics().merges_aborted,
             Verdict::Dropped => request_is_committed() == Some(false),
@@ -337,12 +425,13 @@ impl Evidence<'_> {
             },
             Verdict::Leads { leader } => witness.node(*leader).is_leader(),
             Verdict::Serves { leader, cluster } => {
-                witness.about(*cluster).leads(*leader) && witness.has_quorum(*leader)
+                witness.about(*cluster).leads(*leader)
+                    && (witness.has_quorum(*leader) || self.end.changes_commit_quorum())
             }
-            Verdict::NoLeader | Verdict::OngoingOutage => {
-                witness.leader().is_none_or(|leader| !self.end.can_commit(leader.id()))
-            }
-            Verdict::Committed { entry, .. } => witness.is_committed(entry.id),
+            Verdict::NoLeader => witness
+                .leader()
+                .is_none_or(|leader| !self.end.can_commit(leader.id()) || !witness.has_quorum(leader.id())),
+            Verdict::Committed { entry, .. } => witness.is_committed_by_any_node(entry.id),
             Verdict::Overwritten { entry } => {
                 match self.end.checks().committed_entry(witness.cluster, entry.id.index) {
                     Some(committed) => committed != entry.id,
@@ -350,15 +439,52 @@ impl Evidence<'_> {
                 }
             }
             Verdict::Uncommitted { entry } => !witness.is_committed(entry.id),
-            Verdict::OutageOf { us } => {
-                let key = &start.lineage().get(witness.cluster).unwrap().ranges.ranges()[0].start;
-                let is_leaderless = |world: &World| {
-                    let mut owners = world.lineage().live().filter(|record| record.ranges.contains(key));
-                    owners.all(|record| Phase::of(world, record.cluster).working_leader().is_none())
-                };
-                *us == self.time_us(0, *end_us, is_leaderless) && !is_leaderless(self.end)
+            Verdict::Unwritable => {
+                let heirs = self.end.lineage().descendants(witness.cluster);
+                let mut live = self.end.lineage().live().filter(|record| heirs.contains(&record.cluster));
+                live.any(|record| !witness.about(record.cluster).takes_writes())
             }
+            Verdict::Described => start.now_us() == *end_us,
         }
+    }
+
+    /// Before and Now take the ending of a reconfiguration from the tracks. It must be the one that has just been confirmed.
+    fn agrees_with(&self, tracks: &Tracks) -> bool {
+        let start = &self.case.start.world;
+        if self.case.question != Question::Request || start.client(CLIENT).is_some() {
+            return true;
+        }
+        let at_us = self.answer.end_us;
+        let real = match self.answer.verdict {
+            Verdict::Took { us } => Ending::Took { us },
+            Verdict::Aborted => Ending::Aborted { at_us },
+            Verdict::Dropped => Ending::Dropped { at_us },
+            Verdict::Unwritable => Ending::Unwritable,
+            _ => Ending::Open,
+        };
+        let mut changes =
+            tracks.requests().iter().filter(|request| !matches!(request.goal, Goal::Response(..)));
+        changes.any(|request| request.began.at_us == start.now_us() && request.ending(at_us + 1) == real)
+    }
+
+    /// An abort, a downtime and a wait for a fault all have a cause.
+    fn has_cause_if_held_up(&self) -> bool {
+        let Answer { verdict, causes, lines, end_us } = self.answer;
+        if *verdict == Verdict::Aborted {
+            return matches!(causes.first(), Some((_, Cause::VotesNo { .. } | Cause::Abort(_))));
+        }
+        let is_fault = |line: &Line| {
+            matches!(
+                line.finding,
+                Finding::Attempts {
+                    wait: Wait::Down | Wait::Paused | Wait::NoQuorum | Wait::Transfer | Wait::Split,
+                    ..
+                }
+            )
+        };
+        let is_downtime = matches!(self.case.question, Question::Downtime { .. })
+            && *end_us > self.case.start.world.now_us();
+        !causes.is_empty() || !(is_downtime || lines.iter().any(is_fault))
     }
 
     /// What a node has reported at this time.
@@ -378,7 +504,11 @@ impl Evidence<'_> {
                 let until_us = self.answer.lines.get(index + 1).map_or(self.answer.end_us, |next| next.at_us);
                 let responder =
                     self.end.requests().of(CLIENT).unwrap().answer.as_ref().map(|reply| reply.from);
-                if matches!(wait, Wait::Served | Wait::Response) && responder != nodes.last().copied() {
+                if *wait == Wait::Response
+                    && until_us == self.answer.end_us
+                    && responder.is_some()
+                    && responder != nodes.last().copied()
+                {
                     return false;
                 }
                 nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
@@ -388,16 +518,13 @@ impl Evidence<'_> {
                     quorum.as_ref().is_none_or(|quorum| *quorum == witness.node(leader).commit_quorum())
                 };
                 Phase::of(world, *cluster) == *phase
-                    && phase
-                        .working_leader()
-                        .is_none_or(|leader| witness.has_quorum(leader) && is_its_quorum(leader))
+                    && phase.working_leader().is_none_or(|leader| {
+                        (witness.has_quorum(leader) || world.changes_commit_quorum()) && is_its_quorum(leader)
+                    })
             }
             (Finding::LeaderCrashes { leader }, _) => {
                 witness.leads(*leader)
                     && self.events(at_us, at_us).any(|what| *what == What::Crashed { node: *leader })
-            }
-            (Finding::ForcedRecovery { members }, _) => {
-                members.iter().all(|node| witness.node(node).configuration().everyone() == *members)
             }
             (Finding::Recovery { node, step }, _) => {
                 witness.confirms_recovery(*node, step, self.reports(*node, at_us))
@@ -504,7 +631,9 @@ impl Evidence<'_> {
                     && witness.all(holders, has_it)
                     && self.reports(*leader, line.at_us).any(is_commit)
             }
-            Finding::Commits { node } => witness.node(*node).commit() >= id.index && witness.is_committed(id),
+            Finding::Commits { node } => {
+                witness.node(*node).commit() >= id.index && witness.is_committed_by_any_node(id)
+            }
             Finding::Overwritten { nodes, leader } => {
                 witness.all(nodes, |node| !node.log().holds(id) || node.cluster() != Some(witness.cluster))
                     && leader.is_none_or(|leader| witness.node(leader).at() > id.at)
@@ -517,45 +646,5 @@ impl Evidence<'_> {
             }
             _ => false,
         }
-    }
-
-    fn confirms_wait(&self, asked: NodeId, wait: Wait, from_us: u64, until_us: u64) -> bool {
-        if wait == Wait::Silence {
-            let asks = |what: &What| matches!(what, What::ClientAsked { client: CLIENT, node, .. } if *node == asked);
-            return self.events(0, until_us).any(asks);
-        }
-        if wait == Wait::NoQuorum {
-            return self.time_us(from_us, until_us + 1, |world| !world.can_commit(asked)) > 0;
-        }
-        let ends = [Endpoint::Client(CLIENT), Endpoint::Node(asked)];
-        self.events(from_us, until_us).any(|what| match (wait, what) {
-            (Wait::Crash, What::Crashed { node }) => *node == asked,
-            (Wait::Down, What::MessageLost { from, to, why: Loss::ReceiverDown, .. })
-            | (Wait::CutOff, What::MessageLost { from, to, why: Loss::Cut, .. })
-            | (Wait::Lost, What::MessageLost { from, to, .. }) => ends.contains(from) && ends.contains(to),
-            (
-                Wait::Uncommitted | Wait::Arrival,
-                What::Observed { node, observation: Observation::Proposed { entry } },
-            ) => {
-                *node == asked
-                    && matches!(&entry.payload, Payload::Command(command) if command.client == CLIENT)
-            }
-            (Wait::Served | Wait::Response, What::ClientAnswered { client: CLIENT, .. }) => true,
-            (_, What::Observed { node, observation: Observation::ClientAnswered(reply) })
-                if *node == asked && reply.client == CLIENT =>
-            {
-                matches!(
-                    (wait, &reply.result),
-                    (Wait::NoLeaderKnown, ClientResult::NotLeader { leader: None })
-                        | (
-                            Wait::Redirected,
-                            ClientResult::NotLeader { leader: Some(_) } | ClientResult::WrongShard { .. }
-                        )
-                        | (Wait::Merging, ClientResult::Merging)
-                        | (Wait::Commit, ClientResult::Applied { .. })
-                )
-            }
-            _ => false,
-        })
     }
 }

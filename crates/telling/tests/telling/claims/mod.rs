@@ -3,6 +3,7 @@
 //! A [`Witness`] recounts from the nodes, looks the past up in the events, and plays copies of the world for everything about
 //! the future. Short detours from each run add what the explorer does not do, such as held messages or a lost disk.
 
+mod causes;
 mod detours;
 mod fate_runs;
 mod fates;
@@ -11,6 +12,7 @@ mod forecasts;
 mod recovery;
 mod sentences;
 mod topics;
+mod waits;
 mod witness;
 
 use std::collections::BTreeMap;
@@ -25,7 +27,7 @@ use recraft_soak as soak;
 use recraft_telling::account::Account;
 use recraft_telling::claims::{Claim, Note};
 use recraft_telling::diagnosis::Diagnosis;
-use recraft_telling::now::headline;
+use recraft_telling::now::{alarm, narration};
 use recraft_words::NUMBERS;
 
 use witness::Witness;
@@ -85,6 +87,8 @@ impl Audit {
         self.origin = format!("run {nth}");
         self.inquire_into(&run, &mut Rng::new(!nth));
         let rng = &mut Rng::new(nth);
+        self.origin = format!("run {nth} with other faults");
+        self.inquire_into(&detours::with_other_faults(&run, &mut Rng::new(nth ^ seed)), &mut Rng::new(!nth));
         let mut world = World::new(run.setup.clone());
         for timed in run.commands {
             while next_step(&mut world, timed.at_us) {
@@ -135,7 +139,8 @@ impl Audit {
             .filter(|record| record.ended_us.is_none() || world.cluster(record.cluster).is_some());
         let mut accounts: Vec<Account> =
             shown.map(|record| Account::diagnosed(world, record.cluster, diagnosis)).collect();
-        let headline = headline(world, diagnosis, None).expect("a cluster");
+        let headline = narration(world, diagnosis, None).expect("a cluster");
+        accounts.extend(alarm(world, headline.cluster));
         if !accounts.contains(&headline) {
             accounts.push(headline);
         }
@@ -255,10 +260,15 @@ fn variants(source: &str, enums: &[&str]) -> Vec<String> {
 }
 
 fn all_kinds() -> Vec<String> {
-    let source =
-        concat!(include_str!("../../../src/claims.rs"), include_str!("../../../src/why/findings.rs"));
-    let kinds =
-        variants(source, &["Topic", "Claim", "Note", "Finding", "Wait", "Recovery", "Trigger", "Verdict"]);
+    let source = concat!(
+        include_str!("../../../src/claims.rs"),
+        include_str!("../../../src/why/findings.rs"),
+        include_str!("../../../src/why/cause.rs")
+    );
+    let kinds = variants(
+        source,
+        &["Topic", "Claim", "Note", "Cause", "Finding", "Wait", "Recovery", "Trigger", "Verdict"],
+    );
     assert!(kinds.len() > 50);
     kinds
 }

@@ -1,7 +1,7 @@
 //! Checks the steps of a node that catches up.
 
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{Index, NodeId};
 use recraft_telling::why::Recovery;
 
 use super::witness::Witness;
@@ -13,6 +13,15 @@ impl Witness<'_> {
         node.cluster().is_some_and(|cluster| !self.world.lineage().has_ended(cluster))
             && node.exchange().is_none()
             && !self.lacks_entry(id)
+    }
+
+    /// The node's own commit index proves nothing here, because it can have committed other entries.
+    fn first_other_entry(&self, id: NodeId) -> Option<Index> {
+        let node = self.node(id);
+        (node.log().base().index + 1..=node.log().last().index).find(|&index| {
+            let first = self.world.checks().committed_entry(node.cluster().unwrap(), index);
+            first.is_some() && first != node.log().id(index)
+        })
     }
 
     fn lacks_entry(&self, id: NodeId) -> bool {
@@ -33,6 +42,7 @@ impl Witness<'_> {
         let own = self.node(id).cluster();
         let is_linked = |other| other == id || (world.can_reach(id, other) && world.can_reach(other, id));
         match step {
+            Recovery::LostData => self.has_lost_data(id),
             Recovery::Down => !self.is_up(id),
             Recovery::Paused => world.is_paused(id),
             Recovery::Cut { others } => self.all(others, |other| !is_linked(other.id())),
@@ -41,7 +51,12 @@ impl Witness<'_> {
             Recovery::Connected => world.everyone().iter().all(is_linked),
             Recovery::MissedEntries { cluster } => own == Some(*cluster) && self.lacks_entry(id),
             Recovery::MissedEnd { cluster } => own == Some(*cluster) && world.lineage().has_ended(*cluster),
-            Recovery::UpToDate { cluster } => own == Some(*cluster) && self.is_up_to_date(id),
+            Recovery::UpToDate { cluster } => {
+                own == Some(*cluster) && self.is_up_to_date(id) && self.first_other_entry(id).is_none()
+            }
+            Recovery::Level { cluster, index } => {
+                own == Some(*cluster) && self.is_up_to_date(id) && self.first_other_entry(id) == *index
+            }
             _ => reports.any(|report| shows(report, step)),
         }
     }

@@ -2,6 +2,7 @@
 
 use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::io::{ClientResult, Timer};
+use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Response;
 use recraft_protocol::message::{Body, Candidacy};
 use recraft_protocol::node::{Node, Role};
@@ -10,6 +11,7 @@ use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::{Index, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::environment::Environment;
+use recraft_sim::event::What;
 use recraft_sim::flight::Cargo;
 use recraft_sim::steps::Answer;
 use recraft_telling::claims::{Claim, Need, Note, Spread, Topic};
@@ -147,6 +149,19 @@ impl Witness<'_> {
                 .any(|(_, request)| request.operation == operation && request.answer.is_none()),
             Claim::Answered { answer, spread } => self.was_answered(&answer, spread),
             Claim::DiskLoss { nodes } => self.all(&nodes, |node| self.has_lost_data(node.id())),
+            Claim::RiskyRestart { nodes } => self.all(&nodes, |node| {
+                self.has_lost_data(node.id()) && !self.is_up(node.id()) && self.members().contains(node.id())
+            }),
+            Claim::Excluded { nodes } => self.all(&nodes, |node| {
+                let is_left_out = |what: &What| {
+                    matches!(what, What::Commanded { command: Command::ForceMembers { members, .. } } if !members.contains(node.id()))
+                };
+                node.cluster() == Some(self.cluster) && world.events().any(|event| is_left_out(&event.what))
+            }),
+            Claim::Keepers { nodes } => {
+                let last = world.checks().ever_committed(self.cluster);
+                self.all(&nodes, |node| node.log().last().index >= last)
+            }
             Claim::NotMember { node } => !self.leader().unwrap().configuration().members.contains(node),
             Claim::SlowSnapshot { nodes } => nodes.iter().all(|node| {
                 world.flights().any(|flight| {
@@ -271,6 +286,13 @@ impl Witness<'_> {
                 })
             }
             Note::OnNoDisk => matches!(topic, Topic::Lost { .. }),
+            Note::OnlyNoOps => match topic {
+                Topic::Lost { cluster, entries } => entries.clone().all(|index| {
+                    let id = world.checks().committed_entry(*cluster, index).unwrap();
+                    world.checks().entry(*cluster, id).unwrap().payload == Payload::Noop
+                }),
+                _ => false,
+            },
             Note::OnlyManagerStarts => {
                 world.everyone().iter().all(|node| !world.manager().has_stopped(node) || !self.is_up(node))
             }

@@ -1,11 +1,12 @@
 //! Reads the plain state of the nodes and the events. It uses neither the steps nor anything that `telling` computes.
 
 use recraft_protocol::io::{Input, Output};
+use recraft_protocol::machine::{Command as ClientCommand, Operation};
 use recraft_protocol::message::{Body, Message};
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::quorum::Quorum;
-use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
+use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId, NodeSet};
 use recraft_sim::client::ClientView;
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
@@ -89,8 +90,35 @@ impl Witness<'_> {
         self.is_active(leader) && own.commit_quorum().is_met_by(&followers)
     }
 
+    /// Whether a leader with a quorum appends a write in the very step in which it gets it. A changed rule can have any quorum.
+    pub(super) fn takes_writes(&self) -> bool {
+        let key = self.world.lineage().get(self.cluster).unwrap().ranges.ranges()[0].start.as_str();
+        let mut leaders = self.nodes().filter(|node| node.is_leader() && self.is_active(node.id()));
+        leaders.any(|leader| {
+            let operation = Operation::Delete { key: key.into() };
+            let mut out = Output::default();
+            leader
+                .clone()
+                .handle(Input::Client(ClientCommand { client: ClientId(60), seq: 1, operation }), &mut out);
+            let appends =
+                out.observations.iter().any(|report| matches!(report, Observation::Proposed { .. }));
+            let has_data = |node: &Node| node.cluster() != leader.cluster() || node.exchange().is_none();
+            let with_data = self.among(&self.reached_by(leader.id()), |node| {
+                has_data(node) && (node.cluster() != leader.cluster() || node.at() <= leader.at())
+            });
+            appends && (self.world.changes_commit_quorum() || leader.commit_quorum().is_met_by(&with_data))
+        })
+    }
+
     pub(super) fn is_committed(&self, entry: LogId) -> bool {
         self.world.checks().committed_entry(self.cluster, entry.index) == Some(entry)
+    }
+
+    /// After a violation, a node can commit an entry at an index that already had a committed one.
+    pub(super) fn is_committed_by_any_node(&self, entry: LogId) -> bool {
+        let has_committed = |node: &Node| node.commit() >= entry.index && node.log().holds(entry);
+        self.is_committed(entry)
+            || (self.world.checks().first_violation().is_some() && self.nodes().any(has_committed))
     }
 
     pub(super) fn holders(&self, entry: LogId) -> NodeSet {

@@ -1,9 +1,12 @@
-//! The question of a card, the lines of its answer, and the same run without each recent pin.
+//! The question of a card, and its answer: first the causes, then the lines with their times.
+
+mod variants;
 
 use std::ops::Range;
 
 use recraft_history::edit::{Edit, Pin};
 use recraft_history::lesson::Says;
+use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::client::FIRST_LOAD_CLIENT;
@@ -12,13 +15,13 @@ use recraft_sim::steps::Phase;
 use recraft_sim::tracks::StepName;
 use recraft_telling::claims::Claim;
 use recraft_telling::diagnosis::Fault;
-use recraft_telling::why::{Answer, Finding, Question, Verdict};
+use recraft_telling::why::{Answer, Cause, Finding, Question, Verdict};
+use recraft_telling::words::downtime::downtime_words;
 use recraft_telling::words::lists::duration;
-use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
 
 use crate::activity::Activity;
-use crate::features::inspector::view::parts::{folded, folded_by};
+use crate::features::inspector::view::parts::folded_by;
 use crate::features::other_settings::{Alternative, changes_method_later, other_settings};
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
@@ -28,11 +31,14 @@ use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, press, press_all};
 
+use variants::variant_list;
+pub use variants::variants;
+
 pub const WHY: &str = "why-question";
 /// A longer answer keeps its first and last lines, and folds those in between.
 const LINES_MAX: usize = 12;
-/// A pin with a longer title is named by its label.
-const TITLE_COLUMNS_MAX: usize = 28;
+/// In a storm of faults, further causes are only counted.
+const CAUSES_MAX: usize = 5;
 
 /// The question with its answer. `None` if the open card has no question.
 pub fn why(page: &Page) -> Option<Element> {
@@ -52,15 +58,13 @@ pub fn why(page: &Page) -> Option<Element> {
     let has_method = request.is_some_and(|pin| matches!(pin.command, Command::ChangeMembers { .. }))
         && !changes_method_later(session);
     let is_pre_vote = matches!(why.question(), Question::Step { step: StepName::RefusedPreVote, .. });
-    let ends_epoch = matches!(answer.verdict, Verdict::Took { .. })
-        && request.is_some_and(|pin| matches!(pin.command, Command::Split { .. } | Command::Merge { .. }));
-    let scope = t!("This is the time until N is committed. A new cluster may still need data and a leader.");
     let question = question(why.question(), answer, request, session)?;
     Some(
         frame.child(heading.child(question)).child(
             fragment()
+                .child(causes(answer, page))
                 .child(lines(why.question(), answer, page))
-                .child(ends_epoch.then(|| p("dim small").child(scope)))
+                .child(downtime(why, session).map(|words| p("small").id("why-downtime").child(words)))
                 .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
                 .child(is_pre_vote.then(|| other_settings(&[Alternative::PreVote], page))),
         ),
@@ -194,6 +198,10 @@ fn question(
         Question::CatchUp { node, .. } => {
             return Some(t!("How far does {node} catch up by {end}?", node = names.of(node), end));
         }
+        Question::Downtime { .. } if matches!(answer.verdict, Verdict::Took { .. }) => {
+            return Some(t!("Why does this downtime last {time}?", time = answer.verdict_words(names)));
+        }
+        Question::Downtime { .. } => return Some(t!("Why has this downtime not ended by {end}?", end)),
         _ => {}
     }
     let request = request.map(request_name);
@@ -202,6 +210,9 @@ fn question(
             t!("Why does {request} take {time}?", request = request?, time = answer.verdict_words(names))
         }
         Verdict::Unfinished => t!("Why has {request} not finished by {end}?", request = request?, end),
+        Verdict::Unwritable => {
+            t!("Why are some keys still not writable at {end}, after {request}?", end, request = request?)
+        }
         Verdict::Aborted => t!("Why is the merge aborted?").into(),
         Verdict::Dropped => t!("Why does the cluster drop {request}?", request = request?),
         Verdict::Leads { leader } => t!("Why does {node} become leader?", node = names.of(leader)),
@@ -219,8 +230,7 @@ fn question(
         | Verdict::Serves { .. }
         | Verdict::CaughtUp
         | Verdict::NoLeader
-        | Verdict::OutageOf { .. }
-        | Verdict::OngoingOutage => {
+        | Verdict::Described => {
             return None;
         }
     })
@@ -236,6 +246,52 @@ fn step_question(cluster: ClusterId, step: StepName, at_us: u64, names: &NodeNam
         StepName::RefusedPreVote => t!("Why is the pre-vote refused?").into(),
         _ => t!("What happens in {cluster} at {at}?", cluster, at),
     }
+}
+
+fn causes(answer: &Answer, page: &Page) -> Option<Element> {
+    answer.causes.first()?;
+    let item = |(index, (at_us, cause)): (usize, &(u64, Cause))| {
+        let go = button("why-line")
+            .id(format!("why-cause-{index}"))
+            .title(t!("Go to this moment"))
+            .on_click(press(&page.on, Msg::Lanes(LanesMsg::GoTo(*at_us))));
+        let words = span("grow").child(cause.words(page.session.names()));
+        el("li")
+            .child(go.child(words).child(" ").child(el("time").child(t!("at {at}", at = duration(*at_us)))))
+    };
+    let more = answer.causes.len().saturating_sub(CAUSES_MAX);
+    Some(
+        el("ul")
+            .class("why-causes")
+            .label(t!("Causes"))
+            .children(answer.causes.iter().enumerate().take(CAUSES_MAX).map(item))
+            .child((more > 0).then(|| el("li").class("dim small").child(t!("and {more} more", more)))),
+    )
+}
+
+/// Which keys cannot be written around the subject of the question, and for how long. `None` if the lines say all there is.
+fn downtime(why: &Why, session: &Session) -> Option<String> {
+    let lanes = session.lanes_of_run();
+    let answer = why.answer.as_ref()?;
+    let (clusters, time) = match *why.question() {
+        Question::Request => {
+            let pin = &session.pin(why.request()?)?.pin;
+            (pin.command.reconfigured_clusters(), pin.at_us..answer.end_us)
+        }
+        Question::Step { cluster, .. } => (vec![cluster], answer.end_us..answer.end_us + 1),
+        Question::Crown { node, at_us } => {
+            let cluster = lanes.tracks.states(node, &(at_us..at_us + 1)).first()?.value.cluster?;
+            (vec![cluster], at_us.saturating_sub(1)..at_us)
+        }
+        Question::Downtime { .. } => {
+            let Subject::Downtime(us) = session.subject()? else { return None };
+            return downtime_words(lanes.tracks, &KeyRanges::everything(), &(us..us + 1), lanes.end_us);
+        }
+        _ => return None,
+    };
+    let records = clusters.iter().filter_map(|&cluster| lanes.tracks.lineage().get(cluster));
+    let keys = records.fold(KeyRanges::default(), |all, record| all.union(&record.ranges));
+    downtime_words(lanes.tracks, &keys, &time, lanes.end_us)
 }
 
 /// The lines of a request say how long they last. The others say when they happen.
@@ -265,7 +321,7 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
             text = t!("Still to come: {line}", line = text);
         }
         let time = match question {
-            Question::Request => {
+            Question::Request | Question::Downtime { .. } => {
                 Some(el("strong").child(format!("{} ms", waits_ms[covered].iter().sum::<u64>())))
             }
             Question::Step { .. } => None,
@@ -278,7 +334,16 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
         el("li")
             .child(go.child(time).child(" ").child(span("grow").child(text)).child(Icon::Following.draw()))
     };
-    el("ol").children((0..count).filter(|&index| first_drawn_from(index, &folded) == index).map(item))
+    // The account of a step can have the same sentence as one of its causes.
+    let names = page.session.names();
+    let told: Vec<String> =
+        answer.causes.iter().take(CAUSES_MAX).map(|(_, cause)| cause.words(names)).collect();
+    let is_drawn = |index: &usize| {
+        let is_told = matches!(question, Question::Step { .. })
+            && told.contains(&answer.lines[*index].finding.words(names));
+        !is_told && first_drawn_from(*index, &folded) == *index
+    };
+    el("ol").children((0..count).filter(is_drawn).map(item))
 }
 
 /// The first line that is drawn, from this one on. The first of the folded lines stands for all of them.
@@ -315,56 +380,6 @@ pub fn second_fault_button(request: &Pin, then: Option<Msg>, page: &Page) -> Opt
             .on_click(press_all(&page.on, messages))
             .child(name),
     )
-}
-
-/// The section that answers the question of the card for the same run without each recent pin. It is open at first.
-pub fn variants(page: &Page) -> Option<Element> {
-    let list = div("why-part").child(variant_list(page)?);
-    Some(folded("why-variants", t!("The same run without …"), None).attr("open", true).child(list))
-}
-
-fn variant_list(page: &Page) -> Option<Element> {
-    let why = answered(&page.session)?;
-    why.variants.first()?;
-    let crowned_us = why.answer.as_ref()?.end_us;
-    let session = &page.session;
-    let items = why.variants.iter().filter_map(|variant| {
-        let named = session.pin(variant.pin)?;
-        let name = if columns(&named.title) <= TITLE_COLUMNS_MAX { &named.title } else { &named.label };
-        let verdict = match &variant.answer {
-            None => "…".into(),
-            Some(Answer { verdict: Verdict::Serves { leader, cluster }, end_us, .. })
-                if *end_us == crowned_us =>
-            {
-                t!("{leader} leads {cluster} at that time", leader = session.names().of(leader), cluster)
-            }
-            Some(Answer { verdict: Verdict::Missing, .. })
-                if let Question::Entry { id, .. } = why.question() =>
-            {
-                t!("this entry does not appear at index {index}", index = id.index)
-            }
-            Some(answer) => answer.verdict_words(session.names()),
-        };
-        let switch_off = button("why-variant")
-            .id(format!("without-{}", variant.pin.0))
-            .title(t!("Switch this pin off, and compare the runs"))
-            .on_click(press(
-                &page.on,
-                Msg::Lanes(LanesMsg::Edit(PinAction::Edit(Edit::Switch { pin: variant.pin, on: false }))),
-            ))
-            .child(
-                span("grow")
-                    .child(name)
-                    .child(" ")
-                    .child(el("time").child(t!("at {at}", at = duration(named.pin.at_us)))),
-            )
-            .child(" ")
-            .child(el("strong").child(verdict));
-        Some(el("li").child(switch_off))
-    });
-    let hint =
-        p("dim small").child(t!("Each is one replay with this seed, so it can also differ by chance."));
-    Some(fragment().child(el("ul").children(items)).child(hint))
 }
 
 #[cfg(test)]

@@ -1,0 +1,378 @@
+//! What holds a cluster or a client up: the fault, the vote or the step of the protocol with which an answer begins.
+//!
+//! A fault counts only while it takes a leader or a quorum away. A node that is down beside a working quorum causes nothing.
+
+use recraft_protocol::config::{AbortReason, Stage};
+use recraft_protocol::io::Refusal;
+use recraft_protocol::node::Node;
+use recraft_protocol::observation::StepDown;
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
+use recraft_sim::command::Command;
+use recraft_sim::event::What;
+use recraft_sim::flight::Endpoint;
+use recraft_sim::order::Order;
+use recraft_sim::steps::phase::{is_in_later_term, latest_leader};
+use recraft_sim::steps::{Phase, Reconfiguration, TenureEnd};
+use recraft_sim::world::{TOTAL_LOSS_PPM, World};
+
+use super::lacks_quorum;
+
+/// Something that is true at the time of its line, and that the subject of the question waits for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// The latest leader of its cluster has crashed in office, and is still down.
+    LeaderDown {
+        leader: NodeId,
+    },
+    LeaderPaused {
+        leader: NodeId,
+    },
+    Down(NodeSet),
+    Paused(NodeSet),
+    /// A partition puts these groups on different sides.
+    Partition(Vec<NodeSet>),
+    /// These links are cut or lose every message, as (from, to).
+    CutLinks(Vec<(NodeId, NodeId)>),
+    /// Each of these nodes waits for a write to its disk, which takes longer than a message.
+    SlowDisks(NodeSet),
+    LostData(NodeSet),
+    /// The network loses messages by chance.
+    Loss {
+        ppm: u32,
+    },
+    Held,
+    /// The manager has stopped these nodes.
+    Stopped(NodeSet),
+    ClientCutOff {
+        client: ClientId,
+        node: NodeId,
+    },
+    /// A node of another cluster refuses the merge.
+    VotesNo {
+        cluster: ClusterId,
+        reason: Refusal,
+    },
+    Abort(AbortReason),
+    /// The latest leader has crashed in office, and is up again.
+    LeaderRestarted {
+        leader: NodeId,
+    },
+    SteppedDown {
+        leader: NodeId,
+        reason: StepDown,
+    },
+    LaterTerm {
+        leader: NodeId,
+        nodes: NodeSet,
+    },
+    ForcedRecovery {
+        members: NodeSet,
+    },
+    Transfer {
+        leader: NodeId,
+        to: NodeId,
+    },
+    /// This cluster has appended the N of its split, or one of its new clusters has had no leader yet.
+    Split {
+        cluster: ClusterId,
+    },
+    /// The same for a merge of these clusters.
+    Merge {
+        clusters: Vec<ClusterId>,
+    },
+    /// The cluster is one of the setup, and has had no leader yet.
+    Start {
+        cluster: ClusterId,
+    },
+}
+
+impl Cause {
+    /// Whether it often only follows from a fault, as when a paused leader resumes and steps down.
+    const fn is_sequel(&self) -> bool {
+        matches!(self, Self::LeaderRestarted { .. } | Self::SteppedDown { .. } | Self::LaterTerm { .. })
+    }
+
+    /// The vote against a merge comes first, then the faults, and last what would also happen without any fault.
+    const fn rank(&self) -> u8 {
+        match self {
+            Self::VotesNo { .. } | Self::Abort(_) => 0,
+            Self::Transfer { .. } | Self::Split { .. } | Self::Merge { .. } | Self::Start { .. } => 2,
+            _ => 1,
+        }
+    }
+
+    /// Whether a later cause would say nothing new after this one.
+    fn covers(&self, later: &Self) -> bool {
+        match (self, later) {
+            (Self::Down(own), Self::Down(nodes))
+            | (Self::Paused(own), Self::Paused(nodes))
+            | (Self::SlowDisks(own), Self::SlowDisks(nodes)) => nodes.is_subset(own),
+            (Self::Down(own), Self::LeaderDown { leader }) => own.contains(*leader),
+            (Self::LeaderDown { leader }, Self::Down(nodes))
+            | (Self::LeaderPaused { leader }, Self::Paused(nodes)) => {
+                nodes.iter().all(|node| node == *leader)
+            }
+            (Self::CutLinks(own), Self::CutLinks(links)) => links.iter().all(|link| own.contains(link)),
+            (Self::Partition(own), Self::Partition(sides)) => {
+                sides.iter().all(|side| own.iter().any(|group| side.is_subset(group)))
+            }
+            (Self::LaterTerm { leader: own, .. }, Self::LaterTerm { leader, .. }) => own == leader,
+            _ => self == later,
+        }
+    }
+}
+
+/// The causes that an inquiry has met, each with the time at which it first held.
+#[derive(Default)]
+pub(super) struct Causes {
+    met: Vec<(u64, Cause)>,
+    /// The latest look. Its causes count only if time passes, because several commands can make up one fault.
+    latest: (u64, Vec<Cause>),
+    /// Whether something held the subject up just before the latest look.
+    was_held_up: bool,
+}
+
+impl Causes {
+    pub(super) fn note(&mut self, at_us: u64, present: Vec<Cause>) {
+        if at_us > self.latest.0 {
+            self.met = self.with_latest();
+            self.was_held_up = !self.latest.1.is_empty();
+        }
+        self.latest = (at_us, present);
+    }
+
+    /// Adds something that happens only for a moment.
+    pub(super) fn add(&mut self, at_us: u64, cause: Cause) {
+        if !self.with_latest().iter().any(|(_, known)| known.covers(&cause)) {
+            self.met.push((at_us, cause));
+        }
+    }
+
+    /// Adds the forced recovery of a cluster, if it is among these events.
+    pub(super) fn note_recovery(&mut self, cluster: ClusterId, events: &[&What], world: &World) {
+        let has_failed = events.iter().any(|what| matches!(what, What::CommandFailed { .. }));
+        for what in events {
+            if let What::Commanded { command: Command::ForceMembers { cluster: own, members } } = what
+                && *own == cluster
+                && !has_failed
+            {
+                self.add(world.now_us(), Cause::ForcedRecovery { members: members.clone() });
+            }
+        }
+    }
+
+    fn with_latest(&self) -> Vec<(u64, Cause)> {
+        let (at_us, present) = &self.latest;
+        let mut all = self.met.clone();
+        for cause in present {
+            let is_news = !(cause.is_sequel() && self.was_held_up);
+            if is_news && !all.iter().any(|(_, known)| known.covers(cause)) {
+                all.push((*at_us, cause.clone()));
+            }
+        }
+        all
+    }
+
+    /// The most important first, and otherwise in order of time.
+    pub(super) fn list(&self) -> Vec<(u64, Cause)> {
+        let mut all = self.with_latest();
+        all.order_by_key(|(at_us, cause)| (cause.rank(), *at_us));
+        all
+    }
+}
+
+/// Why a cluster takes no writes at present, or why its leader is slow to commit them. Empty if nothing holds it up.
+pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
+    let phase = Phase::of(world, cluster);
+    let Some(record) = world.lineage().get(cluster) else { return Vec::new() };
+    let leader = latest_leader(world, cluster);
+    let members = voters(cluster, world);
+    let stopped: NodeSet = members.iter().filter(|&node| world.manager().has_stopped(node)).collect();
+    if phase == Phase::Ended {
+        return Vec::new();
+    }
+    if !stopped.is_empty() {
+        return vec![Cause::Stopped(stopped)];
+    }
+    let mut causes = leader.map_or_else(|| end_of_leader(cluster, world), |leader| of_leader(leader, world));
+    match phase {
+        Phase::Stuck => {
+            // The sentence about all nodes that are down has the leader, too.
+            causes.retain(|cause| !matches!(cause, Cause::LeaderDown { .. }));
+            causes.extend(faults_among(&members, world));
+            causes.extend(lost_data(&members, world));
+        }
+        Phase::Transfer { leader, to } => {
+            causes.extend(faults_among(&NodeSet::from_iter([leader, to]), world));
+            causes.push(Cause::Transfer { leader, to });
+        }
+        Phase::Reconfiguring { step: Reconfiguration::SplitEnd, .. } => causes.push(Cause::Split { cluster }),
+        Phase::Reconfiguring { step: Reconfiguration::Decision, .. } => {
+            causes.extend(leader.and_then(decided_merge));
+        }
+        _ => {}
+    }
+    let is_new = leader.is_none() && world.steps().tenure(cluster).is_none();
+    if is_new || phase == Phase::Exchange {
+        causes.push(match record.parents[..] {
+            [] => Cause::Start { cluster },
+            [parent] => Cause::Split { cluster: parent },
+            _ => merge_of(record.parents.iter().copied()),
+        });
+    }
+    if world.is_held() {
+        causes.push(Cause::Held);
+    }
+    causes
+}
+
+fn decided_merge(leader: &Node) -> Option<Cause> {
+    let Stage::MergeLeaving(decision) = &leader.configuration().stage else {
+        return None;
+    };
+    Some(merge_of(decision.participants.iter().map(|part| part.cluster)))
+}
+
+fn merge_of(clusters: impl Iterator<Item = ClusterId>) -> Cause {
+    Cause::Merge { clusters: clusters.collect() }
+}
+
+/// All nodes whose votes can count in a cluster.
+pub(super) fn voters(cluster: ClusterId, world: &World) -> NodeSet {
+    let latest = world.nodes_in(cluster).max_by_key(|node| node.log().last());
+    match latest_leader(world, cluster).or(latest) {
+        Some(node) => node.commit_quorum().voters().union(&node.election_quorum().voters()),
+        None => world.lineage().get(cluster).map(|record| record.members.clone()).unwrap_or_default(),
+    }
+}
+
+/// Why a node that believes it leads cannot commit, or only slowly. Empty if it can.
+pub(super) fn of_leader(node: &Node, world: &World) -> Vec<Cause> {
+    let leader = node.id();
+    if world.is_paused(leader) {
+        return vec![Cause::LeaderPaused { leader }];
+    }
+    let quorum = node.commit_quorum();
+    let voters = quorum.voters();
+    let contacts: NodeSet = world.contacts(leader).map(Node::id).collect();
+    if !lacks_quorum(node, world) {
+        let slow: NodeSet = voters.iter().filter(|&voter| has_slow_write(voter, world)).collect();
+        let waits = slow.contains(leader) || !(slow.is_empty() || quorum.is_met_by(&contacts.without(&slow)));
+        return if waits { vec![Cause::SlowDisks(slow)] } else { Vec::new() };
+    }
+    if !quorum.is_met_by(&contacts) {
+        let mut absent = voters.without(&contacts);
+        absent.insert(leader);
+        let mut causes = stopped_processes(&absent, world);
+        causes.extend(cuts(&voters.union(&absent), Some(leader), world));
+        return causes;
+    }
+    let is_ahead = |other: &&Node| voters.contains(other.id()) && is_in_later_term(other, node);
+    let nodes = world.contacts(leader).filter(is_ahead).map(Node::id).collect();
+    let mut causes = cuts(&voters, Some(leader), world);
+    causes.push(Cause::LaterTerm { leader, nodes });
+    causes
+}
+
+fn has_slow_write(node: NodeId, world: &World) -> bool {
+    world.write_ends_us(node).is_some_and(|end_us| end_us > world.now_us() + world.network().latency.max_us)
+}
+
+/// What has become of the last leader of a cluster that has none.
+fn end_of_leader(cluster: ClusterId, world: &World) -> Vec<Cause> {
+    let Some(tenure) = world.steps().tenure(cluster) else { return Vec::new() };
+    let leader = tenure.leader;
+    match tenure.end {
+        Some(TenureEnd::SteppedDown(reason)) => {
+            let mut causes = match reason {
+                StepDown::HigherTerm { .. } | StepDown::LeaderSeen { .. } => {
+                    cuts(&voters(cluster, world), Some(leader), world)
+                }
+                StepDown::QuorumLost => faults_among(&voters(cluster, world), world),
+                _ => Vec::new(),
+            };
+            causes.push(Cause::SteppedDown { leader, reason });
+            causes
+        }
+        Some(TenureEnd::Restarted) => vec![Cause::LeaderRestarted { leader }],
+        None if is_down(leader, world) => vec![Cause::LeaderDown { leader }],
+        None => Vec::new(),
+    }
+}
+
+/// Everything that keeps these nodes from working together.
+pub(super) fn faults_among(nodes: &NodeSet, world: &World) -> Vec<Cause> {
+    let mut causes = stopped_processes(nodes, world);
+    causes.extend(cuts(nodes, None, world));
+    causes
+}
+
+fn is_down(node: NodeId, world: &World) -> bool {
+    world.server(node).is_some_and(|server| !server.is_up())
+}
+
+fn stopped_processes(nodes: &NodeSet, world: &World) -> Vec<Cause> {
+    let down: NodeSet = nodes.iter().filter(|&node| is_down(node, world)).collect();
+    let paused: NodeSet = nodes.iter().filter(|&node| world.is_paused(node)).collect();
+    let mut causes = Vec::new();
+    if !down.is_empty() {
+        causes.push(Cause::Down(down));
+    }
+    if !paused.is_empty() {
+        causes.push(Cause::Paused(paused));
+    }
+    causes
+}
+
+/// What cuts these nodes off from each other, as far as they are up. With a `hub`, only its own links count.
+pub(super) fn cuts(nodes: &NodeSet, hub: Option<NodeId>, world: &World) -> Vec<Cause> {
+    let up: NodeSet = nodes.iter().filter(|&node| !is_down(node, world)).collect();
+    let mut causes = Vec::new();
+    let groups = world.partition().unwrap_or_default();
+    let mut sides: Vec<NodeSet> = groups.iter().map(|group| group.intersection(&up)).collect();
+    sides.push(groups.iter().fold(up.clone(), |rest, group| rest.without(group)));
+    sides.retain(|side| !side.is_empty());
+    sides.order_by_key(NodeSet::first);
+    let mut links = Vec::new();
+    for side in &sides {
+        for (from, to) in side.iter().flat_map(|from| side.iter().map(move |to| (from, to))) {
+            if hub.is_none_or(|hub| hub == from || hub == to) && !world.link_works(from, to) {
+                links.push((from, to));
+            }
+        }
+    }
+    if sides.len() > 1 {
+        causes.push(Cause::Partition(sides));
+    }
+    if !links.is_empty() && world.network().loss_ppm == TOTAL_LOSS_PPM {
+        causes.push(Cause::Loss { ppm: TOTAL_LOSS_PPM });
+    } else if !links.is_empty() {
+        causes.push(Cause::CutLinks(links));
+    }
+    causes
+}
+
+/// The loss by chance on the way between two ends, if it is that of the whole network.
+pub(super) fn loss_between(from: Endpoint, to: Endpoint, world: &World) -> Option<Cause> {
+    let ppm = world.environment().way(from, to, world.network()).loss_ppm;
+    if ppm > 0 && ppm == world.network().loss_ppm { Some(Cause::Loss { ppm }) } else { None }
+}
+
+/// Everything that can be behind a step which takes far too long among these nodes.
+pub(super) fn of_delay(nodes: &NodeSet, world: &World) -> Vec<Cause> {
+    let mut causes = faults_among(nodes, world);
+    let ppm = world.network().loss_ppm;
+    if ppm > 0 {
+        causes.push(Cause::Loss { ppm });
+    }
+    if world.holds_anything() {
+        causes.push(Cause::Held);
+    }
+    causes.extend(lost_data(nodes, world));
+    causes
+}
+
+pub(super) fn lost_data(nodes: &NodeSet, world: &World) -> Option<Cause> {
+    let nodes: NodeSet = nodes.iter().filter(|&node| world.has_lost_data(node)).collect();
+    if nodes.is_empty() { None } else { Some(Cause::LostData(nodes)) }
+}

@@ -1,0 +1,43 @@
+//! Follows a key that cannot be written, until it can.
+
+use recraft_sim::event::What;
+use recraft_sim::world::World;
+
+use super::cause::{self, Causes};
+use super::phases::Phases;
+use super::{Line, Observer, Verdict};
+
+pub(super) struct UnwritableKey {
+    key: String,
+    since_us: u64,
+    phases: Phases,
+}
+
+impl UnwritableKey {
+    pub(super) fn new(key: &str, since_us: u64) -> Self {
+        Self { key: key.into(), since_us, phases: Phases::default() }
+    }
+}
+
+impl Observer for UnwritableKey {
+    fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
+        let owners = || world.lineage().live().filter(|record| record.ranges.contains(&self.key));
+        if owners().any(|record| world.takes_writes(record.cluster)) {
+            return Some(Verdict::Took { us: world.now_us() - self.since_us });
+        }
+        // In a merge, the old cluster comes first. The new one cannot begin without it.
+        let cluster = owners().next()?.cluster;
+        self.phases.look(cluster, world);
+        causes.note_recovery(cluster, events, world);
+        let mut present = cause::of_cluster(cluster, world);
+        if self.phases.is_overdue(world) {
+            present.extend(cause::of_delay(&cause::voters(cluster, world), world));
+        }
+        causes.note(world.now_us(), present);
+        None
+    }
+
+    fn lines(&self) -> Vec<Line> {
+        self.phases.lines.clone()
+    }
+}
