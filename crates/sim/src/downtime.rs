@@ -84,33 +84,77 @@ impl Tracks {
         downtimes
     }
 
-    /// The downtimes that count when runs are compared. The wait for the first leaders does not, unless a fault comes before them or
-    /// it never ends. Otherwise, a setting that slows down the first election would hide what it saves later.
+    /// The time of a fault that comes before all keys could be written for the first time.
     #[must_use]
-    pub fn counted_downtimes(&self, end_us: u64) -> Vec<Downtime> {
-        let all = self.downtimes(&(0..end_us));
-        let mut start_us = 0;
-        for downtime in &all {
-            if downtime.time.start == start_us {
-                start_us = downtime.time.end;
-            }
+    pub fn early_fault_us(&self, end_us: u64) -> Option<u64> {
+        let fault_us = self.first_disturbed_us()?;
+        if fault_us < end_of_start_us(&self.downtimes(&(0..end_us))) { Some(fault_us) } else { None }
+    }
+
+    /// The downtimes that count when runs are compared. The wait for the first leaders does not, unless it never ends. Otherwise, a
+    /// setting that slows down the first election would hide what it saves later. If any of the runs has an
+    /// [early fault](Self::early_fault_us), all of them count from there.
+    #[must_use]
+    pub fn counted_downtimes(&self, early_fault_us: Option<u64>, end_us: u64) -> Vec<Downtime> {
+        if let Some(fault_us) = early_fault_us {
+            return self.downtimes(&(fault_us..end_us));
         }
-        match self.first_disturbed_us() {
-            Some(fault_us) if fault_us < start_us => self.downtimes(&(fault_us..end_us)),
-            _ if start_us == end_us => all,
-            _ => all.into_iter().filter(|downtime| downtime.time.start >= start_us).collect(),
-        }
+        let mut all = self.downtimes(&(0..end_us));
+        let start_us = end_of_start_us(&all);
+        all.retain(|downtime| downtime.time.start >= start_us || start_us == end_us);
+        all
     }
 
     /// During a merge, an old cluster can still serve keys that the new one already owns.
     fn unwritable_keys(&self, pieces: &[KeyRange], at_us: u64) -> KeyRanges {
         let takes_writes = |record: &&ClusterRecord| {
-            self.phases(record.cluster, &(at_us..at_us + 1)).iter().any(|span| span.value.takes_writes())
+            let is_live = record.born_us <= at_us && record.ended_us.is_none_or(|ended_us| at_us < ended_us);
+            is_live
+                && self
+                    .phases(record.cluster, &(at_us..at_us + 1))
+                    .iter()
+                    .any(|span| span.value.takes_writes())
         };
         let serving: Vec<&ClusterRecord> = self.lineage().iter().filter(takes_writes).collect();
         let is_served = |piece: &KeyRange| serving.iter().any(|record| record.ranges.contains(&piece.start));
         KeyRanges::of(pieces.iter().filter(|piece| !is_served(piece)).cloned())
     }
+}
+
+/// When all keys can be written for the first time.
+fn end_of_start_us(downtimes: &[Downtime]) -> u64 {
+    let mut end_us = 0;
+    for downtime in downtimes {
+        if downtime.time.start == end_us {
+            end_us = downtime.time.end;
+        }
+    }
+    end_us
+}
+
+/// The ranges of keys that have the same total, in order. `counts` chooses among the unbroken times of a key. Keys without any
+/// downtime are left out.
+#[must_use]
+pub fn totals_by_keys(
+    lineage: &Lineage,
+    downtimes: &[Downtime],
+    end_us: u64,
+    counts: &dyn Fn(&str, &Range<u64>) -> bool,
+) -> Vec<(KeyRanges, Total)> {
+    let mut totals: Vec<(KeyRanges, Total)> = Vec::new();
+    for piece in pieces(lineage) {
+        let mut own = Total::default();
+        for time in stretches_of(&piece.start, downtimes).iter().filter(|time| counts(&piece.start, time)) {
+            own = Total { is_open: time.end == end_us, us: own.us + time.end - time.start };
+        }
+        let piece = KeyRanges::of([piece]);
+        match totals.iter_mut().find(|(_, known)| *known == own) {
+            Some((keys, _)) => *keys = keys.union(&piece),
+            None if own.us > 0 => totals.push((piece, own)),
+            None => {}
+        }
+    }
+    totals
 }
 
 /// The unbroken times in which a key cannot be written.

@@ -1,12 +1,13 @@
 //! What differs between two runs. Each sentence has only values that were measured in them, and names no cause.
 
+use std::cmp::Reverse;
 use std::mem::discriminant;
 use std::ops::Range;
 
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId, Term};
-use recraft_sim::downtime::{Downtime, Total, pieces};
+use recraft_sim::downtime::{Downtime, Total, pieces, totals_by_keys};
 use recraft_sim::order::Order;
 use recraft_sim::tracks::{Ending, Goal, Request, Tracks};
 use recraft_words::punctuation::{two_sentences, with_colon};
@@ -24,8 +25,8 @@ enum Rank {
     Ending,
     Downtime,
     Leader,
-    /// A request takes another time.
-    Duration,
+    /// A request takes another time. The largest difference comes first.
+    Duration(Reverse<u64>),
     /// It is the same in both runs, or only repeats the edit.
     Background,
 }
@@ -102,35 +103,70 @@ impl Comparison<'_> {
         })
     }
 
+    /// If only some keys differ, it counts only these. Otherwise, keys that are stuck in both runs would hide the difference.
     fn downtime(&self) -> Sentence {
-        let downtimes = [self.before, self.now].map(|tracks| tracks.counted_downtimes(self.end_us));
+        let runs = [self.before, self.now];
+        let early_fault_us = runs.iter().filter_map(|tracks| tracks.early_fault_us(self.end_us)).min();
+        let mut downtimes = runs.map(|tracks| tracks.counted_downtimes(early_fault_us, self.end_us));
+        let differs = |piece: &KeyRange| {
+            let [before, now] = downtimes.each_ref().map(|own| total(self.total_of(piece, own)));
+            before != now
+        };
+        let [old, new] = runs.map(|tracks| pieces(tracks.lineage()));
+        let finest = if old.len() > new.len() { old } else { new };
+        let changed = KeyRanges::of(finest.into_iter().filter(differs));
+        if !changed.is_empty() {
+            for own in &mut downtimes {
+                own.retain(|downtime| downtime.keys.overlaps(&changed));
+            }
+        }
         let totals = downtimes.each_ref().map(|own| Total::of(own, self.end_us));
-        if let [Total { is_open: false, .. }, Total { is_open: true, .. }] = totals
-            && let Some(last) = downtimes[1].last()
+        if !totals[0].is_open
+            && let Some((stopped, at_us)) = self.last_stop(&downtimes[1], &changed)
         {
+            let [at, end] = [at_us, self.end_us].map(duration);
             let sentence = t!(
                 "Now the downtime of {keys} begins at {at}, and has not ended by {end}.",
-                keys = keys(&last.keys),
-                at = duration(last.time.start),
-                end = duration(self.end_us)
+                keys = keys(&stopped),
+                at,
+                end
             );
             return (Rank::Downtime, sentence);
         }
         let [before, now] = totals.map(total);
-        if before == now {
-            return (Rank::Background, t!("The downtime is {now} in both runs.", now));
+        if changed.is_empty() && before == now {
+            (Rank::Background, t!("The downtime is {now} in both runs.", now))
+        } else if before == now {
+            (Rank::Downtime, t!("The downtime is {now} in both runs, but it hits other keys.", now))
+        } else if changed.is_empty() || changed == KeyRanges::everything() {
+            (Rank::Downtime, t!("The downtime is {now} instead of {before}.", now, before))
+        } else {
+            (
+                Rank::Downtime,
+                t!(
+                    "The downtime of {keys} is {now} instead of {before}.",
+                    keys = keys(&changed),
+                    now,
+                    before
+                ),
+            )
         }
-        let differs = |piece: &KeyRange| time_of(piece, &downtimes[0]) != time_of(piece, &downtimes[1]);
-        let finest = [self.before, self.now].into_iter().map(|tracks| pieces(tracks.lineage()));
-        let changed = KeyRanges::of(finest.max_by_key(Vec::len).into_iter().flatten().filter(differs));
-        if changed.is_empty() || changed == KeyRanges::everything() {
-            return (Rank::Downtime, t!("The downtime is {now} instead of {before}.", now, before));
-        }
-        let keys = keys(&changed);
-        (
-            Rank::Downtime,
-            t!("The downtime is {now} instead of {before}; the difference is in {keys}.", now, before, keys),
-        )
+    }
+
+    /// For how long any of these keys cannot be written.
+    fn total_of(&self, piece: &KeyRange, downtimes: &[Downtime]) -> Total {
+        let piece = KeyRanges::of([piece.clone()]);
+        let own: Vec<Downtime> =
+            downtimes.iter().filter(|downtime| downtime.keys.overlaps(&piece)).cloned().collect();
+        Total::of(&own, self.end_us)
+    }
+
+    /// Of the `changed` keys that cannot be written at the end of the present run: those that have stopped first, and when.
+    fn last_stop(&self, downtimes: &[Downtime], changed: &KeyRanges) -> Option<(KeyRanges, u64)> {
+        let is_last = |key: &str, time: &Range<u64>| changed.contains(key) && time.end == self.end_us;
+        let totals = totals_by_keys(self.now.lineage(), downtimes, self.end_us, &is_last);
+        let (stopped, total) = totals.into_iter().max_by_key(|(_, total)| *total)?;
+        Some((stopped, self.end_us - total.us))
     }
 
     /// `None` if the runs agree on the leaders, or if the cluster has other nodes or keys in the other run.
@@ -150,7 +186,12 @@ impl Comparison<'_> {
         };
         let mut sentence = if now.len() == 1 && before.len() > 1 && still_leads(self.now) {
             t!("{leader} now stays leader.", leader)
-        } else if now.len() > 1 && before.len() == 1 && now[0].0 == former {
+        } else if now.len() > 1
+            && before.len() == 1
+            && now[0].0 == former
+            && latest != former
+            && still_leads(self.before)
+        {
             t!(
                 "{former} no longer stays leader. The last election goes to {leader}.",
                 former = self.names.of(former),
@@ -183,14 +224,18 @@ impl Comparison<'_> {
         let now = new.ending(self.end_us);
         let present = self.present(&what, now);
         let Some(old) = old else {
-            let rank = if matches!(now, Ending::Took { .. }) { Rank::Duration } else { Rank::Ending };
+            let rank =
+                if matches!(now, Ending::Took { .. }) { Rank::Duration(Reverse(0)) } else { Rank::Ending };
             return Some((rank, present));
         };
         let before = old.ending(self.end_us);
         if let (Ending::Took { us: before_us }, Ending::Took { us: now_us }) = (before, now) {
             let [before, now] = [before_us, now_us].map(duration);
             return if before != now {
-                Some((Rank::Duration, t!("{what} takes {now} instead of {before}.", what, now, before)))
+                Some((
+                    Rank::Duration(Reverse(before_us.abs_diff(now_us))),
+                    t!("{what} takes {now} instead of {before}.", what, now, before),
+                ))
             } else if is_of_client(new) {
                 None
             } else {
@@ -227,13 +272,6 @@ fn past(ending: Ending) -> String {
 
 const fn is_of_client(request: &Request) -> bool {
     matches!(request.goal, Goal::Response(..))
-}
-
-/// For how long any of these keys cannot be written.
-fn time_of(piece: &KeyRange, downtimes: &[Downtime]) -> u64 {
-    let piece = KeyRanges::of([piece.clone()]);
-    let own = downtimes.iter().filter(|downtime| downtime.keys.overlaps(&piece));
-    own.map(|downtime| downtime.time.end - downtime.time.start).sum()
 }
 
 /// The leaders of a cluster that have had a quorum, in order and each with its term.

@@ -13,7 +13,6 @@ use recraft_words::t;
 use crate::account::{Account, leaders, left_behind};
 use crate::claims::{Claim, Note, Topic};
 use crate::diagnosis::{Diagnosis, with_partners};
-use crate::facts::Facts;
 use crate::words::lists::sentence;
 
 /// The headline in words.
@@ -70,7 +69,7 @@ const fn is_guidance(claim: &Claim) -> bool {
 #[must_use]
 pub fn alarm(world: &World, cluster: ClusterId) -> Option<Account> {
     let of_run = |topic, claims| Some(Account { cluster, phase: Phase::of(world, cluster), topic, claims });
-    if let Some((cluster, entries)) = Facts::of(world).lost_entries() {
+    if let Some((cluster, entries)) = world.lost_entries() {
         let checks = world.checks();
         let is_no_op = |index| {
             let entry = checks.committed_entry(cluster, index).and_then(|id| checks.entry(cluster, id));

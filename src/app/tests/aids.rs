@@ -53,7 +53,8 @@ fn one_click_divides_a_slow_write_into_waits_that_add_up() {
     lab.click_on(Lane::Client(ClientId(1)), 1_500_000);
     assert_eq!(lab.text("why-question"), "Why does the write take 1094 ms?");
     let waits = [
-        "400 ms k1 waits for n1, which is down.",
+        "325 ms k1 waits for n1, which is down.",
+        "75 ms k1 waits for a response from n1.",
         "176 ms n2 and n4 reply that they know no leader.",
         "400 ms k1 waits for n5, which is down.",
         "62 ms n3 and n4 redirect k1.",
@@ -67,7 +68,7 @@ fn one_click_divides_a_slow_write_into_waits_that_add_up() {
     {
         assert!(lab.text(id).contains(time), "{}", lab.text(id));
     }
-    lab.run("#why-line-1");
+    lab.run("#why-line-2");
     assert_eq!(lab.session().world().now_us(), 1_325_129);
     lab.send(Msg::Act(Action::Select(Some(Selection::Client(ClientId(1))))));
     assert_eq!(lab.answer(), waits, "the card of the client has the same answer");
@@ -101,7 +102,7 @@ fn a_crown_names_its_timer_and_votes_also_while_the_user_follows_its_lines() {
     lab.run(&format!("{} #why-crown #why-cause-0", new.0));
     assert_eq!(lab.session().world().now_us(), 1_000_000);
     assert_eq!(lab.text("why-question"), format!("Why does {new} become leader?"));
-    assert_eq!(lab.text("why-cause-0"), format!("{old}, the leader, is down. at 1.00 s"));
+    assert_eq!(lab.text("why-cause-0"), format!("{old}, the leader, is down."));
     let answer = lab.answer().join("\n");
     for part in ["runs out first".into(), format!("vote for {new}"), format!("{old}, which is down")] {
         assert!(answer.contains(&part), "{part} is not in {answer}");

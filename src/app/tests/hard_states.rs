@@ -5,7 +5,7 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Detail, Lane, PinKey};
 use recraft_search::explore::{Campaign, Knobs};
 use recraft_sim::command::Command;
-use recraft_sim::downtime::Total;
+use recraft_sim::downtime::{Total, totals_by_keys};
 use recraft_telling::words::downtime::total;
 
 use super::lab::Lab;
@@ -15,6 +15,7 @@ use crate::session::{Action, PinAction, Selection};
 const TWO_CLUSTERS: &str =
     "recraft scenario 1\nseed 3\nchance keyed\ncluster c1 of n1 n2 n3 with keys up to m
     cluster c2 of n4 n5 n6 with keys from m\nat 0ms n1 times out\nn4 times out\n";
+const FIVE: &str = "recraft scenario 1\nseed 3\nchance keyed\nnodes 5\nat 0ms n1 times out\n";
 
 impl Lab {
     fn at_ms(scenario: &str, ms: u64) -> Self {
@@ -62,6 +63,16 @@ fn a_request_that_a_leader_holds_back_does_not_travel() {
             "301 ms n1 holds the request back while it tries to transfer its leadership."
         ]
     );
+}
+
+#[test]
+fn a_request_that_is_held_does_not_travel() {
+    let held =
+        "at 300ms k1 puts apple = red at n1\nat 305ms hold request from k1\nat 600ms deliver request from k1";
+    let mut lab = Lab::at_ms(&format!("{FIVE}{held}"), 1_000);
+    lab.open_pin("write");
+    assert_eq!(lab.text("why-cause-0"), "Messages are held.");
+    assert_eq!(lab.answer()[..2], ["5 ms The request travels to n1.", "295 ms A message of k1 is held."]);
 }
 
 #[test]
@@ -118,8 +129,15 @@ fn the_pause_of_a_coordinator_is_the_cause_of_its_card_and_of_the_downtime() {
     let mut lab = Lab::at_ms(include_str!("hard_states/paused-coordinator.scenario"), 2_200);
     lab.ask_about("n1 cannot commit");
     assert!(lab.text("why-cause-0").starts_with("n1, the leader, is paused."));
-    assert_eq!(lab.text("without-nothing"), "With all pins: downtime 524 ms");
-    assert!(lab.row_without("pause n1").ends_with("downtime 258 ms"), "{}", lab.row_without("pause n1"));
+    assert_eq!(
+        lab.text("without-nothing"),
+        "With all pins: downtime 524 ms (keys before m) and 263 ms (keys from m)"
+    );
+    assert!(
+        lab.row_without("pause n1").ends_with("downtime 258 ms (keys before m) and 226 ms (keys from m)"),
+        "{}",
+        lab.row_without("pause n1")
+    );
     lab.open_pin("write");
     assert_eq!(lab.answer()[1], "400 ms k1 waits for n1, which is paused.");
     lab.open_pin("merge");
@@ -137,7 +155,7 @@ fn the_lane_of_the_downtime_names_its_keys_and_leads_to_its_cause() {
     let labels: Vec<&str> = row.bars[2..].iter().map(|bar| &*bar.labels[0]).collect();
     assert_eq!(labels, ["keys before m · 220 ms", "keys before m · 39 ms", "all keys · 263 ms"]);
     lab.run("#lane-downtime #downtime-2");
-    assert_eq!(lab.text("why-question"), "Why does this downtime last 220 ms?");
+    assert_eq!(lab.text("why-question"), "Why does the downtime from 360 ms last 220 ms?");
     assert!(lab.text("why-cause-0").starts_with("n1, the leader, is paused."));
 }
 
@@ -150,6 +168,64 @@ fn a_partition_is_the_cause_of_a_merge_and_of_a_write_that_wait() {
     let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms partition n4 | n5\nk1 puts pear = red"), 2_000);
     lab.open_pin("write");
     assert!(lab.text("why-cause-0").starts_with("A partition separates these groups: {n4}, {n5} and {n6}."));
+}
+
+#[test]
+fn a_subcluster_that_cannot_hear_of_its_split_names_the_partition() {
+    let split = "at 300ms partition n4 n5\nsplit c1 into n1 n2 n3 with keys up to m | n4 n5 with keys from m\nat 600ms k1 puts pear = red";
+    let mut lab = Lab::at_ms(&format!("{FIVE}{split}"), 2_000);
+    lab.open_pin("write");
+    assert!(
+        lab.text("why-cause-0").starts_with("A partition separates n1, n2 and n3 from n4 and n5."),
+        "{}",
+        lab.text("why-cause-0")
+    );
+}
+
+#[test]
+fn a_cut_that_has_nothing_to_do_with_a_transfer_is_no_cause() {
+    let transfer =
+        "set pre-vote on\nset transfer on\nat 200ms cut off n5\nat 1s transfer leadership of c1 to n2";
+    let mut lab = Lab::at_ms(&format!("{FIVE}{transfer}"), 2_000);
+    lab.open_item(LaneItem::Downtime(1_000_000));
+    assert!(
+        lab.text("why-cause-0").starts_with("n1 is transferring leadership to n2."),
+        "{}",
+        lab.text("why-cause-0")
+    );
+}
+
+#[test]
+fn the_first_difference_is_about_the_keys_and_the_data_that_an_edit_has_hit() {
+    let first_after = |scenario: String, presses: &str| {
+        let mut lab = Lab::at_ms(&scenario, 2_000);
+        lab.run(presses);
+        lab.session().differences()[0].clone()
+    };
+    assert_eq!(
+        first_after(
+            format!("{TWO_CLUSTERS}at 300ms crash n4 n5\nat 1s crash n1"),
+            "#pin-3 #pin-switch #pin-switch"
+        ),
+        "Now the downtime of keys from m begins at 300 ms, and has not ended by 3.00 s."
+    );
+    assert_eq!(
+        first_after(
+            format!("{TWO_CLUSTERS}at 300ms crash n4 n5\nat 1s crash n1 n2"),
+            "#pin-5 #pin-switch #pin-4 #pin-switch"
+        ),
+        "The downtime of keys before m is 0 ms instead of 236 ms."
+    );
+    let disks = "at 200ms k1 puts x = 1\nat 500ms n1 loses its disk\nn2 loses its disk\nn3 loses its disk";
+    assert_eq!(
+        first_after(format!("{}{disks}", FIVE.replace("nodes 5", "nodes 3")), "#pin-4 #pin-switch"),
+        "Now no data is lost by 3.00 s. Before, committed data was lost at 500 ms."
+    );
+    let early = first_after(
+        "recraft scenario 1\nseed 3\nchance keyed\nnodes 5\nat 10ms crash n5".into(),
+        "#pin-0 #pin-switch",
+    );
+    assert!(early.ends_with("in both runs."), "{early}");
 }
 
 #[test]
@@ -275,6 +351,7 @@ fn in_random_runs_a_row_names_exactly_what_it_removes_and_promises_its_downtime(
         lab.open_item(LaneItem::Downtime(2_000_000));
         let Some(why) = lab.session().why() else { continue };
         let end_us = why.own.as_ref().unwrap().end_us;
+        let early_fault_us = lab.session().lanes_now().tracks.early_fault_us(end_us);
         for pin in why.variants.iter().map(|variant| variant.without[0]).collect::<Vec<_>>() {
             let row = lab.text(&format!("without-{}", pin.0));
             lab.run(&format!("#without-{}", pin.0));
@@ -288,10 +365,13 @@ fn in_random_runs_a_row_names_exactly_what_it_removes_and_promises_its_downtime(
                 ref other => panic!("run {nth}: “{row}” removes {other:?}"),
             };
             let tracks = lab.session().history().branch().forecast(end_us);
-            let downtime = total(Total::of(&tracks.counted_downtimes(end_us), end_us));
+            let downtimes = tracks.counted_downtimes(early_fault_us, end_us);
+            let totals = totals_by_keys(tracks.lineage(), &downtimes, end_us, &|_, _| true);
+            let has_figures = totals.iter().all(|(_, own)| row.contains(&total(*own)))
+                || (totals.len() > 3 && row.ends_with(&total(Total::of(&downtimes, end_us))));
             assert!(
-                row.starts_with(&format!("{label} at ")) && row.ends_with(&downtime),
-                "run {nth}: {row} | {label} | {downtime}"
+                row.starts_with(&format!("{label} at ")) && has_figures,
+                "run {nth}: {row} | {label} | {totals:?}"
             );
             checked += 1;
             lab.run("Undo");

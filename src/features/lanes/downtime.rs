@@ -16,8 +16,8 @@ use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::press::press;
 
-/// A longer list has only the downtimes around the cursor.
-const LISTED_MAX: usize = 20;
+/// In a long run, the list covers this many phases of a cluster on each side of the cursor.
+const PHASES_AROUND: usize = 40;
 
 /// The card of one downtime.
 pub(super) fn card(page: &Page) -> Element {
@@ -29,9 +29,15 @@ pub(super) fn card(page: &Page) -> Element {
 /// The card of the lane. It leads to each downtime, also from the keyboard.
 pub(super) fn list(page: &Page) -> Element {
     let lanes = page.session.lanes_now();
-    let downtimes = lanes.tracks.downtimes(&(0..lanes.end_us));
-    let past = downtimes.partition_point(|downtime| downtime.time.end <= page.session.world().now_us());
-    let skipped = past.saturating_sub(LISTED_MAX / 2).min(downtimes.len().saturating_sub(LISTED_MAX));
+    let now_us = page.session.world().now_us();
+    let around = lanes.tracks.time_around(now_us, PHASES_AROUND);
+    let time = around.start..around.end.min(lanes.end_us);
+    let mut downtimes = lanes.tracks.downtimes(&time);
+    // Those at the edges of a part may be longer than they look.
+    downtimes.retain(|downtime| {
+        (time.start == 0 || downtime.time.start > time.start)
+            && (time.end == lanes.end_us || downtime.time.end < time.end)
+    });
     let item = |(index, downtime): (usize, &Downtime)| {
         let time = total(Total::of(std::slice::from_ref(downtime), lanes.end_us));
         let open = Msg::Lanes(LanesMsg::Open(LaneItem::Downtime(downtime.time.start)));
@@ -44,12 +50,9 @@ pub(super) fn list(page: &Page) -> Element {
                 .child(span("grow").child(with_colon(keys(&downtime.keys), time))),
         )
     };
-    let sum = total(Total::of(&lanes.tracks.counted_downtimes(lanes.end_us), lanes.end_us));
-    let sum = t!("In all: {time}. The wait for the first leader of a run does not count.", time = sum);
     frame(t!(in "lane": "Downtime"), String::new(), page).child(
         section("why-part")
-            .child(el("ol").children(downtimes.iter().enumerate().skip(skipped).take(LISTED_MAX).map(item)))
-            .child(p("small").id("downtime-total").child(sum))
+            .child(el("ol").children(downtimes.iter().enumerate().map(item)))
             .child(p("dim small").child(meaning())),
     )
 }

@@ -289,17 +289,6 @@ fn offer_at_cursor(node: NodeId, page: &Page) -> Option<Element> {
     let session = &page.session;
     let at_us = session.world().now_us();
     let outcome = words_at(Some(node), at_us, session)?;
-    let replaced = session
-        .replaced_by_fault()
-        .into_iter()
-        .filter_map(|id| session.pin(id))
-        .filter(|named| !named.is_hidden)
-        .count();
-    let effect = tn!(
-        replaced,
-        "This switches {count} other pin off. Undo takes it back.",
-        "This switches {count} other pins off. Undo takes it back."
-    );
     let add = button("button primary")
         .id("map-add")
         .on_click(press(&page.on, Msg::Lanes(LanesMsg::Edit(PinAction::TryFault(node)))))
@@ -314,8 +303,22 @@ fn offer_at_cursor(node: NodeId, page: &Page) -> Option<Element> {
         div("row")
             .child(span("grow").id("map-place").role("status").child(sentence))
             .child(add)
-            .child((replaced > 0).then(|| p("dim small").child(effect))),
+            .child(side_effect(at_us, session).map(|effect| p("dim small").child(effect))),
     )
+}
+
+/// Says how many pins a fault at this time switches off, so that the run ends as the map says. `None` if there are none.
+pub(super) fn side_effect(at_us: u64, session: &Session) -> Option<String> {
+    let replaced = session.replaced_by_fault(at_us).into_iter().filter_map(|id| session.pin(id));
+    let count = replaced.filter(|named| !named.is_hidden).count();
+    if count == 0 {
+        return None;
+    }
+    Some(tn!(
+        count,
+        "This switches {count} other pin off. Undo takes it back.",
+        "This switches {count} other pins off. Undo takes it back."
+    ))
 }
 
 fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Element {

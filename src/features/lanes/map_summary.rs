@@ -4,10 +4,10 @@ use recraft_search::fault_map::{Case, Fault, FaultMap, Outcome};
 use recraft_sim::downtime::Total;
 use recraft_telling::words::downtime::total;
 use recraft_telling::words::lists::{duration, sentence};
-use recraft_words::punctuation::{paragraph, with_colon};
+use recraft_words::punctuation::{paragraph, two_sentences, with_brackets, with_colon};
 use recraft_words::{NodeNames, t};
 
-use super::map::outcome_words;
+use super::map::{outcome_words, side_effect};
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
 use crate::session::PinAction;
@@ -19,12 +19,20 @@ use crate::ui::words::milliseconds;
 /// `request` is the name of the request, such as "the merge". The fault that delays it most is named only if it is another one.
 pub(super) fn summary(map: &FaultMap, choice: MapChoice, request: &str, page: &Page) -> Element {
     let row = |id: &'static str, name: &'static str, (fault, case): &(Fault, Case)| {
-        let words = words(fault, case, request, page.session.names());
+        let mut words = words(fault, case, request, page.session.names());
+        if matches!(choice, MapChoice::Request(..))
+            && let Some(effect) = side_effect(case.time.start, &page.session)
+        {
+            words = two_sentences(words, effect);
+        }
         let go = button("button").id(id).on_click(press_all(&page.on, placement(fault, case, choice, page)));
         div("map-case").child(go.child(name)).child(p("").id(format!("{id}-words")).child(words))
     };
     let worst = match &map.worst {
         Some(worst) => row("map-worst", t!("Worst case"), worst),
+        None if map.stops_anyway => p("small")
+            .id("map-worst-words")
+            .child(t!("Some keys stop even without this fault, so the map cannot compare downtimes.")),
         None => p("small").id("map-worst-words").child(t!("No fault in this map is known to add downtime.")),
     };
     let slowest = match &map.slowest {
@@ -57,8 +65,11 @@ fn words(fault: &Fault, case: &Case, request: &str, names: &NodeNames) -> String
         }
     }
     if let (Some(now_us), Some(usual_us)) = (case.cost.took_us, case.usual.took_us) {
-        let [now, before] = [now_us, usual_us].map(duration);
-        if now != before {
+        let [mut now, before] = [now_us, usual_us].map(duration);
+        if now_us > usual_us {
+            now = with_brackets(now, format!("+{}", duration(now_us - usual_us)));
+        }
+        if now_us.abs_diff(usual_us) >= 1_000 {
             sentences.push(sentence(
                 &t!("{what} takes {now} instead of {before}.", what = request, now, before),
                 names,

@@ -6,7 +6,6 @@ use std::ops::Range;
 
 use recraft_history::edit::{Edit, Pin};
 use recraft_history::lesson::Says;
-use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::client::FIRST_LOAD_CLIENT;
@@ -16,7 +15,6 @@ use recraft_sim::tracks::StepName;
 use recraft_telling::claims::Claim;
 use recraft_telling::diagnosis::Fault;
 use recraft_telling::why::{Answer, Cause, Finding, Question, Verdict};
-use recraft_telling::words::downtime::downtime_words;
 use recraft_telling::words::lists::duration;
 use recraft_words::{NodeNames, t};
 
@@ -64,7 +62,7 @@ pub fn why(page: &Page) -> Option<Element> {
             fragment()
                 .child(causes(answer, page))
                 .child(lines(why.question(), answer, page))
-                .child(downtime(why, session).map(|words| p("small").id("why-downtime").child(words)))
+                .child(why.downtime.as_ref().map(|words| p("small").id("why-downtime").child(words)))
                 .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
                 .child(is_pre_vote.then(|| other_settings(&[Alternative::PreVote], page))),
         ),
@@ -199,7 +197,11 @@ fn question(
             return Some(t!("How far does {node} catch up by {end}?", node = names.of(node), end));
         }
         Question::Downtime { .. } if matches!(answer.verdict, Verdict::Took { .. }) => {
-            return Some(t!("Why does this downtime last {time}?", time = answer.verdict_words(names)));
+            return Some(t!(
+                "Why does the downtime from {at} last {time}?",
+                at = duration(answer.lines.first()?.at_us),
+                time = answer.verdict_words(names)
+            ));
         }
         Question::Downtime { .. } => return Some(t!("Why has this downtime not ended by {end}?", end)),
         _ => {}
@@ -255,9 +257,10 @@ fn causes(answer: &Answer, page: &Page) -> Option<Element> {
             .id(format!("why-cause-{index}"))
             .title(t!("Go to this moment"))
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::GoTo(*at_us))));
-        let words = span("grow").child(cause.words(page.session.names()));
-        el("li")
-            .child(go.child(words).child(" ").child(el("time").child(t!("at {at}", at = duration(*at_us)))))
+        // The time is when the cause began to matter. Beside its sentence, it would be read as the time of the fault.
+        el("li").child(
+            go.child(span("grow").child(cause.words(page.session.names()))).child(Icon::Following.draw()),
+        )
     };
     let more = answer.causes.len().saturating_sub(CAUSES_MAX);
     Some(
@@ -267,31 +270,6 @@ fn causes(answer: &Answer, page: &Page) -> Option<Element> {
             .children(answer.causes.iter().enumerate().take(CAUSES_MAX).map(item))
             .child((more > 0).then(|| el("li").class("dim small").child(t!("and {more} more", more)))),
     )
-}
-
-/// Which keys cannot be written around the subject of the question, and for how long. `None` if the lines say all there is.
-fn downtime(why: &Why, session: &Session) -> Option<String> {
-    let lanes = session.lanes_of_run();
-    let answer = why.answer.as_ref()?;
-    let (clusters, time) = match *why.question() {
-        Question::Request => {
-            let pin = &session.pin(why.request()?)?.pin;
-            (pin.command.reconfigured_clusters(), pin.at_us..answer.end_us)
-        }
-        Question::Step { cluster, .. } => (vec![cluster], answer.end_us..answer.end_us + 1),
-        Question::Crown { node, at_us } => {
-            let cluster = lanes.tracks.states(node, &(at_us..at_us + 1)).first()?.value.cluster?;
-            (vec![cluster], at_us.saturating_sub(1)..at_us)
-        }
-        Question::Downtime { .. } => {
-            let Subject::Downtime(us) = session.subject()? else { return None };
-            return downtime_words(lanes.tracks, &KeyRanges::everything(), &(us..us + 1), lanes.end_us);
-        }
-        _ => return None,
-    };
-    let records = clusters.iter().filter_map(|&cluster| lanes.tracks.lineage().get(cluster));
-    let keys = records.fold(KeyRanges::default(), |all, record| all.union(&record.ranges));
-    downtime_words(lanes.tracks, &keys, &time, lanes.end_us)
 }
 
 /// The lines of a request say how long they last. The others say when they happen.

@@ -1,10 +1,13 @@
 //! "The same run without …": what becomes of the question and of the whole run without each recent pin.
 
 use recraft_history::edit::Edit;
+use recraft_protocol::keys::KeyRanges;
 use recraft_scene::lanes::NamedPin;
 use recraft_telling::why::{Answer, Question, Verdict};
 use recraft_telling::words::downtime::total;
-use recraft_telling::words::lists::duration;
+use recraft_telling::words::keys::keys;
+use recraft_telling::words::lists::{all_of, duration};
+use recraft_words::punctuation::with_brackets;
 use recraft_words::{NodeNames, t, tn};
 
 use super::answered;
@@ -73,17 +76,33 @@ fn row(variant: &Variant, result: String, page: &Page) -> Option<Element> {
     )
 }
 
-/// Such as "takes 59 ms · downtime 210 ms". A failed check comes first.
+/// Such as "takes 59 ms · downtime 210 ms". Lost data or a failed check comes first.
 fn result(judgement: &Judgement, why: &Why, names: &NodeNames) -> String {
     let mut parts = Vec::new();
-    if judgement.is_unsafe {
+    let own = why.own.as_ref();
+    if judgement.loses_data {
+        parts.push(t!("committed data is lost").into());
+    } else if judgement.is_unsafe {
         parts.push(t!("a safety check fails").into());
-    } else if why.own.as_ref().is_some_and(|own| own.is_unsafe) {
+    } else if own.is_some_and(|own| own.loses_data) {
+        parts.push(t!("no data is lost").into());
+    } else if own.is_some_and(|own| own.is_unsafe) {
         parts.push(t!("no check fails").into());
     }
     parts.extend(judgement.answer.as_ref().map(|answer| verdict(answer, why.question(), names)));
-    parts.push(t!("downtime {time}", time = total(judgement.downtime)));
+    parts.push(t!("downtime {time}", time = downtime(judgement)));
     parts.join(" · ")
+}
+
+/// Keys that differ get their own figures, because keys that are stuck would hide all others in one total.
+fn downtime(judgement: &Judgement) -> String {
+    match &judgement.downtime_by_keys[..] {
+        [(only, _)] if *only == KeyRanges::everything() => total(judgement.downtime),
+        few @ ([_] | [_, _] | [_, _, _]) => {
+            all_of(few.iter().map(|(ranges, own)| with_brackets(total(*own), keys(ranges))))
+        }
+        _ => total(judgement.downtime),
+    }
 }
 
 fn verdict(answer: &Answer, question: &Question, names: &NodeNames) -> String {
@@ -96,6 +115,7 @@ fn verdict(answer: &Answer, question: &Question, names: &NodeNames) -> String {
         (Verdict::Missing, Question::Entry { id, .. }) => {
             t!("this entry does not appear at index {index}", index = id.index)
         }
+        (Verdict::Missing, Question::Request) => t!("the request does not work").into(),
         (Verdict::Took { .. }, _) => t!("takes {time}", time = answer.verdict_words(names)),
         _ => answer.verdict_words(names),
     }

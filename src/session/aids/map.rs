@@ -145,11 +145,10 @@ impl Session {
         self.record.aids.map.as_ref().map_or(&[], |mapping| &mapping.left_out)
     }
 
-    /// The pins that the replay for a fault at the cursor does not have.
-    pub fn replaced_by_fault(&self) -> Vec<PinId> {
-        let is_replaced = |pin: &&Pin| {
-            pin.is_on && (pin.at_us > self.world().now_us() || self.left_out_of_map().contains(&pin.id))
-        };
+    /// The pins that the replay for a fault at this time does not have.
+    pub fn replaced_by_fault(&self, at_us: u64) -> Vec<PinId> {
+        let is_replaced =
+            |pin: &&Pin| pin.is_on && (pin.at_us > at_us || self.left_out_of_map().contains(&pin.id));
         self.lanes_of_run()
             .pins
             .iter()
@@ -162,8 +161,11 @@ impl Session {
     /// Adds a fault of the map at the cursor, and switches off what its replay did not have. So the run ends as the map says.
     pub(in crate::session) fn try_fault(&mut self, node: NodeId) -> Result<(), EditError> {
         let Some(MapChoice::Request(_, kind)) = self.map_choice() else { return Ok(()) };
-        let mut edits: Vec<Edit> =
-            self.replaced_by_fault().into_iter().map(|pin| Edit::Switch { pin, on: false }).collect();
+        let mut edits: Vec<Edit> = self
+            .replaced_by_fault(self.world().now_us())
+            .into_iter()
+            .map(|pin| Edit::Switch { pin, on: false })
+            .collect();
         if self.fault_map().is_some_and(|map| map.stops_load)
             && let Some(request) = self.mapped_request()
         {

@@ -196,7 +196,10 @@ impl KnownRun<'_> {
             stretches.push((time, piece.start));
         }
         let (time, key) = stretches.into_iter().rev().max_by_key(|(time, _)| time.end - time.start)?;
-        Some(Case { own: Start::at(time.start, Question::Downtime { key }), others: Others::Downtime })
+        Some(Case {
+            own: Start::at(time.start, Question::Downtime { key, until_us: time.end }),
+            others: Others::Downtime,
+        })
     }
 
     fn played_to(&self, us: u64) -> Rerun {

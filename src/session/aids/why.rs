@@ -1,10 +1,12 @@
 //! Asks one question in the run, and then in the same run without each of the recent pins.
 
 use recraft_history::edit::{Editor, PinId, Played, Rerun};
+use recraft_protocol::keys::KeyRanges;
 use recraft_sim::command::{Command, CommandKind};
-use recraft_sim::downtime::Total;
+use recraft_sim::downtime::{Total, totals_by_keys};
 use recraft_sim::tracks::Tracks;
 use recraft_telling::why::{Answer, Inquiry, Question, Verdict};
+use recraft_telling::words::downtime::downtime_words;
 
 use crate::session::pins::companions::{companions_of, hidden_pins};
 
@@ -51,6 +53,8 @@ pub struct Why {
     probe: Option<Probe>,
     /// `None` until the first replay has ended.
     pub answer: Option<Answer>,
+    /// Which keys cannot be written around the subject of the question, and for how long.
+    pub downtime: Option<String>,
     /// The judgement of the run itself. `None` if it has no variants.
     pub own: Option<Judgement>,
     /// The latest pin comes first.
@@ -70,6 +74,8 @@ pub struct Judgement {
     pub answer: Option<Answer>,
     pub end_us: u64,
     pub downtime: Total,
+    pub downtime_by_keys: Vec<(KeyRanges, Total)>,
+    pub loses_data: bool,
     pub is_unsafe: bool,
 }
 
@@ -87,7 +93,17 @@ struct Probe {
 impl Why {
     pub(super) fn new(editor: Editor, tracks: Tracks, until_us: u64, case: Case) -> Self {
         let probe = Some(Probe::new(editor.rerun(&[], case.own.at_us), Some(case.own.clone())));
-        Self { editor, tracks, until_us, case, probe, answer: None, own: None, variants: Vec::new() }
+        Self {
+            editor,
+            tracks,
+            until_us,
+            case,
+            probe,
+            answer: None,
+            downtime: None,
+            own: None,
+            variants: Vec::new(),
+        }
     }
 
     pub const fn question(&self) -> &Question {
@@ -119,7 +135,7 @@ impl Why {
         };
         match tracks {
             None => self.note_answer(answer),
-            Some(tracks) => self.note_variant(Judgement::of(answer, &tracks, until_us)),
+            Some(tracks) => self.note_variant(self.judge(answer, &tracks, until_us)),
         }
         let next = self.variants.iter().find(|variant| variant.judgement.is_none());
         self.probe = next.map(|variant| self.probe_without(&variant.without));
@@ -130,10 +146,45 @@ impl Why {
             && !matches!(self.case.others, Others::Nothing)
         {
             let end_us = self.until_us.min(answer.end_us + JUDGED_US_MAX);
-            self.own = Some(Judgement::of(self.comparable(answer), &self.tracks, end_us));
+            self.own = Some(self.judge(self.comparable(answer), &self.tracks, end_us));
             self.variants = self.recent_pins(answer);
         }
+        self.downtime = answer.as_ref().and_then(|answer| self.downtime_around(answer));
         self.answer = answer;
+    }
+
+    fn downtime_around(&self, answer: &Answer) -> Option<String> {
+        let began_us = self.case.own.at_us;
+        let (clusters, time) = match *self.question() {
+            Question::Request => {
+                let pin = self.editor.pins().iter().find(|pin| Some(pin.id) == self.request())?;
+                (pin.command.reconfigured_clusters(), began_us..answer.end_us)
+            }
+            Question::Step { cluster, .. } => (vec![cluster], began_us..began_us + 1),
+            Question::Crown { node, at_us } => {
+                let cluster = self.tracks.states(node, &(at_us..at_us + 1)).first()?.value.cluster?;
+                (vec![cluster], at_us.saturating_sub(1)..at_us)
+            }
+            Question::Downtime { .. } => {
+                (self.tracks.lineage().iter().map(|record| record.cluster).collect(), began_us..answer.end_us)
+            }
+            _ => return None,
+        };
+        let records = clusters.iter().filter_map(|&cluster| self.tracks.lineage().get(cluster));
+        let keys = records.map(|record| record.ranges.clone()).reduce(|all, own| all.union(&own))?;
+        downtime_words(&self.tracks, &keys, &time, self.until_us)
+    }
+
+    fn judge(&self, answer: Option<Answer>, tracks: &Tracks, end_us: u64) -> Judgement {
+        let downtimes = tracks.counted_downtimes(self.tracks.early_fault_us(end_us), end_us);
+        Judgement {
+            answer,
+            end_us,
+            downtime: Total::of(&downtimes, end_us),
+            downtime_by_keys: totals_by_keys(tracks.lineage(), &downtimes, end_us, &|_, _| true),
+            loses_data: tracks.first_loss_us(end_us + 1).is_some(),
+            is_unsafe: !tracks.violations(&(0..end_us + 1)).is_empty(),
+        }
     }
 
     /// The answer of the run itself to the question that the other runs get.
@@ -188,13 +239,6 @@ impl Why {
             variants.push(Variant { without, judgement: None });
         }
         variants
-    }
-}
-
-impl Judgement {
-    fn of(answer: Option<Answer>, tracks: &Tracks, end_us: u64) -> Self {
-        let downtime = Total::of(&tracks.counted_downtimes(end_us), end_us);
-        Self { answer, end_us, downtime, is_unsafe: !tracks.violations(&(0..end_us + 1)).is_empty() }
     }
 }
 

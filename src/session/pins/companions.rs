@@ -1,5 +1,5 @@
 //! A cut of both directions of a link consists of two commands. For the user it is one fault, so edits and Undo take both.
-//! The same holds for a drawn cut, and the placements of clients that it has made, and for a forced recovery with
+//! The same holds for a drawn cut, and the placements of clients that it has made. Edits also take a forced recovery together with
 //! the crashes and restarts of its survivors.
 
 use recraft_history::edit::{Edit, Pin, PinId};

@@ -64,6 +64,8 @@ pub struct FaultMap {
     /// The fault that does the most harm, and the one that delays the request most. `None` if no fault does so.
     pub worst: Option<(Fault, Case)>,
     pub slowest: Option<(Fault, Case)>,
+    /// Whether some keys stop even without the fault. The downtime that it adds is then unknown.
+    pub stops_anyway: bool,
     /// How many copies with a fault were played.
     pub runs: u32,
     /// Whether a load was stopped at the beginning of the map.
@@ -93,8 +95,8 @@ pub struct Survey {
     end_us: Option<u64>,
     /// The rows that need a copy at the present moment of the baseline.
     untried: Vec<usize>,
-    /// The cost without a fault. `None` if it needs a new copy, because the baseline has got another command.
-    usual: Option<Cost>,
+    /// The outcome and the cost without a fault. `None` if it needs a new copy, because the baseline has got another command.
+    usual: Option<(Outcome, Cost)>,
     trial: Option<Trial>,
     /// The finished copies of each row.
     cases: Vec<Vec<Case>>,
@@ -296,9 +298,9 @@ impl Survey {
         let Some(outcome) = watch.outcome(world) else { return };
         let fault_us = self.baseline.world().now_us();
         let cost = watch.stopwatch.cost();
-        let usual = *self.usual.get_or_insert(cost);
+        let (usual_outcome, usual) = *self.usual.get_or_insert((outcome, cost));
         if let Some(row) = *row {
-            self.cases[row].push(Case { time: fault_us..fault_us, outcome, cost, usual });
+            self.cases[row].push(Case { time: fault_us..fault_us, outcome, cost, usual, usual_outcome });
         }
         self.trial = None;
     }

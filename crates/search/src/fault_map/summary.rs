@@ -17,7 +17,7 @@ enum Harm {
     Time {
         us: u64,
     },
-    /// Keys stop for good, or a check fails.
+    /// Keys or a client stop for good, or a check fails.
     Lasting(Outcome),
 }
 
@@ -30,6 +30,7 @@ pub struct Case {
     pub cost: Cost,
     /// The cost in the same copy without the fault.
     pub usual: Cost,
+    pub usual_outcome: Outcome,
 }
 
 impl Case {
@@ -44,10 +45,14 @@ impl Case {
 
     /// Lost data is worst, then keys that stop for good, and then the longest downtime. `None` if the fault does none of this.
     fn harm(&self) -> Option<Harm> {
-        let stops_keys = self.cost.downtime_us.is_none() && self.usual.downtime_us.is_some();
+        let stops_more = self.outcome == Outcome::AllKeysStop && self.usual_outcome == Outcome::SomeKeysStop;
+        let stops_keys = stops_more || (self.cost.downtime_us.is_none() && self.usual.downtime_us.is_some());
         match (self.outcome, self.added_downtime_us()) {
             (Outcome::Undecided, _) => None,
             (Outcome::Lost | Outcome::Unsafe, _) => Some(Harm::Lasting(self.outcome)),
+            (Outcome::ClientCutOff, _) if self.usual_outcome != self.outcome => {
+                Some(Harm::Lasting(self.outcome))
+            }
             _ if stops_keys => Some(Harm::Lasting(self.outcome)),
             (_, Some(us)) if us >= NOTICEABLE_US => Some(Harm::Time { us }),
             _ => None,
@@ -59,6 +64,7 @@ impl FaultMap {
     /// `cases` has those of each row, in order of time.
     pub(super) fn sum_up(&mut self, cases: &[Vec<Case>]) {
         let longest_us = cases.iter().flatten().filter_map(Case::added_downtime_us).max().unwrap_or(0);
+        self.stops_anyway = cases.iter().flatten().any(|case| case.usual.downtime_us.is_none());
         self.grade_us = (longest_us / GRADES + 1).next_multiple_of(GRADE_US_MIN);
         for ((fault, regions), cases) in self.rows.iter_mut().zip(cases) {
             for case in cases.iter().filter(|case| !case.time.is_empty()) {

@@ -14,6 +14,7 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, Term};
 
+use crate::command::Command;
 use crate::event::What;
 use crate::run::Moment;
 use crate::server::Server;
@@ -81,8 +82,9 @@ pub struct Tracks {
     led_terms: Table<NodeId, Track<Term>>,
     cut_offs: Table<NodeId, Track<bool>>,
     bids: Table<NodeId, Track<Bid>>,
-    /// Whether a violation proves that data is lost.
-    violations: Track<bool>,
+    violations: Track<()>,
+    /// When a check first found that committed data is lost, or when its last disk lost it.
+    first_loss: Option<Moment>,
     requests: Vec<Request>,
     /// The indexes of the reconfigurations among them that have not ended.
     open_changes: Vec<usize>,
@@ -134,6 +136,7 @@ impl Tracks {
         tracks.cut_offs.values_mut().for_each(|track| track.forget_after(end));
         tracks.bids.values_mut().for_each(|track| track.forget_after(end));
         tracks.violations.forget_after(end);
+        tracks.first_loss.take_if(|loss| *loss > end);
         tracks.rewind_requests();
         tracks
     }
@@ -158,8 +161,20 @@ impl Tracks {
             }
             What::Commanded { .. } | What::Crashed { .. } | What::Managed { .. } => {
                 self.note_all_nodes(world);
+                let harms_disk = matches!(
+                    what,
+                    What::Commanded { command: Command::LoseDisk { .. } | Command::LoseEntries { .. } }
+                );
+                if harms_disk && world.lost_entries().is_some() {
+                    self.first_loss.get_or_insert(self.end);
+                }
             }
-            What::Violated { violation } => self.violations.push(self.end, violation.what.loses_data()),
+            What::Violated { violation } => {
+                self.violations.push(self.end, ());
+                if violation.what.loses_data() {
+                    self.first_loss.get_or_insert(self.end);
+                }
+            }
             _ => {}
         }
     }
@@ -298,14 +313,14 @@ impl Tracks {
 
     /// When safety properties were violated. Of several hundred times, this is a sample that has the first one.
     pub fn violations(&self, time: &Range<u64>) -> Vec<u64> {
-        self.violations.points(time, POINTS_MAX).map(|(at_us, _)| at_us).collect()
+        self.violations.points(time, POINTS_MAX).map(|(at_us, ())| at_us).collect()
     }
 
-    /// When a check first found that data is lost, if that was before `end_us`.
+    /// When committed data was first lost, if that was before `end_us`.
     #[must_use]
     pub fn first_loss_us(&self, end_us: u64) -> Option<u64> {
-        let (at_us, _) = self.violations.points(&(0..end_us), usize::MAX).find(|(_, is_loss)| *is_loss)?;
-        Some(at_us)
+        let at_us = self.first_loss?.at_us;
+        if at_us < end_us { Some(at_us) } else { None }
     }
 
     /// A time around `us` in which no cluster has more than `count` phases on either side. It can reach beyond the end.

@@ -90,6 +90,13 @@ impl World {
         self.disks.writes.contains_key(&node)
     }
 
+    /// Whether a request of an administrator waits for a disk. Its effect on the members is still open.
+    #[must_use]
+    pub fn has_admin_request_at_disk(&self) -> bool {
+        let mut waiting = self.disks.writes.keys().flat_map(|&node| self.disks.inputs(node));
+        waiting.any(|input| matches!(input, Input::Admin(_)))
+    }
+
     /// When the write ends for which a node waits.
     #[must_use]
     pub fn write_ends_us(&self, node: NodeId) -> Option<u64> {

@@ -3,14 +3,40 @@
 //! In both cases the node crashes first, because a running node would still have the data in memory. Its commit index,
 //! its data and its configuration are only in memory. So at the restart, it computes them from what is left.
 
+use std::ops::RangeInclusive;
+
 use recraft_protocol::node::Node;
-use recraft_protocol::types::{Index, NodeId};
+use recraft_protocol::types::{ClusterId, Index, NodeId};
 
 use crate::command::CommandError;
 use crate::event::What;
+use crate::server::Server;
 use crate::world::World;
 
 impl World {
+    /// The committed entries of a cluster that are on no disk any more.
+    #[must_use]
+    pub fn lost_entries(&self) -> Option<(ClusterId, RangeInclusive<Index>)> {
+        let checks = self.checks();
+        self.lineage.live().find_map(|record| {
+            let cluster = record.cluster;
+            let last = checks.ever_committed(cluster);
+            let kept = |server: &Server| {
+                let log = &server.durable().log;
+                let base = log.base().index;
+                let is_kept = |&index: &Index| log.id(index) == checks.committed_entry(cluster, index);
+                (base + 1..=last.min(log.last().index)).rev().find(is_kept).unwrap_or(base)
+            };
+            // A node that was removed still has its log.
+            let has_log =
+                |server: &&Server| server.durable().base.as_ref().is_some_and(|base| base.cluster == cluster);
+            let most = self.servers().filter(has_log).map(kept).max().unwrap_or(0);
+            // After a split, the log begins with entries of the old cluster, which other nodes may still have.
+            let first = (most + 1..=last).find(|&index| checks.committed_entry(cluster, index).is_some())?;
+            Some((cluster, first..=last))
+        })
+    }
+
     pub(super) fn lose_disk(&mut self, node: NodeId) -> Result<(), CommandError> {
         self.check_disk_fault(node)?;
         if self.existing(node)?.is_up() {

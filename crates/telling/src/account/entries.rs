@@ -31,7 +31,9 @@ impl<'a> Cluster<'a> {
 
     /// The latest entry of the user's clients in the leader's log that is not committed.
     pub(super) fn open_entry<'n>(&self, leader: &'n Node) -> Option<&'n Arc<Entry>> {
-        let open = leader.log().slice(self.world.committed_up_to(self.id) + 1, leader.log().last().index);
+        // A leader that a recovery has excluded can have committed more than its cluster has kept.
+        let committed = self.world.committed_up_to(self.id).max(leader.commit());
+        let open = leader.log().slice(committed + 1, leader.log().last().index);
         open.rev().find(
             |entry| matches!(&entry.payload, Payload::Command(command) if command.client < FIRST_LOAD_CLIENT),
         )

@@ -70,7 +70,9 @@ impl<'a> Cluster<'a> {
     /// A request waits because of the side on which its client is.
     fn cut_off_clients(&self, leader: &Node) -> Option<Account> {
         // With changed rules or lost entries, a leader without a quorum gets this account, too. Then every client waits.
-        if !self.world.can_commit(leader.id()) {
+        if !self.world.can_commit(leader.id())
+            || !leader.commit_quorum().is_met_by(&self.contacts(leader.id()))
+        {
             return None;
         }
         let placements = self.world.placements();

@@ -60,7 +60,10 @@ impl Fault {
         if network.loss_ppm > 0 {
             faults.push(Self::Loss { ppm: network.loss_ppm });
         }
-        for server in world.servers().rev() {
+        // The search leaves out the first repairs first, so a node that has kept its data is preferred.
+        let (damaged, whole): (Vec<_>, Vec<_>) =
+            world.servers().rev().partition(|server| world.has_lost_data(server.id()));
+        for server in damaged.into_iter().chain(whole) {
             // A node that a forced recovery has excluded must stay down.
             let is_kept_down =
                 world.manager().has_stopped(server.id()) || world.is_excluded(server.node_or_disk());

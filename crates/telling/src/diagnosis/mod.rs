@@ -108,7 +108,10 @@ fn cut_off_groups(world: &World) -> impl Iterator<Item = (Clients, NodeId)> {
 
 /// Until when a cluster is known to be stuck. `None` if it makes progress, is only slow, or is too large for a trial.
 fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
-    if has_progressed(world, world, cluster) {
+    // Whether such a request changes the quorum depends on what reaches the node first.
+    if has_progressed(world, world, cluster)
+        || (world.has_admin_request_at_disk() && !has_stalled_disk(world))
+    {
         return None;
     }
     let mut trial = Trial::new(world, cluster, if world.is_held() { &[Fault::Held] } else { &[] });
@@ -134,6 +137,12 @@ fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
     } else {
         None
     }
+}
+
+/// Whether a write to some disk lasts so long that nobody would wait for it.
+fn has_stalled_disk(world: &World) -> bool {
+    let soon_us = world.now_us() + world.settings().timing.election.max_us;
+    world.active_nodes().any(|node| world.write_ends_us(node.id()) > Some(soon_us))
 }
 
 /// Whether a cluster has got what it waited for at the start.

@@ -1,5 +1,6 @@
 //! Searches for advice: it repairs all faults in a copy of the world, and then leaves out the repairs that are not needed.
 
+use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, NodeSet};
@@ -116,9 +117,12 @@ impl Search<'_> {
     }
 
     /// Whether a single link between two active members stays cut. Then the outcome can depend on which of them wins an
-    /// election, and no number of trials rules that out.
+    /// election, and no number of trials rules that out. The same holds for a partition while nodes have the N of a split, because
+    /// each of them needs another quorum to commit it.
     fn leaves_cut_link(&self, repaired: &[Fault]) -> bool {
-        if self.world.cut_links().next().is_none() {
+        let is_leaving = |node: &Node| matches!(node.configuration().stage, Stage::SplitLeaving(_));
+        let ends_split = self.world.nodes_in(self.cluster).any(is_leaving);
+        if self.world.cut_links().next().is_none() && !ends_split {
             return false;
         }
         let after = after_repair(self.world, repaired);
@@ -127,6 +131,9 @@ impl Search<'_> {
             members = members.union(&view.configuration.members);
         }
         let active = members.intersection(&after.active_nodes().map(Node::id).collect());
+        if ends_split {
+            return active.iter().any(|from| active.iter().any(|to| !after.can_reach(from, to)));
+        }
         after.cut_links().any(|(from, to)| active.contains(from) && active.contains(to))
     }
 

@@ -2,15 +2,19 @@
 //!
 //! A fault counts only while it takes a leader or a quorum away. A node that is down beside a working quorum causes nothing.
 
+use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{AbortReason, Stage};
 use recraft_protocol::io::Refusal;
+use recraft_protocol::message::Body;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::StepDown;
-use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
+use recraft_protocol::quorum::majority;
+use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
-use recraft_sim::flight::Endpoint;
+use recraft_sim::flight::{Cargo, Endpoint};
 use recraft_sim::order::Order;
+use recraft_sim::server::Server;
 use recraft_sim::steps::phase::{is_in_later_term, latest_leader};
 use recraft_sim::steps::{Phase, Reconfiguration, TenureEnd};
 use recraft_sim::world::{TOTAL_LOSS_PPM, World};
@@ -35,14 +39,16 @@ pub enum Cause {
     CutLinks(Vec<(NodeId, NodeId)>),
     /// Each of these nodes waits for a write to its disk, which takes longer than a message.
     SlowDisks(NodeSet),
+    /// Snapshots for these nodes are on their way, and take longer than other messages.
+    SlowSnapshots(NodeSet),
     LostData(NodeSet),
     /// The network loses messages by chance.
     Loss {
         ppm: u32,
     },
     Held,
-    /// The manager has stopped these nodes.
-    Stopped(NodeSet),
+    /// The manager has stopped nodes of the cluster.
+    Stopped,
     ClientCutOff {
         client: ClientId,
         node: NodeId,
@@ -80,9 +86,10 @@ pub enum Cause {
     Merge {
         clusters: Vec<ClusterId>,
     },
-    /// The cluster is one of the setup, and has had no leader yet.
-    Start {
+    /// The cluster has no leader, and nothing else says why. `is_first` if it has never had one.
+    NoLeader {
         cluster: ClusterId,
+        is_first: bool,
     },
 }
 
@@ -96,16 +103,21 @@ impl Cause {
     const fn rank(&self) -> u8 {
         match self {
             Self::VotesNo { .. } | Self::Abort(_) => 0,
-            Self::Transfer { .. } | Self::Split { .. } | Self::Merge { .. } | Self::Start { .. } => 2,
+            Self::Stopped
+            | Self::Transfer { .. }
+            | Self::Split { .. }
+            | Self::Merge { .. }
+            | Self::NoLeader { .. } => 2,
             _ => 1,
         }
     }
 
-    /// Whether a later cause would say nothing new after this one.
+    /// Whether another cause would say nothing new beside this one.
     fn covers(&self, later: &Self) -> bool {
         match (self, later) {
             (Self::Down(own), Self::Down(nodes))
             | (Self::Paused(own), Self::Paused(nodes))
+            | (Self::SlowSnapshots(own), Self::SlowSnapshots(nodes))
             | (Self::SlowDisks(own), Self::SlowDisks(nodes)) => nodes.is_subset(own),
             (Self::Down(own), Self::LeaderDown { leader }) => own.contains(*leader),
             (Self::LeaderDown { leader }, Self::Down(nodes))
@@ -114,7 +126,8 @@ impl Cause {
             }
             (Self::CutLinks(own), Self::CutLinks(links)) => links.iter().all(|link| own.contains(link)),
             (Self::Partition(own), Self::Partition(sides)) => {
-                sides.iter().all(|side| own.iter().any(|group| side.is_subset(group)))
+                let holds_one = |group: &&NodeSet| sides.iter().any(|side| side.is_subset(group));
+                own.iter().filter(holds_one).count() == sides.len()
             }
             (Self::LaterTerm { leader: own, .. }, Self::LaterTerm { leader, .. }) => own == leader,
             _ => self == later,
@@ -161,12 +174,20 @@ impl Causes {
         }
     }
 
+    pub(super) fn forget_after(&mut self, at_us: u64) {
+        self.met = self.with_latest();
+        self.met.retain(|(own_us, _)| *own_us <= at_us);
+        self.latest.1.clear();
+    }
+
     fn with_latest(&self) -> Vec<(u64, Cause)> {
         let (at_us, present) = &self.latest;
         let mut all = self.met.clone();
         for cause in present {
             let is_news = !(cause.is_sequel() && self.was_held_up);
             if is_news && !all.iter().any(|(_, known)| known.covers(cause)) {
+                // As more nodes are hit by the same fault, one sentence names them all.
+                all.retain(|(_, known)| !cause.covers(known));
                 all.push((*at_us, cause.clone()));
             }
         }
@@ -192,7 +213,9 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
         return Vec::new();
     }
     if !stopped.is_empty() {
-        return vec![Cause::Stopped(stopped)];
+        let mut causes = faults_among(&members.without(&stopped), world);
+        causes.push(Cause::Stopped);
+        return causes;
     }
     let mut causes = leader.map_or_else(|| end_of_leader(cluster, world), |leader| of_leader(leader, world));
     match phase {
@@ -212,17 +235,49 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
         }
         _ => {}
     }
-    let is_new = leader.is_none() && world.steps().tenure(cluster).is_none();
-    if is_new || phase == Phase::Exchange {
-        causes.push(match record.parents[..] {
-            [] => Cause::Start { cluster },
-            [parent] => Cause::Split { cluster: parent },
-            _ => merge_of(record.parents.iter().copied()),
-        });
+    let is_first = leader.is_none() && world.steps().tenure(cluster).is_none();
+    if is_first || phase == Phase::Exchange {
+        causes.extend(of_new_cluster(record, phase, world));
+    }
+    if leader.is_none() && causes.is_empty() {
+        causes.push(Cause::NoLeader { cluster, is_first });
     }
     if world.is_held() {
         causes.push(Cause::Held);
     }
+    causes
+}
+
+/// Why a cluster from a split or a merge has not begun its work. Those of the setup and of the manager only lack a leader.
+fn of_new_cluster(record: &ClusterRecord, phase: Phase, world: &World) -> Vec<Cause> {
+    let parents = || record.parents.iter().filter_map(|&parent| world.lineage().get(parent));
+    let has_passed =
+        |server: &Server| parents().any(|parent| server.durable().passed.contains_key(&parent.cluster));
+    if !world.servers().any(has_passed) {
+        return Vec::new();
+    }
+    let old_nodes =
+        parents().fold(record.members.clone(), |all, parent| all.union(&voters(parent.cluster, world)));
+    // A member enters its cluster when it hears of the end of the old one, so it must reach a node that has left that.
+    let informed: NodeSet = world.servers().filter(|server| has_passed(server)).map(Server::id).collect();
+    let is_left_behind = |node: &&Node| {
+        record.members.contains(node.id())
+            && world.is_in_ancestor(node, record.cluster)
+            && world.contacts(node.id()).all(|other| !informed.contains(other.id()))
+    };
+    let behind: NodeSet = world.active_nodes().filter(is_left_behind).map(Node::id).collect();
+    let is_overdue = world.now_us() - record.born_us > world.settings().timing.election.max_us;
+    let mut causes = if record.members.without(&behind).len() < majority(record.members.len()) {
+        faults_among(&behind.union(&informed), world)
+    } else if phase == Phase::Exchange && is_overdue {
+        faults_among(&old_nodes, world)
+    } else {
+        Vec::new()
+    };
+    causes.push(match record.parents[..] {
+        [parent] => Cause::Split { cluster: parent },
+        _ => merge_of(record.parents.iter().copied()),
+    });
     causes
 }
 
@@ -256,9 +311,7 @@ pub(super) fn of_leader(node: &Node, world: &World) -> Vec<Cause> {
     let voters = quorum.voters();
     let contacts: NodeSet = world.contacts(leader).map(Node::id).collect();
     if !lacks_quorum(node, world) {
-        let slow: NodeSet = voters.iter().filter(|&voter| has_slow_write(voter, world)).collect();
-        let waits = slow.contains(leader) || !(slow.is_empty() || quorum.is_met_by(&contacts.without(&slow)));
-        return if waits { vec![Cause::SlowDisks(slow)] } else { Vec::new() };
+        return of_slow_commit(node, &contacts, world);
     }
     if !quorum.is_met_by(&contacts) {
         let mut absent = voters.without(&contacts);
@@ -269,8 +322,52 @@ pub(super) fn of_leader(node: &Node, world: &World) -> Vec<Cause> {
     }
     let is_ahead = |other: &&Node| voters.contains(other.id()) && is_in_later_term(other, node);
     let nodes = world.contacts(leader).filter(is_ahead).map(Node::id).collect();
-    let mut causes = cuts(&voters, Some(leader), world);
+    let mut causes = cuts_to_rivals(leader, node.at(), &voters, world);
     causes.push(Cause::LaterTerm { leader, nodes });
+    causes
+}
+
+/// The cut links over which a leader of the term `at` has not kept nodes from going to later terms. A node behind a partition has
+/// deposed nobody.
+fn cuts_to_rivals(leader: NodeId, at: EpochTerm, voters: &NodeSet, world: &World) -> Vec<Cause> {
+    let is_rival = |node: &&Node| node.id() == leader || (voters.contains(node.id()) && node.at() > at);
+    let mut causes =
+        cuts(&world.active_nodes().filter(is_rival).map(Node::id).collect(), Some(leader), world);
+    causes.retain(|cause| matches!(cause, Cause::CutLinks(_)));
+    causes
+}
+
+/// What a leader with a quorum must wait for, because the nodes that answer quickly are too few.
+fn of_slow_commit(node: &Node, contacts: &NodeSet, world: &World) -> Vec<Cause> {
+    let leader = node.id();
+    let quorum = node.commit_quorum();
+    let disks: NodeSet = quorum.voters().iter().filter(|&voter| has_slow_write(voter, world)).collect();
+    let mut snapshots = NodeSet::new();
+    let mut held = NodeSet::new();
+    for flight in world.flights() {
+        let Cargo::Message(message) = &flight.cargo else { continue };
+        let is_snapshot = matches!(message.body, Body::InstallSnapshot { .. });
+        if is_snapshot && message.from == leader && flight.way_us() > 2 * world.network().latency.max_us {
+            snapshots.insert(message.to);
+        }
+        if flight.is_held() && (message.from == leader || message.to == leader) {
+            held.insert(if message.from == leader { message.to } else { message.from });
+        }
+    }
+    let slow = disks.union(&snapshots).union(&held);
+    if slow.is_empty() || (!disks.contains(leader) && quorum.is_met_by(&contacts.without(&slow))) {
+        return Vec::new();
+    }
+    let mut causes = Vec::new();
+    if !disks.is_empty() {
+        causes.push(Cause::SlowDisks(disks));
+    }
+    if !snapshots.is_empty() {
+        causes.push(Cause::SlowSnapshots(snapshots));
+    }
+    if !held.is_empty() {
+        causes.push(Cause::Held);
+    }
     causes
 }
 
@@ -286,7 +383,7 @@ fn end_of_leader(cluster: ClusterId, world: &World) -> Vec<Cause> {
         Some(TenureEnd::SteppedDown(reason)) => {
             let mut causes = match reason {
                 StepDown::HigherTerm { .. } | StepDown::LeaderSeen { .. } => {
-                    cuts(&voters(cluster, world), Some(leader), world)
+                    cuts_to_rivals(leader, tenure.at, &voters(cluster, world), world)
                 }
                 StepDown::QuorumLost => faults_among(&voters(cluster, world), world),
                 _ => Vec::new(),

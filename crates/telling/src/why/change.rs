@@ -40,6 +40,8 @@ impl Course {
             } if Some(*txid) == self.change.merge() => {
                 let (at_us, cause) =
                     self.vote(*reason, world).unwrap_or((world.now_us(), Cause::Abort(*reason)));
+                // What comes after the vote or the cancellation has not led to it.
+                causes.forget_after(at_us);
                 causes.add(at_us, cause);
             }
             _ => {}
@@ -63,7 +65,10 @@ impl Course {
     }
 
     fn causes(&self, world: &World) -> Vec<Cause> {
-        let clusters = self.clusters(world);
+        let mut clusters = self.clusters(world);
+        if self.is_committed {
+            clusters.retain(|&cluster| !world.takes_writes(cluster));
+        }
         let mut causes: Vec<Cause> =
             clusters.iter().flat_map(|&cluster| cause::of_cluster(cluster, world)).collect();
         let has_promised = |cluster: &ClusterId| {
@@ -109,6 +114,7 @@ impl Observer for Course {
             return Some(Verdict::Took { us: world.now_us() - self.began_us });
         };
         self.phases.look(cluster, world);
+        self.phases.look_at_loss(events, world, causes);
         causes.note(world.now_us(), self.causes(world));
         None
     }

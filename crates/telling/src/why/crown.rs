@@ -14,7 +14,7 @@ use recraft_sim::order::Order;
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
-use super::cause::{self, Causes};
+use super::cause::{self, Cause, Causes};
 use super::{Finding, Line, Observer, Trigger, Verdict};
 use crate::claims::Claim;
 
@@ -60,7 +60,15 @@ impl Election {
     /// Only what has kept the cluster from working since its last leader can have led to this election.
     fn look_at_causes(&self, events: &[&What], world: &World, causes: &mut Causes) {
         let Some(cluster) = cluster_of(self.winner, world) else { return };
-        if world.takes_writes(cluster) {
+        let last_leader = world.steps().tenure(cluster).and_then(|tenure| world.server(tenure.leader));
+        if last_leader.is_some_and(|server| world.is_excluded(server.node_or_disk())) {
+            // The old leader may go on, but the survivors no longer follow it.
+            let Some(winner) = world.server(self.winner) else { return };
+            let members = winner.node_or_disk().configuration().members.clone();
+            if !world.is_excluded(winner.node_or_disk()) {
+                causes.add(world.now_us(), Cause::ForcedRecovery { members });
+            }
+        } else if world.takes_writes(cluster) {
             *causes = Causes::default();
             return;
         }

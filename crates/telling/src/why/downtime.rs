@@ -1,5 +1,7 @@
 //! Follows a key that cannot be written, until it can.
 
+use std::ops::Range;
+
 use recraft_sim::event::What;
 use recraft_sim::world::World;
 
@@ -9,25 +11,27 @@ use super::{Line, Observer, Verdict};
 
 pub(super) struct UnwritableKey {
     key: String,
-    since_us: u64,
+    /// It cannot be written for at least this time.
+    time: Range<u64>,
     phases: Phases,
 }
 
 impl UnwritableKey {
-    pub(super) fn new(key: &str, since_us: u64) -> Self {
-        Self { key: key.into(), since_us, phases: Phases::default() }
+    pub(super) fn new(key: &str, time: Range<u64>) -> Self {
+        Self { key: key.into(), time, phases: Phases::default() }
     }
 }
 
 impl Observer for UnwritableKey {
     fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         let owners = || world.lineage().live().filter(|record| record.ranges.contains(&self.key));
-        if owners().any(|record| world.takes_writes(record.cluster)) {
-            return Some(Verdict::Took { us: world.now_us() - self.since_us });
+        if world.now_us() >= self.time.end && owners().any(|record| world.takes_writes(record.cluster)) {
+            return Some(Verdict::Took { us: world.now_us() - self.time.start });
         }
         // In a merge, the old cluster comes first. The new one cannot begin without it.
         let cluster = owners().next()?.cluster;
         self.phases.look(cluster, world);
+        self.phases.look_at_loss(events, world, causes);
         causes.note_recovery(cluster, events, world);
         let mut present = cause::of_cluster(cluster, world);
         if self.phases.is_overdue(world) {

@@ -125,6 +125,8 @@ pub enum Wait {
     Merging,
     /// The request is on the network.
     Arrival,
+    /// The request or its response stands still, because the user holds it.
+    Held,
     /// The request has arrived, but the node waits for its disk.
     Disk,
     /// The leader holds the request back until its transfer has ended.

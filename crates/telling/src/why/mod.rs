@@ -42,8 +42,9 @@ pub enum Question {
     CatchUp { node: NodeId, at_us: u64 },
     /// What does this cluster lack in its present step? If it is stuck, what frees it?
     Step { cluster: ClusterId, step: StepName },
-    /// Why can this key not be written now, and for how long?
-    Downtime { key: String },
+    /// Why can this key not be written now, and for how long? The answer does not end before `until_us`: between two commands
+    /// with the same time, the key can be writable for no time at all.
+    Downtime { key: String, until_us: u64 },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -98,7 +99,9 @@ impl Inquiry {
             }
             Question::CatchUp { node, at_us } => Box::new(catch_up::LaggingNode::new(node, at_us)),
             Question::Step { cluster, step } => Box::new(step::State::new(cluster, step, world)?),
-            Question::Downtime { ref key } => Box::new(downtime::UnwritableKey::new(key, world.now_us())),
+            Question::Downtime { ref key, until_us } => {
+                Box::new(downtime::UnwritableKey::new(key, world.now_us()..until_us))
+            }
         };
         Some(Self { observer, causes: Causes::default(), seq: world.last_seq() })
     }

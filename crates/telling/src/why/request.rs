@@ -30,6 +30,8 @@ struct Attempt {
     at_us: u64,
     /// Its message and the copies of it, as long as none has arrived.
     flights: Vec<FlightId>,
+    /// A lost message stays in the world for a while.
+    lost: Vec<FlightId>,
     has_arrived: bool,
     is_appended: bool,
     has_responded: bool,
@@ -60,6 +62,7 @@ impl Attempts {
             What::MessageLost { flight, from, to, why } if ends.contains(&from) && ends.contains(&to) => {
                 let was_last_copy = attempt.flights == [flight];
                 attempt.flights.retain(|own| *own != flight);
+                attempt.lost.push(flight);
                 if was_last_copy || (attempt.has_responded && to == ends[0]) {
                     let (wait, cause) = self.loss(why, attempt.node, world);
                     attempt.failure = Some(wait);
@@ -121,8 +124,7 @@ impl Attempts {
         }
         let has_arrived = attempt.flights.iter().any(|&id| world.flight(id).is_none());
         let is_its_message = |flight: &&Flight| {
-            let is_lost = matches!(flight.fate, Fate::Lost { at_us, .. } if at_us < world.now_us());
-            !is_lost
+            !attempt.lost.contains(&flight.id)
                 && flight.to == Endpoint::Node(attempt.node)
                 && flight.sent_us >= attempt.at_us
                 && matches!(&flight.cargo, Cargo::Request(command) if self.is_own(command))
@@ -149,14 +151,17 @@ impl Attempts {
     }
 
     fn present_wait(&self, attempt: &Attempt, world: &World) -> Wait {
-        if let Some(failure) = attempt.failure {
-            return failure;
+        match attempt.failure {
+            // The client does not notice that the node is back.
+            Some(Wait::Down) if running(attempt.node, world).is_some() => return Wait::Silence,
+            Some(failure) => return failure,
+            None => {}
         }
         if attempt.has_responded {
             return Wait::Silence;
         }
         if !attempt.has_arrived {
-            return Wait::Arrival;
+            return if attempt.flights.is_empty() { Wait::Silence } else { Wait::Arrival };
         }
         if world.is_paused(attempt.node) {
             return Wait::Paused;
@@ -187,6 +192,12 @@ impl Attempts {
         match self.responder(world) {
             Some(node) => part.node = node,
             None => part.wait = self.present_wait(attempt, world),
+        }
+        let is_own_and_held = |flight: &Flight| {
+            flight.is_held() && [flight.from, flight.to].contains(&Endpoint::Client(self.client))
+        };
+        if matches!(part.wait, Wait::Arrival | Wait::Response) && world.flights().any(is_own_and_held) {
+            part.wait = Wait::Held;
         }
         let is_replaced = |last: &mut Part| {
             let is_absorbed = match last.wait {
@@ -220,6 +231,7 @@ impl Attempts {
             causes = cause::of_cluster(owner.cluster, world);
         }
         match wait {
+            Wait::Held => causes.push(Cause::Held),
             Wait::Paused => causes.push(Cause::Paused(NodeSet::from_iter([node]))),
             Wait::NoQuorum => {
                 causes.extend(
@@ -266,6 +278,7 @@ impl Observer for Attempts {
                         node,
                         at_us: world.now_us(),
                         flights: Vec::new(),
+                        lost: Vec::new(),
                         has_arrived: false,
                         is_appended: false,
                         has_responded: false,

@@ -46,7 +46,10 @@ impl Cause {
             Self::LostData(nodes) => Claim::DiskLoss { nodes: nodes.clone() }.words(names),
             Self::Loss { ppm } => advice::cause(Fault::Loss { ppm: *ppm }, names),
             Self::Held => advice::cause(Fault::Held, names),
-            Self::Stopped(nodes) => t!("The manager has stopped {nodes}.", nodes = list(nodes)),
+            Self::Stopped => {
+                t!("The manager has stopped nodes, and has not started all of them again.").into()
+            }
+            Self::SlowSnapshots(nodes) => Claim::SlowSnapshot { nodes: nodes.clone() }.words(names),
             Self::ClientCutOff { client, node } => {
                 t!("A cut separates {client} from {nodes}.", client, nodes = names.of(node))
             }
@@ -73,14 +76,15 @@ impl Cause {
                 t!("A forced recovery leaves only {members} in the cluster.", members = list(members))
             }
             Self::Split { cluster } => t!(
-                "The split of {cluster} stops writes from N on, until each new cluster has a leader.",
+                "The split of {cluster} stops writes from N on. A new cluster takes them again when it has a leader.",
                 cluster
             ),
             Self::Merge { clusters } => t!(
                 "The merge of {clusters} stops writes from N on, until the new cluster has the data and a leader.",
                 clusters = all_of(clusters)
             ),
-            Self::Start { cluster } => t!("{cluster} has not had a leader yet.", cluster),
+            Self::NoLeader { cluster, is_first: true } => t!("{cluster} has not had a leader yet.", cluster),
+            Self::NoLeader { cluster, is_first: false } => t!("{cluster} has no leader.", cluster),
         }
     }
 }

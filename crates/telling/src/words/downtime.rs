@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use recraft_protocol::keys::KeyRanges;
-use recraft_sim::downtime::{Total, pieces, stretches_of};
+use recraft_sim::downtime::{Total, totals_by_keys};
 use recraft_sim::tracks::Tracks;
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
@@ -34,24 +34,12 @@ pub fn meaning() -> &'static str {
 #[must_use]
 pub fn downtime_words(tracks: &Tracks, ranges: &KeyRanges, time: &Range<u64>, end_us: u64) -> Option<String> {
     let downtimes = tracks.downtimes(&(0..end_us));
-    let mut alike: Vec<(Total, KeyRanges)> = Vec::new();
-    for piece in pieces(tracks.lineage()).into_iter().filter(|piece| ranges.contains(&piece.start)) {
-        let mut own = Total::default();
-        for stretch in stretches_of(&piece.start, &downtimes) {
-            if stretch.start < time.end && stretch.end > time.start {
-                own = Total { is_open: stretch.end == end_us, us: own.us + stretch.end - stretch.start };
-            }
-        }
-        let piece = KeyRanges::of([piece]);
-        match alike.iter_mut().find(|(known, _)| *known == own) {
-            Some((_, known)) => *known = known.union(&piece),
-            None if own.us > 0 => alike.push((own, piece)),
-            None => {}
-        }
-    }
-    let say = |(own, ranges): &(Total, KeyRanges)| {
+    let counts =
+        |key: &str, own: &Range<u64>| ranges.contains(key) && own.start < time.end && own.end > time.start;
+    let totals = totals_by_keys(tracks.lineage(), &downtimes, end_us, &counts);
+    let say = |(ranges, own): &(KeyRanges, Total)| {
         t!("Downtime of {keys}: {time}.", keys = keys(ranges), time = total(*own))
     };
-    let sentences: Vec<String> = alike.iter().map(say).collect();
+    let sentences: Vec<String> = totals.iter().map(say).collect();
     if sentences.is_empty() { None } else { Some(paragraph(&sentences)) }
 }

@@ -153,6 +153,7 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
             t!("{leader} has appended the request, and waits until it is committed.", leader = nodes)
         }
         Wait::Deposed => t!("{node} has appended the request, but no longer leads.", node = nodes),
+        Wait::Held => t!("A message of {client} is held.", client),
         Wait::Response => t!("The response travels to {client}.", client),
         Wait::Merging => t!("{client} must wait for the end of a merge.", client),
     }
@@ -265,6 +266,7 @@ fn phase_words(cluster: ClusterId, phase: Phase, need: Option<&Quorum>, names: &
                 node = names.of(to)
             )
         }
+        (Phase::PreVote, _) => t!("{cluster} holds a pre-vote.", cluster),
         (Phase::Stuck, _) => t!("{cluster} is stuck without a quorum.", cluster),
         (Phase::Leaderless, _) => t!("{cluster} has no leader.", cluster),
         (Phase::Election { at }, _) => {

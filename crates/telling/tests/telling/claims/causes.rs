@@ -1,11 +1,13 @@
 //! Checks the causes with which an answer begins.
 
 use recraft_protocol::config::{ConfigEntry, Stage};
+use recraft_protocol::message::Body;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
+use recraft_sim::flight::{Cargo, Flight};
 use recraft_sim::server::Server;
 use recraft_telling::why::Cause;
 
@@ -35,7 +37,10 @@ impl Witness<'_> {
             Cause::LostData(nodes) => self.all(nodes, |node| self.has_lost_data(node.id())),
             Cause::Loss { ppm } => *ppm > 0 && world.network().loss_ppm == *ppm,
             Cause::Held => world.holds_anything(),
-            Cause::Stopped(nodes) => self.all(nodes, |node| world.manager().has_stopped(node.id())),
+            Cause::Stopped => world.everyone().iter().any(|node| world.manager().has_stopped(node)),
+            Cause::SlowSnapshots(nodes) => self.all(nodes, |node| {
+                world.flights().any(|flight| is_snapshot_for(node.id(), flight))
+            }),
             Cause::ClientCutOff { client, node } => world
                 .placements()
                 .beside(*client)
@@ -61,17 +66,24 @@ impl Witness<'_> {
                 Role::Leader(leading) if leading.transfer.is_some_and(|transfer| transfer.to == *to)
             ),
             Cause::Split { cluster } => {
-                world.lineage().children(*cluster).count() > 1 || self.is_leaving(*cluster, |stage| matches!(stage, Stage::SplitLeaving(_)))
+                (world.lineage().children(*cluster).count() > 1 && self.has_left(*cluster)) || self.is_leaving(*cluster, |stage| matches!(stage, Stage::SplitLeaving(_)))
             }
             Cause::Merge { clusters } => {
-                world.lineage().iter().any(|record| record.parents == *clusters)
+                (world.lineage().iter().any(|record| record.parents == *clusters) && clusters.iter().any(|&old| self.has_left(old)))
                     || clusters.iter().any(|&old| self.is_leaving(old, |stage| matches!(stage, Stage::MergeLeaving(_))))
             }
-            Cause::Start { cluster } => {
-                let first = &world.lineage().get(*cluster).unwrap();
-                first.parents.is_empty() && self.about(*cluster).nodes().all(|node| !node.is_leader())
+            Cause::NoLeader { cluster, is_first } => {
+                let own = self.about(*cluster);
+                own.leader().is_none_or(|leader| world.is_excluded(leader))
+                    && (!is_first || own.nodes().all(|node| !node.is_leader()))
             }
         }
+    }
+
+    /// Whether a node has left this cluster at its N. The clusters that the manager ends have none.
+    fn has_left(&self, cluster: ClusterId) -> bool {
+        let is_departure = |report: &Observation| matches!(report, Observation::EpochEntered { left, .. } if *left == cluster);
+        self.world.everyone().iter().any(|node| self.has_reported(node, is_departure))
     }
 
     fn is_leaving(&self, cluster: ClusterId, is_meant: fn(&Stage) -> bool) -> bool {
@@ -79,4 +91,8 @@ impl Witness<'_> {
             |node: &Node| node.cluster() == Some(cluster) && is_meant(&node.configuration().stage);
         self.world.servers().map(Server::node_or_disk).any(has_stage)
     }
+}
+
+fn is_snapshot_for(node: NodeId, flight: &Flight) -> bool {
+    matches!(&flight.cargo, Cargo::Message(message) if message.to == node && matches!(message.body, Body::InstallSnapshot { .. }))
 }

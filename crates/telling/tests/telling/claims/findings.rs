@@ -199,7 +199,11 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 9] {
             }
             if matches!(step.kind, StepKind::Phase(phase) if phase != Phase::Ended && !phase.takes_writes()) {
                 let key = &world.lineage().get(step.cluster).unwrap().ranges.ranges()[0].start;
-                downtimes.push(case(&playback, step.cluster, Question::Downtime { key: key.clone() }));
+                downtimes.push(case(
+                    &playback,
+                    step.cluster,
+                    Question::Downtime { key: key.clone(), until_us: 0 },
+                ));
             }
         }
         step_count = world.steps().count();
@@ -388,7 +392,7 @@ impl Evidence<'_> {
         if let Question::CatchUp { node, at_us } = self.case.question {
             return at_us <= *end_us && witness.is_up_to_date(node) == (*verdict == Verdict::CaughtUp);
         }
-        if let Question::Downtime { key } = &self.case.question {
+        if let Question::Downtime { key, .. } = &self.case.question {
             let is_writable = |world: &World| {
                 let mut owners = world.lineage().live().filter(|record| record.ranges.contains(key));
                 owners.any(|record| Witness { world, cluster: record.cluster, seed: 0 }.takes_writes())
@@ -482,6 +486,14 @@ impl Evidence<'_> {
                 }
             )
         };
+        // No step of the protocol gets a cluster stuck by itself.
+        let is_stuck = |line: &Line| matches!(line.finding, Finding::Phase { phase: Phase::Stuck, .. });
+        let is_usual = |cause: &Cause| {
+            matches!(cause, Cause::Split { .. } | Cause::Merge { .. } | Cause::NoLeader { .. })
+        };
+        if lines.last().is_some_and(|last| is_stuck(last) && last.at_us < *end_us) {
+            return causes.iter().any(|(_, cause)| !is_usual(cause));
+        }
         let is_downtime = matches!(self.case.question, Question::Downtime { .. })
             && *end_us > self.case.start.world.now_us();
         !causes.is_empty() || !(is_downtime || lines.iter().any(is_fault))
@@ -511,7 +523,8 @@ impl Evidence<'_> {
                 {
                     return false;
                 }
-                nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
+                self.lasts(nodes, *wait, at_us, until_us)
+                    && nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
             }
             (Finding::Phase { cluster, phase, quorum }, _) => {
                 let is_its_quorum = |leader| {
@@ -623,7 +636,11 @@ impl Evidence<'_> {
                         && at_entry.is_some_and(|(_, own)| own.commit_quorum(*leader) == *quorum));
                 let leads = witness.leads(*leader) || (ends_epoch && witness.node(*leader).is_leader());
                 let has_it = |node: &Node| {
-                    node.log().holds(id) || node.log().base() > id || node.at().epoch > id.at.epoch
+                    // The leader still counts a node whose disk has lost the entry since.
+                    node.log().holds(id)
+                        || node.log().base() > id
+                        || node.at().epoch > id.at.epoch
+                        || witness.has_lost_data(node.id())
                 };
                 leads
                     && is_its_quorum

@@ -15,6 +15,20 @@ use recraft_telling::why::Wait;
 use super::findings::{CLIENT, Evidence};
 
 impl Evidence<'_> {
+    /// A line about nodes that are down, paused or without a quorum includes the way to them. For the rest, one of them must be so.
+    pub(super) fn lasts(&self, nodes: &[NodeId], wait: Wait, from_us: u64, until_us: u64) -> bool {
+        let holds = |world: &World| {
+            let is_so = |&node: &NodeId| match wait {
+                Wait::Down => !world.server(node).unwrap().is_up(),
+                Wait::Paused => world.is_paused(node),
+                Wait::NoQuorum => !world.can_commit(node) || world.network().loss_ppm == 1_000_000,
+                _ => true,
+            };
+            nodes.iter().any(is_so) || world.flights().any(|flight| flight.from == Endpoint::Client(CLIENT))
+        };
+        self.time_us(from_us, until_us, holds) == until_us - from_us
+    }
+
     pub(super) fn confirms_wait(&self, asked: NodeId, wait: Wait, from_us: u64, until_us: u64) -> bool {
         let always =
             |holds: &dyn Fn(&World) -> bool| self.time_us(from_us, until_us, holds) == until_us - from_us;
@@ -26,12 +40,17 @@ impl Evidence<'_> {
         };
         let ends = [Endpoint::Client(CLIENT), Endpoint::Node(asked)];
         match wait {
-            Wait::Arrival => always(&|world| world.flights().any(|flight| [flight.from, flight.to] == ends)),
+            Wait::Arrival => always(&|world| {
+                world.flights().any(|flight| [flight.from, flight.to] == ends && !flight.is_held())
+            }),
             Wait::Response => always(&|world| {
                 world.flights().any(|flight| {
                     let is_applied = matches!(&flight.cargo, Cargo::Reply(reply) if matches!(reply.result, ClientResult::Applied { .. }));
-                    is_applied && [flight.to, flight.from] == ends
+                    is_applied && [flight.to, flight.from] == ends && !flight.is_held()
                 })
+            }),
+            Wait::Held => always(&|world| {
+                world.flights().any(|flight| flight.is_held() && [flight.from, flight.to].contains(&ends[0]))
             }),
             Wait::Disk => always(&|world| world.write_ends_us(asked).is_some()),
             Wait::Commit => leader(&has_appended),

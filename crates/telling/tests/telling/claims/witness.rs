@@ -104,7 +104,9 @@ impl Witness<'_> {
                 out.observations.iter().any(|report| matches!(report, Observation::Proposed { .. }));
             let has_data = |node: &Node| node.cluster() != leader.cluster() || node.exchange().is_none();
             let with_data = self.among(&self.reached_by(leader.id()), |node| {
-                has_data(node) && (node.cluster() != leader.cluster() || node.at() <= leader.at())
+                // A node that was removed keeps its term.
+                let compares_terms = node.cluster().is_none() || node.cluster() == leader.cluster();
+                has_data(node) && (!compares_terms || node.at() <= leader.at())
             });
             appends && (self.world.changes_commit_quorum() || leader.commit_quorum().is_met_by(&with_data))
         })
