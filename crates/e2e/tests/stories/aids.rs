@@ -36,7 +36,8 @@ fn all_aids_work_by_keyboard_in_the_single_file() {
         page.wait_for_text("Step 2")?;
         enter(page, "#map-show")?;
         page.find("#map-question:focus")?;
-        page.wait_for_text("a new leader completes it")?;
+        page.wait_for_text("more downtime")?;
+        page.find("#map-worst")?;
         enter(page, "#map-down")?;
         page.wait_for_text("no key can be written")?;
         enter(page, "#add-note")?;

@@ -220,9 +220,10 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
     let mut causes = leader.map_or_else(|| end_of_leader(cluster, world), |leader| of_leader(leader, world));
     match phase {
         Phase::Stuck => {
-            // The sentence about all nodes that are down has the leader, too.
-            causes.retain(|cause| !matches!(cause, Cause::LeaderDown { .. }));
-            causes.extend(faults_among(&members, world));
+            // A member that lacks the latest configuration needs the votes of an earlier one.
+            let own = world.nodes_in(cluster).filter(|node| members.contains(node.id()));
+            let needed = own.fold(members.clone(), |all, node| all.union(&node.election_quorum().voters()));
+            causes.extend(faults_among(&needed, world));
             causes.extend(lost_data(&members, world));
         }
         Phase::Transfer { leader, to } => {

@@ -151,11 +151,8 @@ impl Attempts {
     }
 
     fn present_wait(&self, attempt: &Attempt, world: &World) -> Wait {
-        match attempt.failure {
-            // The client does not notice that the node is back.
-            Some(Wait::Down) if running(attempt.node, world).is_some() => return Wait::Silence,
-            Some(failure) => return failure,
-            None => {}
+        if let Some(failure) = attempt.failure {
+            return failure;
         }
         if attempt.has_responded {
             return Wait::Silence;
@@ -290,6 +287,13 @@ impl Observer for Attempts {
                 }
                 _ => self.note(what, causes, world),
             }
+        }
+        if let Some(attempt) = &mut self.attempt
+            && attempt.failure == Some(Wait::Down)
+            && running(attempt.node, world).is_some()
+        {
+            // The client does not notice that the node is back.
+            attempt.failure = Some(Wait::Silence);
         }
         self.look_at_flights(world);
         self.look(world);

@@ -93,7 +93,10 @@ impl Witness<'_> {
     /// Whether a leader with a quorum appends a write in the very step in which it gets it. A changed rule can have any quorum.
     pub(super) fn takes_writes(&self) -> bool {
         let key = self.world.lineage().get(self.cluster).unwrap().ranges.ranges()[0].start.as_str();
-        let mut leaders = self.nodes().filter(|node| node.is_leader() && self.is_active(node.id()));
+        // Removed nodes would refuse a leader whose successor has already appended entries.
+        let is_replaced = |leader: &Node| self.nodes().any(|node| node.log().last().at > leader.at());
+        let mut leaders =
+            self.nodes().filter(|node| node.is_leader() && self.is_active(node.id()) && !is_replaced(node));
         leaders.any(|leader| {
             let operation = Operation::Delete { key: key.into() };
             let mut out = Output::default();
@@ -104,9 +107,7 @@ impl Witness<'_> {
                 out.observations.iter().any(|report| matches!(report, Observation::Proposed { .. }));
             let has_data = |node: &Node| node.cluster() != leader.cluster() || node.exchange().is_none();
             let with_data = self.among(&self.reached_by(leader.id()), |node| {
-                // A node that was removed keeps its term.
-                let compares_terms = node.cluster().is_none() || node.cluster() == leader.cluster();
-                has_data(node) && (!compares_terms || node.at() <= leader.at())
+                has_data(node) && (node.cluster() != leader.cluster() || node.at() <= leader.at())
             });
             appends && (self.world.changes_commit_quorum() || leader.commit_quorum().is_met_by(&with_data))
         })
