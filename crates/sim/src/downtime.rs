@@ -14,6 +14,7 @@ use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::ClusterId;
 
+use crate::order::Order;
 use crate::steps::Phase;
 use crate::tracks::Tracks;
 use crate::world::World;
@@ -69,7 +70,7 @@ impl Tracks {
                 changes.extend([alike[0].from_us, alike[alike.len() - 1].until_us]);
             }
         }
-        changes.sort_unstable();
+        changes.order_by_key(|us| *us);
         changes.dedup();
         let pieces = pieces(self.lineage());
         let mut downtimes: Vec<Downtime> = Vec::new();

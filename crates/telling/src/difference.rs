@@ -137,7 +137,7 @@ impl Comparison<'_> {
         if changed.is_empty() && before == now {
             (Rank::Background, t!("The downtime is {now} in both runs.", now))
         } else if before == now {
-            (Rank::Downtime, t!("The downtime is {now} in both runs, but it hits other keys.", now))
+            (Rank::Downtime, t!("The downtime now hits other keys.").into())
         } else if changed.is_empty() || changed == KeyRanges::everything() {
             (Rank::Downtime, t!("The downtime is {now} instead of {before}.", now, before))
         } else {
@@ -184,31 +184,32 @@ impl Comparison<'_> {
                 .last()
                 .is_some_and(|last| last.value.working_leader().is_some())
         };
-        let mut sentence = if now.len() == 1 && before.len() > 1 && still_leads(self.now) {
-            t!("{leader} now stays leader.", leader)
-        } else if now.len() > 1
-            && before.len() == 1
-            && now[0].0 == former
-            && latest != former
-            && still_leads(self.before)
-        {
-            t!(
-                "{former} no longer stays leader. The last election goes to {leader}.",
-                former = self.names.of(former),
-                leader
-            )
-        } else if now.len() != before.len() {
-            tn!(
-                now.len() - 1,
-                "A leader is elected again {count} time instead of {before}.",
-                "A leader is elected again {count} times instead of {before}.",
-                before = before.len() - 1
-            )
-        } else if latest != former {
-            t!("The last leader is {leader} instead of {former}.", leader, former = self.names.of(former))
-        } else {
-            return None;
-        };
+        let mut sentence =
+            if now.len() == 1 && before.len() > 1 && before[0].0 == latest && still_leads(self.now) {
+                t!("{leader} now stays leader.", leader)
+            } else if now.len() > 1
+                && before.len() == 1
+                && now[0].0 == former
+                && latest != former
+                && still_leads(self.before)
+            {
+                t!(
+                    "{former} no longer stays leader. The last election goes to {leader}.",
+                    former = self.names.of(former),
+                    leader
+                )
+            } else if now.len() != before.len() {
+                tn!(
+                    now.len() - 1,
+                    "A leader is elected again {count} time instead of {before}.",
+                    "A leader is elected again {count} times instead of {before}.",
+                    before = before.len() - 1
+                )
+            } else if latest != former {
+                t!("The last leader is {leader} instead of {former}.", leader, former = self.names.of(former))
+            } else {
+                return None;
+            };
         if self.now.lineage().iter().nth(1).is_some() {
             sentence = with_colon(cluster, sentence);
         }
@@ -251,7 +252,7 @@ impl Comparison<'_> {
         match ending {
             Ending::Open => t!("{what} has not finished by {end}.", what, end),
             Ending::Unwritable => {
-                t!("{what} is committed, but its keys are not all writable again by {end}.", what, end)
+                t!("{what} still has unwritable keys at {end}.", what, end)
             }
             Ending::Took { us } => t!("{what} takes {now}.", what, now = duration(us)),
             Ending::Aborted { at_us } => t!("{what} is aborted at {at}.", what, at = duration(at_us)),

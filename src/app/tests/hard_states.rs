@@ -73,6 +73,16 @@ fn a_request_that_is_held_does_not_travel() {
     lab.open_pin("write");
     assert_eq!(lab.text("why-cause-0"), "Messages are held.");
     assert_eq!(lab.answer()[..2], ["5 ms The request travels to n1.", "295 ms A message of k1 is held."]);
+
+    // A message that stays held has nothing to do with the next request.
+    let held = "at 300ms k1 puts apple = red at n1\nat 305ms hold request from k1\nat 1s k1 gets apple";
+    let mut lab = Lab::at_ms(&format!("{FIVE}{held}"), 1_500);
+    lab.open_pin("read");
+    assert!(
+        !lab.has("why-cause-0") && lab.answer()[0].ends_with("The request travels to n1."),
+        "{:?}",
+        lab.answer()
+    );
 }
 
 #[test]
@@ -365,7 +375,10 @@ fn in_random_runs_a_row_names_exactly_what_it_removes_and_promises_its_downtime(
                 ref other => panic!("run {nth}: “{row}” removes {other:?}"),
             };
             let tracks = lab.session().history().branch().forecast(end_us);
-            let downtimes = tracks.counted_downtimes(early_fault_us, end_us);
+            let downtimes = tracks.counted_downtimes(
+                early_fault_us.into_iter().chain(tracks.early_fault_us(end_us)).min(),
+                end_us,
+            );
             let totals = totals_by_keys(tracks.lineage(), &downtimes, end_us, &|_, _| true);
             let has_figures = totals.iter().all(|(_, own)| row.contains(&total(*own)))
                 || (totals.len() > 3 && row.ends_with(&total(Total::of(&downtimes, end_us))));
@@ -379,4 +392,17 @@ fn in_random_runs_a_row_names_exactly_what_it_removes_and_promises_its_downtime(
         }
     }
     assert!(checked > 5, "{checked}");
+}
+
+#[test]
+fn a_row_counts_the_downtime_as_the_comparison_after_its_press_does() {
+    let mut lab = Lab::at_ms(&format!("{FIVE}at 100ms crash n5\nat 1s k1 puts apple = red"), 1_500);
+    lab.open_pin("write");
+    let row = lab.text("without-0");
+    lab.run("#without-0");
+    let (_, downtime) = row.split_once("downtime ").unwrap();
+    assert!(
+        downtime != "0 ms" && lab.text("lanes-note").starts_with(&format!("The downtime is {downtime}")),
+        "{row}"
+    );
 }

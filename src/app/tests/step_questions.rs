@@ -173,7 +173,8 @@ fn each_step_of_random_runs_has_a_question_with_an_answer() {
                 lab.send(Msg::Lanes(LanesMsg::Open(LaneItem::Step(bar))));
                 lab.wait();
                 assert!(
-                    lab.text("why-question").ends_with('?') && !lab.text("why-line-0").is_empty(),
+                    lab.text("why-question").ends_with('?')
+                        && (lab.has("why-cause-0") || lab.has("why-line-0")),
                     "run {nth}, {}: {step:?}",
                     record.cluster
                 );

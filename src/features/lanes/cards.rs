@@ -3,10 +3,11 @@
 use recraft_checks::lineage::ClusterRecord;
 use recraft_history::edit::{Edit, EditError, Pin};
 use recraft_protocol::types::NodeId;
-use recraft_scene::lanes::{Bar, Lane, NamedPin};
+use recraft_scene::lanes::{Bar, Fill, Lane, NamedPin};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_telling::account::caution;
+use recraft_telling::why::Question;
 use recraft_telling::words::lists::{duration, sentence};
 use recraft_words::t;
 use yew::prelude::*;
@@ -255,7 +256,11 @@ fn of_step(step: &Bar, page: &Page) -> Element {
             .child(if tab == Tab::SpaceTime { t!(in "level": "Messages") } else { tab.name() })
     };
     let name = step.labels.first().map_or("", String::as_str);
-    frame(name, t!("from {at}", at = duration(step.from_us)), page)
+    // Other steps can interrupt a leader's time in office, so its step may begin long after its election.
+    let is_office = step.fill == Fill::LedStep
+        && page.session.why().is_some_and(|why| matches!(why.question(), Question::Crown { .. }));
+    let since = if is_office { String::new() } else { t!("from {at}", at = duration(step.from_us)) };
+    frame(name, since, page)
         .child(why(page))
         .child(
             action_row()

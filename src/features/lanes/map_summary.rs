@@ -66,10 +66,11 @@ fn words(fault: &Fault, case: &Case, request: &str, names: &NodeNames) -> String
     }
     if let (Some(now_us), Some(usual_us)) = (case.cost.took_us, case.usual.took_us) {
         let [mut now, before] = [now_us, usual_us].map(duration);
+        let differs = now != before;
         if now_us > usual_us {
             now = with_brackets(now, format!("+{}", duration(now_us - usual_us)));
         }
-        if now_us.abs_diff(usual_us) >= 1_000 {
+        if differs {
             sentences.push(sentence(
                 &t!("{what} takes {now} instead of {before}.", what = request, now, before),
                 names,

@@ -176,7 +176,8 @@ impl Why {
     }
 
     fn judge(&self, answer: Option<Answer>, tracks: &Tracks, end_us: u64) -> Judgement {
-        let downtimes = tracks.counted_downtimes(self.tracks.early_fault_us(end_us), end_us);
+        let early_fault_us = [&self.tracks, tracks].iter().filter_map(|run| run.early_fault_us(end_us)).min();
+        let downtimes = tracks.counted_downtimes(early_fault_us, end_us);
         Judgement {
             answer,
             end_us,

@@ -113,13 +113,13 @@ impl Search<'_> {
     }
 
     fn helps_now(&mut self, faults: &[Fault]) -> bool {
-        !self.leaves_cut_link(faults) && self.attempt(self.world, faults) == Some(true)
+        !self.leaves_members_apart(faults) && self.attempt(self.world, faults) == Some(true)
     }
 
     /// Whether a single link between two active members stays cut. Then the outcome can depend on which of them wins an
     /// election, and no number of trials rules that out. The same holds for a partition while nodes have the N of a split, because
     /// each of them needs another quorum to commit it.
-    fn leaves_cut_link(&self, repaired: &[Fault]) -> bool {
+    fn leaves_members_apart(&self, repaired: &[Fault]) -> bool {
         let is_leaving = |node: &Node| matches!(node.configuration().stage, Stage::SplitLeaving(_));
         let ends_split = self.world.nodes_in(self.cluster).any(is_leaving);
         if self.world.cut_links().next().is_none() && !ends_split {

@@ -46,6 +46,8 @@ pub enum Cause {
     Loss {
         ppm: u32,
     },
+    /// Some links have a latency or a loss of their own.
+    OwnLinks,
     Held,
     /// The manager has stopped nodes of the cluster.
     Stopped,
@@ -157,6 +159,7 @@ impl Causes {
     /// Adds something that happens only for a moment.
     pub(super) fn add(&mut self, at_us: u64, cause: Cause) {
         if !self.with_latest().iter().any(|(_, known)| known.covers(&cause)) {
+            self.met.retain(|(_, known)| !cause.covers(known));
             self.met.push((at_us, cause));
         }
     }
@@ -237,6 +240,8 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
         _ => {}
     }
     let is_first = leader.is_none() && world.steps().tenure(cluster).is_none();
+    // A merged cluster waits for the old ones that have not ended.
+    causes.extend(record.parents.iter().flat_map(|&parent| of_cluster(parent, world)));
     if is_first || phase == Phase::Exchange {
         causes.extend(of_new_cluster(record, phase, world));
     }
@@ -344,18 +349,14 @@ fn of_slow_commit(node: &Node, contacts: &NodeSet, world: &World) -> Vec<Cause> 
     let quorum = node.commit_quorum();
     let disks: NodeSet = quorum.voters().iter().filter(|&voter| has_slow_write(voter, world)).collect();
     let mut snapshots = NodeSet::new();
-    let mut held = NodeSet::new();
     for flight in world.flights() {
         let Cargo::Message(message) = &flight.cargo else { continue };
         let is_snapshot = matches!(message.body, Body::InstallSnapshot { .. });
         if is_snapshot && message.from == leader && flight.way_us() > 2 * world.network().latency.max_us {
             snapshots.insert(message.to);
         }
-        if flight.is_held() && (message.from == leader || message.to == leader) {
-            held.insert(if message.from == leader { message.to } else { message.from });
-        }
     }
-    let slow = disks.union(&snapshots).union(&held);
+    let slow = disks.union(&snapshots);
     if slow.is_empty() || (!disks.contains(leader) && quorum.is_met_by(&contacts.without(&slow))) {
         return Vec::new();
     }
@@ -365,9 +366,6 @@ fn of_slow_commit(node: &Node, contacts: &NodeSet, world: &World) -> Vec<Cause> 
     }
     if !snapshots.is_empty() {
         causes.push(Cause::SlowSnapshots(snapshots));
-    }
-    if !held.is_empty() {
-        causes.push(Cause::Held);
     }
     causes
 }
@@ -459,14 +457,24 @@ pub(super) fn loss_between(from: Endpoint, to: Endpoint, world: &World) -> Optio
 /// Everything that can be behind a step which takes far too long among these nodes.
 pub(super) fn of_delay(nodes: &NodeSet, world: &World) -> Vec<Cause> {
     let mut causes = faults_among(nodes, world);
-    let ppm = world.network().loss_ppm;
-    if ppm > 0 {
-        causes.push(Cause::Loss { ppm });
-    }
+    causes.extend(of_slow_network(world));
     if world.holds_anything() {
         causes.push(Cause::Held);
     }
     causes.extend(lost_data(nodes, world));
+    causes
+}
+
+/// What can make messages take longer than their usual latency, or need a second attempt.
+pub(super) fn of_slow_network(world: &World) -> Vec<Cause> {
+    let mut causes = Vec::new();
+    let ppm = world.network().loss_ppm;
+    if ppm > 0 {
+        causes.push(Cause::Loss { ppm });
+    }
+    if !world.environment().links.is_empty() {
+        causes.push(Cause::OwnLinks);
+    }
     causes
 }
 

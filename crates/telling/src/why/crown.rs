@@ -21,6 +21,8 @@ use crate::claims::Claim;
 pub(super) struct Election {
     winner: NodeId,
     won_us: u64,
+    /// The cluster of the winner at the last look.
+    cluster: Option<ClusterId>,
     /// The candidates, each since the last election of its cluster.
     candidates: Vec<(ClusterId, Line)>,
     /// What has followed the latest candidacy of the winner.
@@ -47,6 +49,7 @@ impl Election {
         Self {
             winner,
             won_us,
+            cluster: None,
             candidates: Vec::new(),
             lines: Vec::new(),
             term: None,
@@ -58,8 +61,11 @@ impl Election {
     }
 
     /// Only what has kept the cluster from working since its last leader can have led to this election.
-    fn look_at_causes(&self, events: &[&What], world: &World, causes: &mut Causes) {
+    fn look_at_causes(&mut self, events: &[&What], world: &World, causes: &mut Causes) {
         let Some(cluster) = cluster_of(self.winner, world) else { return };
+        if self.cluster.replace(cluster) != Some(cluster) {
+            *causes = Causes::default();
+        }
         let last_leader = world.steps().tenure(cluster).and_then(|tenure| world.server(tenure.leader));
         if last_leader.is_some_and(|server| world.is_excluded(server.node_or_disk())) {
             // The old leader may go on, but the survivors no longer follow it.

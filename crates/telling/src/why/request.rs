@@ -136,18 +136,15 @@ impl Attempts {
         }
     }
 
-    /// The node whose confirmation is on its way to the client. That can be the node of an earlier attempt.
-    fn responder(&self, world: &World) -> Option<NodeId> {
-        world.flights().find_map(|flight| match (flight.from, &flight.cargo) {
-            (Endpoint::Node(node), Cargo::Reply(reply))
-                if (reply.client, reply.seq) == (self.client, self.seq)
-                    && matches!(reply.result, ClientResult::Applied { .. })
-                    && flight.fate == Fate::Arrives =>
-            {
-                Some(node)
-            }
-            _ => None,
-        })
+    /// The confirmation that is on its way to the client. It can come from the node of an earlier attempt.
+    fn response<'a>(&self, world: &'a World) -> Option<&'a Flight> {
+        let is_response = |flight: &&Flight| {
+            let Cargo::Reply(reply) = &flight.cargo else { return false };
+            (reply.client, reply.seq) == (self.client, self.seq)
+                && matches!(reply.result, ClientResult::Applied { .. })
+                && flight.fate == Fate::Arrives
+        };
+        world.flights().filter(is_response).min_by_key(|flight| flight.is_held())
     }
 
     fn present_wait(&self, attempt: &Attempt, world: &World) -> Wait {
@@ -158,7 +155,14 @@ impl Attempts {
             return Wait::Silence;
         }
         if !attempt.has_arrived {
-            return if attempt.flights.is_empty() { Wait::Silence } else { Wait::Arrival };
+            let mut flights = attempt.flights.iter().filter_map(|&id| world.flight(id));
+            return if attempt.flights.is_empty() {
+                Wait::Silence
+            } else if flights.all(Flight::is_held) {
+                Wait::Held
+            } else {
+                Wait::Arrival
+            };
         }
         if world.is_paused(attempt.node) {
             return Wait::Paused;
@@ -186,15 +190,16 @@ impl Attempts {
     fn look(&mut self, world: &World) {
         let Some(attempt) = &self.attempt else { return };
         let mut part = Part { at_us: world.now_us(), node: attempt.node, wait: Wait::Response };
-        match self.responder(world) {
-            Some(node) => part.node = node,
+        match self.response(world) {
+            Some(response) => {
+                if let Endpoint::Node(node) = response.from {
+                    part.node = node;
+                }
+                if response.is_held() {
+                    part.wait = Wait::Held;
+                }
+            }
             None => part.wait = self.present_wait(attempt, world),
-        }
-        let is_own_and_held = |flight: &Flight| {
-            flight.is_held() && [flight.from, flight.to].contains(&Endpoint::Client(self.client))
-        };
-        if matches!(part.wait, Wait::Arrival | Wait::Response) && world.flights().any(is_own_and_held) {
-            part.wait = Wait::Held;
         }
         let is_replaced = |last: &mut Part| {
             let is_absorbed = match last.wait {
@@ -218,16 +223,20 @@ impl Attempts {
 
     /// What holds up the node that has the request, and the cluster that has its key.
     fn causes(&self, world: &World) -> Vec<Cause> {
-        let Some(Part { node, wait, .. }) = self.parts.last().copied() else { return Vec::new() };
+        let Some(Part { node, wait, at_us }) = self.parts.last().copied() else { return Vec::new() };
         let client = self.client;
         let mut causes = Vec::new();
-        if wait == Wait::Response {
-            return causes;
+        let is_late = world.now_us() - at_us > 4 * world.network().latency.max_us;
+        if matches!(wait, Wait::Arrival | Wait::Response) {
+            return if is_late { cause::of_slow_network(world) } else { causes };
         }
         if let Some(owner) = world.lineage().live().find(|record| record.ranges.contains(&self.key)) {
             causes = cause::of_cluster(owner.cluster, world);
         }
         match wait {
+            Wait::Commit | Wait::Confirmation if is_late && causes.is_empty() => {
+                causes = cause::of_slow_network(world);
+            }
             Wait::Held => causes.push(Cause::Held),
             Wait::Paused => causes.push(Cause::Paused(NodeSet::from_iter([node]))),
             Wait::NoQuorum => {
@@ -296,8 +305,16 @@ impl Observer for Attempts {
             attempt.failure = Some(Wait::Silence);
         }
         self.look_at_flights(world);
+        let was_on_its_way = self.parts.last().is_some_and(|last| last.wait == Wait::Arrival);
         self.look(world);
-        causes.note(world.now_us(), self.causes(world));
+        let present = self.causes(world);
+        // The client can give up at the very moment of the arrival. The line of the attempt still needs its causes.
+        if was_on_its_way && self.parts.last().is_some_and(|last| last.wait.includes_the_way()) {
+            for cause in &present {
+                causes.add(world.now_us(), cause.clone());
+            }
+        }
+        causes.note(world.now_us(), present);
         None
     }
 

@@ -45,6 +45,7 @@ impl Cause {
             }
             Self::LostData(nodes) => Claim::DiskLoss { nodes: nodes.clone() }.words(names),
             Self::Loss { ppm } => advice::cause(Fault::Loss { ppm: *ppm }, names),
+            Self::OwnLinks => advice::cause(Fault::Environment, names),
             Self::Held => advice::cause(Fault::Held, names),
             Self::Stopped => {
                 t!("The manager has stopped nodes, and has not started all of them again.").into()

@@ -42,8 +42,8 @@ fn elect_a_leader(page: &Page) -> Outcome {
 
 fn ask_why_c3_is_stuck(page: &Page) -> Outcome {
     page.wait_for_rest()?;
-    // The steps are drawn on a canvas. Those of c3 are in the row above the first lane.
-    let [_, top, _, height] = page.find("#lane-n1")?.place()?;
+    // The steps are drawn on a canvas. Those of c3 are in the row above the downtime.
+    let [_, top, _, height] = page.find("#lane-downtime")?.place()?;
     page.click_at(820.0, top - height / 2.0)?;
     expect_quote(page, "1 of 2 members is up; the cluster needs 2.")
 }

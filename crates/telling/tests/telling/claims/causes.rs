@@ -36,6 +36,7 @@ impl Witness<'_> {
             Cause::SlowDisks(nodes) => self.all(nodes, |node| world.write_ends_us(node.id()).is_some()),
             Cause::LostData(nodes) => self.all(nodes, |node| self.has_lost_data(node.id())),
             Cause::Loss { ppm } => *ppm > 0 && world.network().loss_ppm == *ppm,
+            Cause::OwnLinks => !world.environment().links.is_empty(),
             Cause::Held => world.holds_anything(),
             Cause::Stopped => world.everyone().iter().any(|node| world.manager().has_stopped(node)),
             Cause::SlowSnapshots(nodes) => self.all(nodes, |node| {
