@@ -7,7 +7,7 @@ use recraft_protocol::observation::{Leadership, Observation};
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::event::What;
-use recraft_sim::flight::Endpoint;
+use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::placement::Clients;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
@@ -29,7 +29,8 @@ const FOLLOWED_US: u64 = 1_500_000;
 const ASKED_US: u64 = 6_000_000;
 pub(super) const CLIENT: ClientId = ClientId(50);
 
-/// What the explorer does not do: a run that starts with a leader and a committed entry, a forced recovery, and a lost write.
+/// What the explorer does not do: a run that starts with a leader and a committed entry, a forced recovery, a lost write, and a
+/// quorum that needs a slow snapshot.
 pub(super) fn staged() -> Vec<Run> {
     let mut run = Run::new(Setup::one_cluster(3, 1));
     for node in [1, 2, 3].map(NodeId) {
@@ -40,7 +41,7 @@ pub(super) fn staged() -> Vec<Run> {
         stage.vote = Some(NodeId(1));
         stage.leads = node == NodeId(1);
     }
-    vec![run, forced_recovery(), lost_write()]
+    vec![run, forced_recovery(), lost_write(), slow_snapshot()]
 }
 
 fn forced_recovery() -> Run {
@@ -75,15 +76,44 @@ fn lost_write() -> Run {
     run
 }
 
+/// The leader needs a follower that is behind its snapshot, on a slow network.
+fn slow_snapshot() -> Run {
+    let [n1, n2, n3] = [1, 2, 3].map(NodeId);
+    let mut run = Run::new(Setup::one_cluster(3, 1));
+    run.setup.network.bytes_per_second = Some(50);
+    for node in [n1, n2] {
+        let stage = run.setup.stage.or_default(node);
+        stage.term = 1;
+        stage.log = vec![StagedEntry { term: 1, operation: None }; 3];
+        stage.commit = 3;
+        stage.vote = Some(n1);
+        stage.leads = node == n1;
+    }
+    _ = run.setup.stage.or_default(n3);
+    let commands = [Command::Compact { node: n1, up_to: None }, Command::Crash { node: n2 }];
+    run.commands.extend(commands.map(|command| TimedCommand { at_us: 0, command }));
+    run
+}
+
 /// A world, and the commands that are still to come.
 #[derive(Clone)]
 struct Playback<'a> {
     world: World,
     commands: &'a [TimedCommand],
+    /// A message that the first step holds.
+    to_hold: Option<FlightId>,
 }
 
-impl Playback<'_> {
+impl<'a> Playback<'a> {
+    fn new(run: &'a Run) -> Self {
+        Self { world: World::new(run.setup.clone()), commands: &run.commands, to_hold: None }
+    }
+
     fn step(&mut self, until_us: u64) -> bool {
+        if let Some(flight) = self.to_hold.take() {
+            _ = self.world.command(Command::Catch { flight });
+            return true;
+        }
         let event_us = self.world.next_event_us().unwrap_or(u64::MAX);
         if let [next, later @ ..] = self.commands
             && next.at_us < event_us
@@ -116,7 +146,7 @@ impl Playback<'_> {
 
 /// The tracks of a run, as far as any question follows it.
 fn tracks_of(run: &Run) -> Tracks {
-    let mut playback = Playback { world: World::new(run.setup.clone()), commands: &run.commands };
+    let mut playback = Playback::new(run);
     let mut tracks = Tracks::new(&playback.world);
     while playback.step(run.last_command_us().min(ASKED_US) + FOLLOWED_US) {
         tracks.follow(&playback.world);
@@ -144,7 +174,7 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 9] {
         mut steps,
         mut downtimes,
     ] = [const { Vec::new() }; 9];
-    let mut playback = Playback { world: World::new(run.setup.clone()), commands: &run.commands };
+    let mut playback = Playback::new(run);
     let first = playback.clone();
     let case = |start: &Playback<'a>, cluster, question| Case { start: start.clone(), cluster, question };
     if !run.setup.stage.is_empty() {
@@ -213,6 +243,10 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 9] {
             let key = record.ranges.ranges()[0].start.as_str();
             let mut write = case(&playback, record.cluster, Question::Request);
             send_request(&mut write.start.world, record.cluster, writes.len() % 2 == 0, rng);
+            if rng.percent(3) {
+                let sent = write.start.world.flights().find(|flight| flight.from == Endpoint::Client(CLIENT));
+                write.start.to_hold = sent.map(|flight| flight.id);
+            }
             writes.push(write);
             if Phase::of(world, record.cluster) == Phase::Stuck {
                 outages.push(case(
