@@ -668,7 +668,12 @@ impl Evidence<'_> {
                 let is_its_quorum = witness.node(*leader).commit_quorum() == *quorum
                     || (reconfigures
                         && at_entry.is_some_and(|(_, own)| own.commit_quorum(*leader) == *quorum));
-                let leads = witness.leads(*leader) || (ends_epoch && witness.node(*leader).is_leader());
+                // It can even win its election in that step, and step down with the end of the epoch.
+                let has_just_won = self
+                    .reports(*leader, line.at_us)
+                    .any(|report| matches!(report, Observation::BecameLeader { .. }));
+                let leads = witness.leads(*leader)
+                    || (ends_epoch && (has_just_won || witness.node(*leader).is_leader()));
                 let has_it = |node: &Node| {
                     // The leader still counts a node whose disk has lost the entry since.
                     node.log().holds(id)
