@@ -40,15 +40,16 @@ struct Candidate {
 
 impl Ballots {
     /// Reads an observation of a node. Returns a split vote as soon as it is certain. This is when no
-    /// candidate can win any more, or when the next term starts without a leader.
+    /// candidate can win any more, or when the next term starts without a leader. `cluster` is that of the node.
     pub(crate) fn see(
         &mut self,
-        cluster: ClusterId,
+        cluster: Option<ClusterId>,
         node: NodeId,
         observation: &Observation,
     ) -> Option<SplitVote> {
         match observation {
             Observation::StoodForElection { at, quorum } => {
+                let cluster = cluster?;
                 let ballot = self.0.or_default(cluster);
                 let mut before = None;
                 if *at > ballot.at {
@@ -62,13 +63,16 @@ impl Ballots {
                 before.or_else(|| ballot.split(cluster, true))
             }
             Observation::VoteGranted { to, at } => {
-                let ballot = self.0.get_mut(&cluster).filter(|ballot| ballot.at == *at)?;
+                // A new member votes before it knows its cluster, so the candidate says which election this is.
+                let (&cluster, ballot) = self.0.iter_mut().rfind(|(_, ballot)| {
+                    ballot.at == *at && ballot.candidates.iter().any(|candidate| candidate.node == *to)
+                })?;
                 let candidate = ballot.candidates.iter_mut().find(|candidate| candidate.node == *to)?;
                 candidate.votes.insert(node);
                 ballot.split(cluster, true)
             }
             Observation::BecameLeader { at, .. } => {
-                let ballot = self.0.get_mut(&cluster).filter(|ballot| ballot.at == *at)?;
+                let ballot = self.0.get_mut(&cluster?).filter(|ballot| ballot.at == *at)?;
                 ballot.is_over = true;
                 None
             }

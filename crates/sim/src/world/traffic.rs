@@ -124,7 +124,7 @@ impl World {
         let violations = self.check(id, observations);
         let mut split = None;
         for observation in &*observations {
-            split = cluster.and_then(|cluster| self.ballots.see(cluster, id, observation)).or(split);
+            split = self.ballots.see(cluster, id, observation).or(split);
         }
         if !self.recording {
             // The observations only need their numbers then, and to take each one out would copy it.

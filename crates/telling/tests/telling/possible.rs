@@ -1,13 +1,15 @@
 //! The texts about what can and cannot happen must be true.
 
 use recraft_protocol::mistakes::{Mistake, Mistakes};
-use recraft_protocol::settings::Settings;
+use recraft_protocol::settings::{MembershipScheme, Settings};
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::chance::Chance;
 use recraft_sim::command::Command;
 use recraft_sim::event::{Event, What};
 use recraft_sim::flight::{Endpoint, Flight};
 use recraft_sim::setup::Setup;
 use recraft_sim::stage::{NodeStage, StagedEntry};
+use recraft_sim::world::World;
 use recraft_telling::facts::Facts;
 use recraft_telling::waiting::waiting_for;
 use recraft_telling::words::{Importance, sentence};
@@ -113,6 +115,26 @@ fn crashes_and_cut_links_limit_commits_and_elections() {
     assert_eq!(can(&run), (true, false), "the others are too few to elect another");
     run.command(Command::CutLink { from: lead, to: others[2] });
     assert_eq!(can(&run), (false, false));
+}
+
+#[test]
+fn a_split_vote_counts_the_votes_of_new_members_that_know_no_cluster_yet() {
+    let mut setup = Setup::one_cluster(3, 29);
+    setup.chance = Chance::Keyed;
+    setup.spares = [4, 5].into();
+    setup.settings.extensions.membership = MembershipScheme::Joint;
+    let mut world = World::new(setup);
+    world.command(Command::Timeout { node: NodeId(1) }).unwrap();
+    world.run_until(300_000);
+    world.command(Command::ChangeMembers { cluster: C1, add: [4, 5].into(), remove: [2, 3].into() }).unwrap();
+    world.run_until(320_000);
+    world.command(Command::Crash { node: NodeId(1) }).unwrap();
+    world.run_until(1_000_000);
+    let split = world.events().find(|event| matches!(event.what, What::VoteSplit { .. })).unwrap();
+    assert_eq!(
+        sentence(split, NUMBERS).text,
+        "Split vote in term 2: n3 has 3 votes, n2 has 1 vote, and no candidate has enough"
+    );
 }
 
 #[test]
