@@ -76,17 +76,21 @@ impl Refused {
     fn before_promotion(world: &World, cluster: ClusterId, error: &CommandError) -> Option<Self> {
         let is_member =
             |node| world.cluster(cluster).is_some_and(|view| view.configuration.members.contains(node));
-        let missing_line = match *error {
+        // `kebab` would add the debug output of every error to the page.
+        let (name, missing_line) = match *error {
             CommandError::NotLearner(node) if is_member(node) || !world.can_join(cluster).contains(node) => {
-                None
+                ("not-learner", None)
             }
-            CommandError::NotLearner(node) => Some(format!("add learner {node} to {cluster}")),
-            CommandError::LearnerNotReady { node, .. } => {
-                Some(format!("until {node} has the last entry of the leader of {cluster}"))
+            CommandError::NotLearner(node) => {
+                ("not-learner", Some(format!("add learner {node} to {cluster}")))
             }
+            CommandError::LearnerNotReady { node, .. } => (
+                "learner-not-ready",
+                Some(format!("until {node} has the last entry of the leader of {cluster}")),
+            ),
             _ => return None,
         };
-        Some(Self { name: kebab(error), reason: command_error(error, world.names()), missing_line })
+        Some(Self { name: name.into(), reason: command_error(error, world.names()), missing_line })
     }
 }
 
