@@ -75,12 +75,7 @@ impl Comparison<'_> {
                     t!("Now committed data is lost at {at}. Before, none was lost by {end}.", at, end),
                 ));
             }
-            [Some(at), None] if self.now.violations(&self.time()).is_empty() => {
-                return Some((
-                    Rank::Safety,
-                    t!("Now no data is lost by {end}. Before, committed data was lost at {at}.", end, at),
-                ));
-            }
+            [Some(at), None] => return Some((Rank::Safety, self.saved_data(&at))),
             _ => {}
         }
         Some(match runs.map(|tracks| tracks.violations(&self.time()).first().copied().map(duration)) {
@@ -103,24 +98,41 @@ impl Comparison<'_> {
         })
     }
 
+    /// The sentence for data that was lost `at` this time, and no longer is. Often only it is in sight, so it names the price.
+    fn saved_data(&self, at: &str) -> String {
+        let end = duration(self.end_us);
+        let [has_stopped, stops] = [self.before, self.now]
+            .map(|tracks| Total::of(&tracks.downtimes(&self.time()), self.end_us).is_open);
+        if let Some(&at_us) = self.now.violations(&self.time()).first() {
+            t!("Now no data is lost by {end}, but a safety check fails at {at}.", end, at = duration(at_us))
+        } else if stops && !has_stopped {
+            t!("Now no data is lost by {end}, but some keys are still not writable.", end)
+        } else {
+            t!("Now no data is lost by {end}. Before, committed data was lost at {at}.", end, at)
+        }
+    }
+
     /// If only some keys differ, it counts only these. Otherwise, keys that are stuck in both runs would hide the difference.
     fn downtime(&self) -> Sentence {
         let runs = [self.before, self.now];
         let early_fault_us = runs.iter().filter_map(|tracks| tracks.early_fault_us(self.end_us)).min();
         let mut downtimes = runs.map(|tracks| tracks.counted_downtimes(early_fault_us, self.end_us));
-        let differs = |piece: &KeyRange| {
-            let [before, now] = downtimes.each_ref().map(|own| total(self.total_of(piece, own)));
-            before != now
-        };
         let [old, new] = runs.map(|tracks| pieces(tracks.lineage()));
         let finest = if old.len() > new.len() { old } else { new };
-        let changed = KeyRanges::of(finest.into_iter().filter(differs));
+        let mut differing = Vec::new();
+        for piece in finest {
+            let totals = downtimes.each_ref().map(|own| self.total_of(&piece, own));
+            if total(totals[0]) != total(totals[1]) {
+                differing.push((piece, totals));
+            }
+        }
+        let mut changed = KeyRanges::of(differing.iter().map(|(piece, _)| piece.clone()));
         if !changed.is_empty() {
             for own in &mut downtimes {
                 own.retain(|downtime| downtime.keys.overlaps(&changed));
             }
         }
-        let totals = downtimes.each_ref().map(|own| Total::of(own, self.end_us));
+        let mut totals = downtimes.each_ref().map(|own| Total::of(own, self.end_us));
         if !totals[0].is_open
             && let Some((stopped, at_us)) = self.last_stop(&downtimes[1], &changed)
         {
@@ -133,11 +145,17 @@ impl Comparison<'_> {
             );
             return (Rank::Downtime, sentence);
         }
+        // A long downtime of other keys can also hide most of the difference.
+        let gap_us = |[before, now]: [Total; 2]| before.us.abs_diff(now.us);
+        if let Some((piece, own)) = differing.into_iter().max_by_key(|(_, own)| gap_us(*own))
+            && (gap_us(own) > 2 * gap_us(totals) || total(totals[0]) == total(totals[1]))
+        {
+            changed = KeyRanges::of([piece]);
+            totals = own;
+        }
         let [before, now] = totals.map(total);
-        if changed.is_empty() && before == now {
+        if before == now {
             (Rank::Background, t!("The downtime is {now} in both runs.", now))
-        } else if before == now {
-            (Rank::Downtime, t!("The downtime now hits other keys.").into())
         } else if changed.is_empty() || changed == KeyRanges::everything() {
             (Rank::Downtime, t!("The downtime is {now} instead of {before}.", now, before))
         } else {
@@ -242,6 +260,9 @@ impl Comparison<'_> {
             } else {
                 Some((Rank::Background, t!("{what} takes {now} in both runs.", what, now)))
             };
+        }
+        if self.present(&what, before) == present {
+            return Some((Rank::Background, two_sentences(present, t!("That was so before, too."))));
         }
         let rank = if discriminant(&before) == discriminant(&now) { Rank::Background } else { Rank::Ending };
         Some((rank, two_sentences(present, past(before))))

@@ -406,3 +406,104 @@ fn a_row_counts_the_downtime_as_the_comparison_after_its_press_does() {
         "{row}"
     );
 }
+
+const THREE: &str = "recraft scenario 1\nchance keyed\nnodes 3\nat 0ms n1 times out\n";
+
+fn with_seed(start: &str, seed: u64, rest: &str) -> String {
+    format!("{}{rest}", start.replace("seed 3\n", "").replace("chance", &format!("seed {seed}\nchance")))
+}
+
+impl Lab {
+    fn causes(&self) -> Vec<String> {
+        let ids = (0..).map(|index| format!("why-cause-{index}"));
+        ids.take_while(|id| self.has(id)).map(|id| self.text(&id)).collect()
+    }
+
+    fn first_difference_without(&mut self, label: &str) -> String {
+        self.open_pin(label);
+        self.run("#pin-switch");
+        self.session().differences()[0].clone()
+    }
+}
+
+#[test]
+fn an_aborted_merge_has_no_downtime_and_a_write_waits_for_the_split_that_has_aborted_it() {
+    let rest = "at 300ms merge c1 with c2\nat 320ms split c2 into n4 n5 with keys from m to t | n6 n7 with keys from t
+        at 380ms k1 puts zebra = red";
+    let mut lab = Lab::at_ms(&with_seed(&TWO_CLUSTERS.replace("n6 with", "n6 n7 with"), 26, rest), 1_600);
+    lab.open_pin("merge");
+    assert_eq!(lab.text("why-question"), "Why is the merge aborted?");
+    assert!(!lab.has("why-downtime"));
+    lab.open_pin("write");
+    assert!(lab.causes()[0].starts_with("The split of c2 stops writes"));
+}
+
+#[test]
+fn what_is_over_before_a_client_tries_again_is_no_cause_of_its_wait() {
+    let rest = "set transfer on\nat 300ms transfer leadership of c1 to n2\nat 305ms crash n2\nat 320ms k1 puts apple = red";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 13, rest), 1_500);
+    lab.open_pin("write");
+    assert_eq!(lab.causes(), ["n2 is down."]);
+}
+
+#[test]
+fn a_manager_that_is_down_and_a_slow_voter_are_causes() {
+    let rest = "at 300ms stop and merge c1 and c2\nat 340ms crash the manager\nat 400ms k1 puts apple = red
+        at 1200ms restart the manager";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 7, rest), 2_400);
+    lab.open_pin("write");
+    assert!(lab.causes().contains(&"The manager is down.".into()), "{:?}", lab.causes());
+
+    let rest = "at 250ms set n2 disk 200ms\nat 900ms pause n1";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 28, rest), 2_600);
+    lab.open_item(LaneItem::Downtime(900_000));
+    assert!(lab.causes().contains(&"n2 waits for a slow disk.".into()), "{:?}", lab.causes());
+}
+
+#[test]
+fn the_advice_to_restart_a_node_without_its_data_comes_with_the_warning() {
+    let rest = "at 200ms k1 puts apple = red\nat 400ms n2 loses its disk\nat 450ms n1 loses its disk";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 5, rest), 500);
+    lab.ask_about("Stuck");
+    let card = lab.page_text();
+    assert!(card.contains("Restarting n1 can lose committed data") && lab.has("why-repair"), "{card}");
+}
+
+#[test]
+fn data_that_is_no_longer_lost_is_reported_with_what_is_still_wrong() {
+    let rest = "at 200ms crash n3\nat 300ms k1 puts apple = red\nat 500ms crash n1 n2
+        at 900ms force members of c1 to n3\nrestart n3\nexpect violation nothing-lost";
+    assert_eq!(
+        Lab::at_ms(&with_seed(THREE, 21, rest), 2_400).first_difference_without("recovery"),
+        "Now no data is lost by 3.00 s, but some keys are still not writable."
+    );
+    let rest = "at 300ms partition n1 n2 n3 | n4 n5\nat 700ms crash n4 n5\nforce members of c1 to n4 n5\nrestart n4 n5
+        at 1200ms k1 puts apple = red at n1\nat 1800ms heal\nat 2600ms\nexpect violation committed-on-quorum
+        expect violation nothing-lost\nexpect violation state-machine-safety";
+    assert_eq!(
+        Lab::at_ms(&with_seed(FIVE, 22, rest), 2_600).first_difference_without("partition"),
+        "Now no data is lost by 4.00 s, but a safety check fails at 1.25 s."
+    );
+}
+
+#[test]
+fn a_long_downtime_of_other_keys_does_not_hide_a_difference() {
+    let rest = "at 300ms split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m
+        at 340ms partition n1 n2 n3 | n4 n5 n6\nat 1500ms heal";
+    let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 6"), 16, rest), 2_600);
+    assert_eq!(
+        lab.first_difference_without("split"),
+        "The downtime of keys before m is 1.44 s instead of 25 ms."
+    );
+}
+
+#[test]
+fn a_request_that_ends_alike_in_both_runs_says_so() {
+    let rest = "at 300ms crash n4 n5\nmerge c1 with c2\nat 1s crash n3";
+    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}{rest}"), 2_000);
+    lab.first_difference_without("crash");
+    assert_eq!(
+        lab.session().differences().last().unwrap(),
+        "The merge at 300 ms has not finished by 3.00 s. That was so before, too."
+    );
+}

@@ -103,7 +103,11 @@ pub(super) fn add_regions<'a>(rows: impl Iterator<Item = &'a mut Row>, session: 
             let short_name = look(region.outcome).short_name;
             let mut labels = vec![region_words(region, map)];
             match added(region, map) {
-                Some(time) => labels.extend([format!("{short_name} · +{time}"), format!("+{time}")]),
+                Some(time) => {
+                    let time = format!("+{time}");
+                    let downtime = t!("downtime {time}", time);
+                    labels.extend([format!("{short_name} · {downtime}"), downtime, time]);
+                }
                 None => labels.push(short_name.into()),
             }
             Bar {

@@ -156,6 +156,10 @@ impl Why {
     fn downtime_around(&self, answer: &Answer) -> Option<String> {
         let began_us = self.case.own.at_us;
         let (clusters, time) = match *self.question() {
+            // A change that never takes effect has stopped no writes.
+            Question::Request if matches!(answer.verdict, Verdict::Aborted | Verdict::Dropped) => {
+                return None;
+            }
             Question::Request => {
                 let pin = self.editor.pins().iter().find(|pin| Some(pin.id) == self.request())?;
                 (pin.command.reconfigured_clusters(), began_us..answer.end_us)

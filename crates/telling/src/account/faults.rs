@@ -29,7 +29,13 @@ impl Cluster<'_> {
             account.claims.extend(self.delays());
         }
         match remedy {
-            Remedy::Repair(faults) => account.advise(self.world, faults),
+            Remedy::Repair(faults) => {
+                let risky = self.risky_restarts();
+                account.warn_of_restart(
+                    risky.iter().filter(|&node| faults.contains(&Fault::Down(node))).collect(),
+                );
+                account.advise(self.world, faults);
+            }
             Remedy::RiskyRepair(faults) => {
                 account.advise(self.world, faults);
                 account.claims.push(Claim::Note(Note::Risk));
@@ -102,6 +108,14 @@ impl Cluster<'_> {
 }
 
 impl Account {
+    /// Warns of the restart of nodes that have lost data. The warning also says that they have.
+    pub(super) fn warn_of_restart(&mut self, nodes: NodeSet) {
+        if !nodes.is_empty() {
+            self.claims.retain(|claim| *claim != Claim::DiskLoss { nodes: nodes.clone() });
+            self.claims.push(Claim::RiskyRestart { nodes });
+        }
+    }
+
     /// Adds the faults that no claim has named yet, and the advice.
     fn advise(&mut self, world: &World, faults: &[Fault]) {
         let mut down = NodeSet::new();

@@ -56,11 +56,7 @@ impl Account {
             account.claims.push(Claim::Note(Note::Held));
         } else if account.phase != Phase::Ended {
             account.claims.extend(cluster.delays());
-            let nodes = cluster.risky_restarts();
-            if !nodes.is_empty() {
-                account.claims.retain(|claim| *claim != Claim::DiskLoss { nodes: nodes.clone() });
-                account.claims.push(Claim::RiskyRestart { nodes });
-            }
+            account.warn_of_restart(cluster.risky_restarts());
             if let Topic::CutOffClients { clients, leader } = account.topic {
                 account.claims.extend(diagnosis.advice_for_clients(clients, leader));
             }

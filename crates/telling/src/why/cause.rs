@@ -51,6 +51,8 @@ pub enum Cause {
     Held,
     /// The manager has stopped nodes of the cluster.
     Stopped,
+    /// It cannot start them again, because it is down itself.
+    ManagerDown,
     ClientCutOff {
         client: ClientId,
         node: NodeId,
@@ -217,6 +219,9 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
     }
     if !stopped.is_empty() {
         let mut causes = faults_among(&members.without(&stopped), world);
+        if !world.manager().is_up() {
+            causes.push(Cause::ManagerDown);
+        }
         causes.push(Cause::Stopped);
         return causes;
     }
@@ -238,6 +243,9 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
             causes.extend(leader.and_then(decided_merge));
         }
         _ => {}
+    }
+    if matches!(phase, Phase::Election { .. }) {
+        causes.extend(of_slow_votes(&members, world));
     }
     let is_first = leader.is_none() && world.steps().tenure(cluster).is_none();
     // A merged cluster waits for the old ones that have not ended.
@@ -368,6 +376,16 @@ fn of_slow_commit(node: &Node, contacts: &NodeSet, world: &World) -> Vec<Cause> 
         causes.push(Cause::SlowSnapshots(snapshots));
     }
     causes
+}
+
+/// The slow disks that an election must wait for, because the other members are no majority.
+fn of_slow_votes(members: &NodeSet, world: &World) -> Option<Cause> {
+    let disks: NodeSet = members.iter().filter(|&member| has_slow_write(member, world)).collect();
+    let is_quick = |node: &&Node| members.contains(node.id()) && !disks.contains(node.id());
+    if disks.is_empty() || world.active_nodes().filter(is_quick).count() >= majority(members.len()) {
+        return None;
+    }
+    Some(Cause::SlowDisks(disks))
 }
 
 fn has_slow_write(node: NodeId, world: &World) -> bool {

@@ -8,7 +8,7 @@ use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Command;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::{ClientId, NodeId, NodeSet};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::event::What;
 use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
 use recraft_sim::world::World;
@@ -37,6 +37,13 @@ struct Attempt {
     has_responded: bool,
     /// What the client waits for until its next attempt.
     failure: Option<Wait>,
+}
+
+impl Attempt {
+    /// Whether it has failed, and the client will learn that only when its patience ends.
+    const fn awaits_timeout(&self) -> bool {
+        matches!(self.failure, Some(Wait::Down | Wait::Crash | Wait::CutOff | Wait::Lost | Wait::Silence))
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -221,6 +228,10 @@ impl Attempts {
         }
     }
 
+    fn owner(&self, world: &World) -> Option<ClusterId> {
+        world.lineage().live().find(|record| record.ranges.contains(&self.key)).map(|record| record.cluster)
+    }
+
     /// What holds up the node that has the request, and the cluster that has its key.
     fn causes(&self, world: &World) -> Vec<Cause> {
         let Some(Part { node, wait, at_us }) = self.parts.last().copied() else { return Vec::new() };
@@ -230,8 +241,12 @@ impl Attempts {
         if matches!(wait, Wait::Arrival | Wait::Response) {
             return if is_late { cause::of_slow_network(world) } else { causes };
         }
-        if let Some(owner) = world.lineage().live().find(|record| record.ranges.contains(&self.key)) {
-            causes = cause::of_cluster(owner.cluster, world);
+        if let Some(owner) = self.owner(world) {
+            causes = cause::of_cluster(owner, world);
+        }
+        if self.attempt.as_ref().is_some_and(Attempt::awaits_timeout) {
+            // The client notices nothing of what happens in the cluster meanwhile.
+            causes.retain(|cause| explains_silence(cause, node, wait));
         }
         match wait {
             Wait::Commit | Wait::Confirmation if is_late && causes.is_empty() => {
@@ -251,6 +266,17 @@ impl Attempts {
         }
         causes.extend(world.leader_out_of_reach(client).map(|node| Cause::ClientCutOff { client, node }));
         causes
+    }
+}
+
+/// Whether this is why a client hears nothing from the node that it has asked.
+fn explains_silence(cause: &Cause, node: NodeId, wait: Wait) -> bool {
+    match cause {
+        Cause::LeaderDown { leader } | Cause::LeaderRestarted { leader } => *leader == node,
+        Cause::Down(nodes) => nodes.contains(node),
+        Cause::Partition(_) | Cause::CutLinks(_) => wait == Wait::CutOff,
+        Cause::Stopped | Cause::ManagerDown => wait != Wait::CutOff,
+        _ => false,
     }
 }
 
@@ -296,6 +322,9 @@ impl Observer for Attempts {
                 }
                 _ => self.note(what, causes, world),
             }
+        }
+        if let Some(owner) = self.owner(world) {
+            causes.note_recovery(owner, events, world);
         }
         if let Some(attempt) = &mut self.attempt
             && attempt.failure == Some(Wait::Down)

@@ -47,6 +47,7 @@ impl Cause {
             Self::Loss { ppm } => advice::cause(Fault::Loss { ppm: *ppm }, names),
             Self::OwnLinks => advice::cause(Fault::Environment, names),
             Self::Held => advice::cause(Fault::Held, names),
+            Self::ManagerDown => advice::cause(Fault::ManagerDown, names),
             Self::Stopped => {
                 t!("The manager has stopped nodes, and has not started all of them again.").into()
             }

@@ -39,6 +39,7 @@ impl Witness<'_> {
             Cause::OwnLinks => !world.environment().links.is_empty(),
             Cause::Held => world.holds_anything(),
             Cause::Stopped => world.everyone().iter().any(|node| world.manager().has_stopped(node)),
+            Cause::ManagerDown => !world.manager().is_up(),
             Cause::SlowSnapshots(nodes) => self.all(nodes, |node| {
                 world.flights().any(|flight| is_snapshot_for(node.id(), flight))
             }),
