@@ -2,12 +2,12 @@
 //! world: after a jump, it remembers the same as without a jump.
 
 use std::any::Any;
-use std::fmt::Debug;
+use std::fmt;
 
 use recraft_sim::command::Command;
 use recraft_sim::world::World;
 
-pub trait Watch: Any + Debug {
+pub trait Watch: Any {
     /// Looks at the world. Returns whether the run should stop here.
     fn look(&mut self, world: &World, after: After) -> bool;
 
@@ -15,6 +15,13 @@ pub trait Watch: Any + Debug {
     fn due_us(&self) -> Option<u64>;
 
     fn copy(&self) -> Box<dyn Watch>;
+}
+
+/// A bound on the trait would link the debug output of each watcher into the page, and with it that of the whole scenario language.
+impl fmt::Debug for dyn Watch {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Watch").field("due_us", &self.due_us()).finish_non_exhaustive()
+    }
 }
 
 impl Clone for Box<dyn Watch> {
