@@ -5,6 +5,7 @@
 use recraft_history::measure::rank;
 use recraft_protocol::settings::Delay;
 use recraft_script::model::Observed;
+use recraft_sim::order::Order;
 use recraft_telling::words::environment::span;
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
@@ -247,7 +248,7 @@ fn ranked(results: &Results, case: usize, quantity: Quantity) -> Vec<Sample> {
     let own = results.dots_of(case);
     let measured = own.filter_map(|dot| Some(Sample { value: dot.value(quantity)?, nth: dot.nth }));
     let mut dots: Vec<Sample> = measured.filter(|dot| dot.value != Value::Missing).collect();
-    dots.sort_unstable();
+    dots.order_by(Ord::cmp);
     dots
 }
 

@@ -125,7 +125,7 @@ impl Statistic {
 /// Intervals would hide most differences, because only a few runs lie beyond a 95th percentile.
 fn has_lower_tail(one: &Row, other: &Row) -> bool {
     let mut all: Vec<Sample> = one.dots.iter().chain(&other.dots).copied().collect();
-    all.sort_unstable();
+    all.order_by(Ord::cmp);
     // If the worst runs do not recover, they all have the same value, and none is above it.
     let border = all[rank(all.len(), 95)].value;
     let is_bad = |dot: &&Sample| dot.value > border || dot.value == Value::Never;

@@ -4,6 +4,7 @@
 
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_sim::codec_of_record;
+use recraft_sim::order::Order;
 use recraft_words::punctuation::{signs, two_sentences};
 use recraft_words::{t, tn};
 
@@ -66,7 +67,7 @@ pub fn not_counted(marks: &Marks) -> Vec<HandedIn> {
     }
     let mut works: Vec<HandedIn> =
         students.iter().map(|(name, &students)| HandedIn { name: name.clone(), students }).collect();
-    works.sort_by_key(|work| std::cmp::Reverse(work.students));
+    works.order_by_key(|work| std::cmp::Reverse(work.students));
     works
 }
 

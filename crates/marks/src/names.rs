@@ -1,5 +1,6 @@
 //! Compares the names of people, as they type them and as lists have them.
 
+use recraft_sim::order::Order;
 use recraft_words::full_width::narrowed;
 use recraft_words::wide::is_wide;
 
@@ -33,7 +34,7 @@ pub(crate) fn sorted_words(name: &str) -> Vec<String> {
         .filter(|word| !word.is_empty())
         .map(str::to_owned)
         .collect();
-    words.sort_unstable();
+    words.order_by(Ord::cmp);
     words
 }
 

@@ -14,6 +14,7 @@ use recraft_protocol::types::{ClusterId, NodeId, TxId};
 use recraft_protocol::value::Value;
 use recraft_search::explore::settle::restless;
 use recraft_sim::flight::{Endpoint, Fate, Flight};
+use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
@@ -136,7 +137,7 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
         Condition::Cluster { cluster, fact } => check_cluster(world, names, *cluster, fact),
         Condition::Clusters(expected) => {
             let mut expected = expected.clone();
-            expected.sort_unstable();
+            expected.order_by(Ord::cmp);
             let live: Vec<ClusterId> = world.lineage().live().map(|record| record.cluster).collect();
             equal(&live, &expected, |live| t!("the clusters are {clusters}", clusters = write::list(live)))
         }

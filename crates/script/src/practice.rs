@@ -107,7 +107,7 @@ pub fn question(template: &str, seed: u64) -> Option<Question> {
     for _ in 0..TRIES_MAX {
         let state = split_mix(&mut sequence) >> 32;
         let Some((answer, mut kinds)) = sketch.answer(state) else { continue };
-        kinds.sort_unstable();
+        kinds.order_by(Ord::cmp);
         wanted = wanted.or_else(|| one_of(&kinds));
         if Some(answer) != wanted {
             others.push((answer, state));

@@ -106,7 +106,7 @@ impl<'a> Facts<'a> {
                 held.extend(self.of_key(node, key).map(|it| (key, it)));
             }
         }
-        held.sort_unstable_by_key(|(key, _)| *key);
+        held.order_by_key(|(key, _)| *key);
         held
     }
 

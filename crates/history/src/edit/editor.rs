@@ -1,6 +1,7 @@
 //! Tries edits of one branch, without changing it.
 
 use recraft_sim::command::TimedCommand;
+use recraft_sim::order::Order;
 use recraft_sim::tracks::Tracks;
 use recraft_sim::world::World;
 
@@ -194,5 +195,5 @@ impl Editor {
 }
 
 fn sort(pins: &mut [Pin]) {
-    pins.sort_unstable_by_key(|pin| (pin.at_us, pin.id));
+    pins.order_by_key(|pin| (pin.at_us, pin.id));
 }

@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use recraft_sim::order::Order;
+
 const BOLD: &str = "**";
 const CODE: &str = "`";
 
@@ -66,7 +68,7 @@ fn delimiters(text: &str) -> Vec<usize> {
             done = at + BOLD.len();
         }
     }
-    found.sort_unstable();
+    found.order_by(Ord::cmp);
     found
 }
 

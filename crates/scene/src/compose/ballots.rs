@@ -110,7 +110,7 @@ impl<'a> Count<'a> {
         // The rows of the board do not show the groups of a joint phase, so only a candidate's count makes sense there.
         let is_clear = |election: &&Election| places.grid.is_none() || election.candidate().is_some();
         let mut elections: Vec<&Election> = subject.elections.iter().filter(is_clear).collect();
-        elections.sort_by_cached_key(|election| {
+        elections.order_by_key(|election| {
             Reverse((election.is_of_leader(), term(subject, election), election.given().len()))
         });
         elections.truncate(ELECTIONS_MAX);

@@ -2,6 +2,7 @@
 //! still talk.
 
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_sim::order::Order;
 use recraft_words::t;
 
 use crate::geometry::{Rect, pt};
@@ -30,7 +31,7 @@ impl Links {
     pub(super) fn of(subject: &Subject, places: &Places) -> Self {
         let mut links = Self { cut: subject.cut_links.clone(), ..Self::default() };
         if subject.knows_all_cuts && !links.cut.is_empty() {
-            links.cut.sort_unstable();
+            links.cut.order_by(Ord::cmp);
             for outline in &places.outlines {
                 links.invert_if_sparse(outline, subject);
             }

@@ -59,6 +59,7 @@ use crate::environment::Environment;
 use crate::event::{Event, RunRules, What};
 use crate::flight::{Endpoint, Fate, Flight, FlightId};
 use crate::network::{Flights, Network};
+use crate::order::Order;
 use crate::queue::{Happening, Queue};
 use crate::requests::Requests;
 use crate::server::Server;
@@ -227,7 +228,7 @@ impl World {
         }
         // The checks must have seen the followers when they look for the quorum of a leader's committed entries.
         let mut everyone: Vec<NodeId> = self.servers.ids().collect();
-        everyone.sort_by_key(|id| setup.stage.get(id).is_some_and(|stage| stage.leads));
+        everyone.order_by_key(|id| setup.stage.get(id).is_some_and(|stage| stage.leads));
         for id in everyone {
             self.start(id, false);
         }
