@@ -9,6 +9,7 @@ use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::event::What;
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::placement::Clients;
+use recraft_sim::presets::{Preset, figure_3_parts};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
@@ -29,8 +30,8 @@ const FOLLOWED_US: u64 = 1_500_000;
 const ASKED_US: u64 = 6_000_000;
 pub(super) const CLIENT: ClientId = ClientId(50);
 
-/// What the explorer does not do: a run that starts with a leader and a committed entry, a forced recovery, a lost write, and a
-/// quorum that needs a slow snapshot.
+/// What the explorer does not do: a run that starts with a leader and a committed entry, a forced recovery, a lost write, a
+/// quorum that needs a slow snapshot, and a manager that crashes in the middle of its work.
 pub(super) fn staged() -> Vec<Run> {
     let mut run = Run::new(Setup::one_cluster(3, 1));
     for node in [1, 2, 3].map(NodeId) {
@@ -41,7 +42,7 @@ pub(super) fn staged() -> Vec<Run> {
         stage.vote = Some(NodeId(1));
         stage.leads = node == NodeId(1);
     }
-    vec![run, forced_recovery(), lost_write(), slow_snapshot()]
+    vec![run, forced_recovery(), lost_write(), slow_snapshot(), crashed_manager()]
 }
 
 fn forced_recovery() -> Run {
@@ -92,6 +93,17 @@ fn slow_snapshot() -> Run {
     _ = run.setup.stage.or_default(n3);
     let commands = [Command::Compact { node: n1, up_to: None }, Command::Crash { node: n2 }];
     run.commands.extend(commands.map(|command| TimedCommand { at_us: 0, command }));
+    run
+}
+
+fn crashed_manager() -> Run {
+    let mut run = Preset::Figure3.run(1);
+    let commands = [
+        (1_500, Command::ManagedSplit { cluster: ClusterId(1), into: figure_3_parts() }),
+        (1_540, Command::CrashManager),
+        (2_500, Command::RestartManager),
+    ];
+    run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
     run
 }
 
