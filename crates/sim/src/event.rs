@@ -35,6 +35,8 @@ pub struct RunRules {
     pub acted: Option<AnyMistake>,
     /// Whether a person has decided in the place of the node.
     pub is_decided: bool,
+    /// Whether a leader can tell another node to start an election.
+    pub has_transfer: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -126,13 +126,13 @@ impl Comparison<'_> {
                 differing.push((piece, totals));
             }
         }
-        let mut changed = KeyRanges::of(differing.iter().map(|(piece, _)| piece.clone()));
+        let changed = KeyRanges::of(differing.iter().map(|(piece, _)| piece.clone()));
         if !changed.is_empty() {
             for own in &mut downtimes {
                 own.retain(|downtime| downtime.keys.overlaps(&changed));
             }
         }
-        let mut totals = downtimes.each_ref().map(|own| Total::of(own, self.end_us));
+        let totals = downtimes.each_ref().map(|own| Total::of(own, self.end_us));
         if !totals[0].is_open
             && let Some((stopped, at_us)) = self.last_stop(&downtimes[1], &changed)
         {
@@ -145,29 +145,22 @@ impl Comparison<'_> {
             );
             return (Rank::Downtime, sentence);
         }
-        // A long downtime of other keys can also hide most of the difference.
-        let gap_us = |[before, now]: [Total; 2]| before.us.abs_diff(now.us);
-        if let Some((piece, own)) = differing.into_iter().max_by_key(|(_, own)| gap_us(*own))
-            && (gap_us(own) > 2 * gap_us(totals) || total(totals[0]) == total(totals[1]))
-        {
-            changed = KeyRanges::of([piece]);
-            totals = own;
-        }
+        // A long downtime of other keys can also hide most of the difference. So can one that has moved to other keys.
+        differing.order_by_key(|(_, own)| Reverse(gap_us(*own)));
         let [before, now] = totals.map(total);
-        if before == now {
+        if let Some((piece, own)) = differing.first()
+            && (gap_us(*own) > 2 * gap_us(totals) || before == now)
+        {
+            let grows = |[before, now]: &[Total; 2]| now.us > before.us;
+            let mut sentence = change_of(&KeyRanges::of([piece.clone()]), *own);
+            if let Some((piece, other)) = differing.iter().find(|(_, other)| grows(other) != grows(own)) {
+                sentence = two_sentences(sentence, change_of(&KeyRanges::of([piece.clone()]), *other));
+            }
+            (Rank::Downtime, sentence)
+        } else if before == now {
             (Rank::Background, t!("The downtime is {now} in both runs.", now))
-        } else if changed.is_empty() || changed == KeyRanges::everything() {
-            (Rank::Downtime, t!("The downtime is {now} instead of {before}.", now, before))
         } else {
-            (
-                Rank::Downtime,
-                t!(
-                    "The downtime of {keys} is {now} instead of {before}.",
-                    keys = keys(&changed),
-                    now,
-                    before
-                ),
-            )
+            (Rank::Downtime, change_of(&changed, totals))
         }
     }
 
@@ -279,6 +272,20 @@ impl Comparison<'_> {
             Ending::Aborted { at_us } => t!("{what} is aborted at {at}.", what, at = duration(at_us)),
             Ending::Dropped { at_us } => t!("{what} is dropped at {at}.", what, at = duration(at_us)),
         }
+    }
+}
+
+const fn gap_us([before, now]: [Total; 2]) -> u64 {
+    before.us.abs_diff(now.us)
+}
+
+/// The sentence for the downtimes of these keys, before and now.
+fn change_of(changed: &KeyRanges, totals: [Total; 2]) -> String {
+    let [before, now] = totals.map(total);
+    if changed.is_empty() || *changed == KeyRanges::everything() {
+        t!("The downtime is {now} instead of {before}.", now, before)
+    } else {
+        t!("The downtime of {keys} is {now} instead of {before}.", keys = keys(changed), now, before)
     }
 }
 

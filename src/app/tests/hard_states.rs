@@ -493,7 +493,7 @@ fn a_long_downtime_of_other_keys_does_not_hide_a_difference() {
     let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 6"), 16, rest), 2_600);
     assert_eq!(
         lab.first_difference_without("split"),
-        "The downtime of keys before m is 1.44 s instead of 25 ms."
+        "The downtime of keys before m is 1.44 s instead of 25 ms. The downtime of keys from m is 1.44 s instead of 1.73 s."
     );
 }
 
@@ -506,4 +506,84 @@ fn a_request_that_ends_alike_in_both_runs_says_so() {
         lab.session().differences().last().unwrap(),
         "The merge at 300 ms has not finished by 3.00 s. That was so before, too."
     );
+}
+
+#[test]
+fn stopped_nodes_refuse_a_request_and_are_no_cause_beside_a_quorum() {
+    let rest = "at 300ms stop and merge c1 and c2\nat 305ms crash the manager\nat 400ms k1 puts a = 1
+        at 1100ms restart the manager";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 123, rest), 2_400);
+    lab.open_pin("write");
+    assert!(lab.answer()[0].ends_with("are stopped, and refuse the request."), "{:?}", lab.answer());
+    assert!(lab.causes().iter().all(|cause| !cause.contains("are down")), "{:?}", lab.causes());
+
+    let rest = "at 300ms stop and merge c1 and c2\nat 400ms\nuntil the manager sends order to n6
+        drop order from the manager to n6\nat 520ms crash the manager\nat 1100ms crash n5";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 5, rest), 2_500);
+    lab.open_item(LaneItem::Downtime(1_100_000));
+    assert_eq!(lab.causes(), ["n5, the leader, is down."]);
+}
+
+#[test]
+fn what_begins_after_a_leader_has_appended_a_write_does_not_hold_it_up() {
+    let transfer = "set transfer on\nat 280ms k2 puts b = 1\nat 340ms transfer leadership of c1 to n2";
+    let recovery = "at 300ms crash n4 n5\nat 500ms k1 puts a = 1 at n1\nat 545ms force members of c1 to n4 n5
+        restart n4 n5\nat 1800ms\nexpect violation committed-on-quorum";
+    for scenario in [with_seed(THREE, 122, transfer), with_seed(FIVE, 105, recovery)] {
+        let mut lab = Lab::at_ms(&scenario, 1_800);
+        lab.open_pin("write");
+        assert!(!lab.answer().is_empty() && lab.causes().is_empty(), "{:?}", lab.causes());
+    }
+}
+
+#[test]
+fn a_leader_that_is_cut_off_only_says_that_its_cluster_is_merging() {
+    let rest = "at 300ms merge c1 with c2\nat 384ms cut off n1\nat 450ms k1 puts a = 1 at n2
+        at 660ms try cancel merge tx1 of c1\nat 1300ms heal";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 107, rest), 2_200);
+    lab.open_pin("write");
+    assert!(
+        lab.answer().contains(&"717 ms n1 replies that its cluster is merging.".into()),
+        "{:?}",
+        lab.answer()
+    );
+    assert!(lab.causes()[0].starts_with("A partition separates n1 from"), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_slow_disk_on_the_side_of_the_majority_and_a_slow_exchange_are_causes() {
+    let rest = "at 250ms set n3 disk 250ms\nat 400ms partition n1 n2 | n3 n4 n5";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 104, rest), 2_600);
+    lab.open_item(LaneItem::Downtime(400_000));
+    assert!(lab.causes().contains(&"n3 waits for a slow disk.".into()), "{:?}", lab.causes());
+
+    let start =
+        TWO_CLUSTERS.replace("at 0ms", "data 60000 bytes\nset bandwidth 100000 bytes per second\nat 0ms");
+    let mut lab = Lab::at_ms(&format!("{start}at 300ms merge c1 with c2"), 3_000);
+    lab.open_pin("merge");
+    assert!(lab.causes().iter().any(|cause| cause.contains("snapshot")), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_downtime_that_moves_to_other_keys_is_no_cure() {
+    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms crash n1"), 1_500);
+    let pin = lab.pin_named("crash");
+    lab.send(Msg::Act(Action::Pin(PinAction::Adjust { pin, at_us: 300_000, node: Some(NodeId(4)) })));
+    lab.wait();
+    assert_eq!(
+        lab.session().differences()[0],
+        "The downtime of keys before m is 0 ms instead of 238 ms. The downtime of keys from m is 226 ms instead of 0 ms."
+    );
+}
+
+#[test]
+fn a_node_that_asks_for_pre_votes_has_an_election_timer() {
+    let mut lab = Lab::at_ms(&format!("{FIVE}set pre-vote on\nat 300ms cut off n2"), 1_400);
+    assert_eq!(
+        lab.session().world().server(NodeId(2)).unwrap().node_or_disk().role().name(),
+        "pre-candidate"
+    );
+    lab.send(Msg::Act(Action::Select(Some(Selection::Node(NodeId(2))))));
+    lab.run("#timeout");
+    assert_eq!(lab.session().run().commands.last().unwrap().command, Command::Timeout { node: NodeId(2) });
 }

@@ -242,7 +242,7 @@ fn end_timer(session: &Session, node: NodeId) -> Act {
         Action::Do(Command::Timeout { node }),
     );
     let why_not = match role {
-        None | Some(Role::Follower { .. } | Role::Candidate { .. }) => None,
+        None | Some(Role::Follower { .. } | Role::PreCandidate { .. } | Role::Candidate { .. }) => None,
         Some(_) => Some(t!("{node} has no election timer at the moment.", node = names.of(node))),
     };
     act.named(t!("Force a timeout")).unless(why_not)

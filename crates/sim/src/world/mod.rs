@@ -571,6 +571,7 @@ impl World {
             are_changed: self.rules.is_some(),
             acted: mistake,
             is_decided: self.is_deciding,
+            has_transfer: self.settings.extensions.transfer,
         };
         self.events.push(Event { seq: self.last_seq, at_us: self.now_us, what: what(), is_overruled, rules });
         self.events.drop_front(EVENTS_KEPT);

@@ -213,17 +213,8 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
     let Some(record) = world.lineage().get(cluster) else { return Vec::new() };
     let leader = latest_leader(world, cluster);
     let members = voters(cluster, world);
-    let stopped: NodeSet = members.iter().filter(|&node| world.manager().has_stopped(node)).collect();
     if phase == Phase::Ended {
         return Vec::new();
-    }
-    if !stopped.is_empty() {
-        let mut causes = faults_among(&members.without(&stopped), world);
-        if !world.manager().is_up() {
-            causes.push(Cause::ManagerDown);
-        }
-        causes.push(Cause::Stopped);
-        return causes;
     }
     let mut causes = leader.map_or_else(|| end_of_leader(cluster, world), |leader| of_leader(leader, world));
     match phase {
@@ -236,16 +227,21 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
         }
         Phase::Transfer { leader, to } => {
             causes.extend(faults_among(&NodeSet::from_iter([leader, to]), world));
+            causes.extend(has_slow_write(to, world).then(|| Cause::SlowDisks(NodeSet::from_iter([to]))));
             causes.push(Cause::Transfer { leader, to });
+        }
+        Phase::Leaderless | Phase::Election { .. } | Phase::Stalled { .. } => {
+            causes.extend(of_slow_votes(&members, world));
+        }
+        Phase::Exchange => {
+            let receivers = slow_snapshots(None, world).intersection(&members);
+            causes.extend((!receivers.is_empty()).then_some(Cause::SlowSnapshots(receivers)));
         }
         Phase::Reconfiguring { step: Reconfiguration::SplitEnd, .. } => causes.push(Cause::Split { cluster }),
         Phase::Reconfiguring { step: Reconfiguration::Decision, .. } => {
             causes.extend(leader.and_then(decided_merge));
         }
         _ => {}
-    }
-    if matches!(phase, Phase::Election { .. }) {
-        causes.extend(of_slow_votes(&members, world));
     }
     let is_first = leader.is_none() && world.steps().tenure(cluster).is_none();
     // A merged cluster waits for the old ones that have not ended.
@@ -356,14 +352,7 @@ fn of_slow_commit(node: &Node, contacts: &NodeSet, world: &World) -> Vec<Cause> 
     let leader = node.id();
     let quorum = node.commit_quorum();
     let disks: NodeSet = quorum.voters().iter().filter(|&voter| has_slow_write(voter, world)).collect();
-    let mut snapshots = NodeSet::new();
-    for flight in world.flights() {
-        let Cargo::Message(message) = &flight.cargo else { continue };
-        let is_snapshot = matches!(message.body, Body::InstallSnapshot { .. });
-        if is_snapshot && message.from == leader && flight.way_us() > 2 * world.network().latency.max_us {
-            snapshots.insert(message.to);
-        }
-    }
+    let snapshots = slow_snapshots(Some(leader), world);
     let slow = disks.union(&snapshots);
     if slow.is_empty() || (!disks.contains(leader) && quorum.is_met_by(&contacts.without(&slow))) {
         return Vec::new();
@@ -378,14 +367,31 @@ fn of_slow_commit(node: &Node, contacts: &NodeSet, world: &World) -> Vec<Cause> 
     causes
 }
 
-/// The slow disks that an election must wait for, because the other members are no majority.
-fn of_slow_votes(members: &NodeSet, world: &World) -> Option<Cause> {
-    let disks: NodeSet = members.iter().filter(|&member| has_slow_write(member, world)).collect();
-    let is_quick = |node: &&Node| members.contains(node.id()) && !disks.contains(node.id());
-    if disks.is_empty() || world.active_nodes().filter(is_quick).count() >= majority(members.len()) {
-        return None;
+/// The nodes that wait for a snapshot which takes longer than other messages. With a `sender`, only its snapshots count.
+fn slow_snapshots(sender: Option<NodeId>, world: &World) -> NodeSet {
+    let mut receivers = NodeSet::new();
+    for flight in world.flights() {
+        if let Cargo::Message(message) = &flight.cargo
+            && matches!(message.body, Body::InstallSnapshot { .. } | Body::PartSnapshot { .. })
+            && sender.is_none_or(|sender| message.from == sender)
+            && flight.way_us() > 2 * world.network().latency.max_us
+        {
+            receivers.insert(message.to);
+        }
     }
-    Some(Cause::SlowDisks(disks))
+    receivers
+}
+
+/// The slow disks that an election must wait for, because the members around them are a majority only with them.
+fn of_slow_votes(members: &NodeSet, world: &World) -> Option<Cause> {
+    let slow: NodeSet = members.iter().filter(|&member| has_slow_write(member, world)).collect();
+    let need = majority(members.len());
+    let is_needed = |node: &NodeId| {
+        let near = members.intersection(&world.contacts(*node).map(Node::id).collect());
+        near.len() >= need && near.without(&slow).len() < need
+    };
+    let needed: NodeSet = slow.iter().filter(is_needed).collect();
+    if needed.is_empty() { None } else { Some(Cause::SlowDisks(needed)) }
 }
 
 fn has_slow_write(node: NodeId, world: &World) -> bool {
@@ -409,6 +415,9 @@ fn end_of_leader(cluster: ClusterId, world: &World) -> Vec<Cause> {
             causes
         }
         Some(TenureEnd::Restarted) => vec![Cause::LeaderRestarted { leader }],
+        None if world.manager().has_stopped(leader) => {
+            stopped_processes(&NodeSet::from_iter([leader]), world)
+        }
         None if is_down(leader, world) => vec![Cause::LeaderDown { leader }],
         None => Vec::new(),
     }
@@ -426,7 +435,8 @@ fn is_down(node: NodeId, world: &World) -> bool {
 }
 
 fn stopped_processes(nodes: &NodeSet, world: &World) -> Vec<Cause> {
-    let down: NodeSet = nodes.iter().filter(|&node| is_down(node, world)).collect();
+    let stopped: NodeSet = nodes.iter().filter(|&node| world.manager().has_stopped(node)).collect();
+    let down: NodeSet = nodes.without(&stopped).iter().filter(|&node| is_down(node, world)).collect();
     let paused: NodeSet = nodes.iter().filter(|&node| world.is_paused(node)).collect();
     let mut causes = Vec::new();
     if !down.is_empty() {
@@ -434,6 +444,12 @@ fn stopped_processes(nodes: &NodeSet, world: &World) -> Vec<Cause> {
     }
     if !paused.is_empty() {
         causes.push(Cause::Paused(paused));
+    }
+    if !stopped.is_empty() {
+        if !world.manager().is_up() {
+            causes.push(Cause::ManagerDown);
+        }
+        causes.push(Cause::Stopped);
     }
     causes
 }

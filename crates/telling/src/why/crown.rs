@@ -12,6 +12,7 @@ use recraft_sim::event::What;
 use recraft_sim::flight::{Endpoint, Loss};
 use recraft_sim::order::Order;
 use recraft_sim::steps::Phase;
+use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes};
@@ -247,7 +248,12 @@ pub(super) struct NextLeader(pub(super) String);
 impl Observer for NextLeader {
     fn observe(&mut self, _: &[&What], world: &World, _: &mut Causes) -> Option<Verdict> {
         let cluster = world.lineage().live().find(|record| record.ranges.contains(&self.0))?.cluster;
-        Some(Verdict::Serves { leader: Phase::under_leader(world, cluster)?.working_leader()?, cluster })
+        let leader = match Phase::under_leader(world, cluster)? {
+            // The crown whose card asks this can also be won before the merged cluster has its data.
+            Phase::Exchange => latest_leader(world, cluster)?.id(),
+            phase => phase.working_leader()?,
+        };
+        Some(Verdict::Serves { leader, cluster })
     }
 
     fn verdict_at_end(&self, _: &World) -> Verdict {

@@ -122,7 +122,10 @@ pub enum Wait {
     NoLeaderKnown,
     /// The node names another node or cluster.
     Redirected,
+    /// The node replies that its cluster is in a merge. A node that is cut off does so even after the end of the merge.
     Merging,
+    /// The manager has stopped the node, and its machine refuses at once.
+    Stopped,
     /// The request is on the network.
     Arrival,
     /// The request or its response stands still, because the user holds it.

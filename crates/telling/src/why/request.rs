@@ -143,6 +143,23 @@ impl Attempts {
         }
     }
 
+    /// Notes the refusal of a stopped machine. No node runs there, so no event reports it.
+    fn look_at_refusal(&mut self, world: &World) {
+        let Some(attempt) = &mut self.attempt else { return };
+        let is_refusal = |flight: &Flight| {
+            flight.from == Endpoint::Node(attempt.node)
+                && flight.sent_us == world.now_us()
+                && matches!(&flight.cargo, Cargo::Reply(reply) if (reply.client, reply.seq) == (self.client, self.seq))
+        };
+        if !attempt.has_responded
+            && world.manager().has_stopped(attempt.node)
+            && world.flights().any(is_refusal)
+        {
+            attempt.has_responded = true;
+            attempt.failure = Some(Wait::Stopped);
+        }
+    }
+
     /// The confirmation that is on its way to the client. It can come from the node of an earlier attempt.
     fn response<'a>(&self, world: &'a World) -> Option<&'a Flight> {
         let is_response = |flight: &&Flight| {
@@ -241,6 +258,14 @@ impl Attempts {
         if matches!(wait, Wait::Arrival | Wait::Response) {
             return if is_late { cause::of_slow_network(world) } else { causes };
         }
+        let leader = running(node, world).filter(|node| node.is_leader());
+        let of_leader = leader.map(|leader| cause::of_leader(leader, world)).unwrap_or_default();
+        if matches!(wait, Wait::Commit | Wait::Confirmation) {
+            // A leader that has accepted the request goes on with it, even if it accepts no further ones.
+            causes = of_leader;
+            causes.extend(world.is_held().then_some(Cause::Held));
+            return if is_late && causes.is_empty() { cause::of_slow_network(world) } else { causes };
+        }
         if let Some(owner) = self.owner(world) {
             causes = cause::of_cluster(owner, world);
         }
@@ -249,16 +274,10 @@ impl Attempts {
             causes.retain(|cause| explains_silence(cause, node, wait));
         }
         match wait {
-            Wait::Commit | Wait::Confirmation if is_late && causes.is_empty() => {
-                causes = cause::of_slow_network(world);
-            }
             Wait::Held => causes.push(Cause::Held),
             Wait::Paused => causes.push(Cause::Paused(NodeSet::from_iter([node]))),
-            Wait::NoQuorum => {
-                causes.extend(
-                    running(node, world).into_iter().flat_map(|leader| cause::of_leader(leader, world)),
-                );
-            }
+            Wait::NoQuorum | Wait::Merging => causes.extend(of_leader),
+            Wait::Stopped => causes.extend(cause::faults_among(&NodeSet::from_iter([node]), world)),
             Wait::CutOff if !world.client_reaches(client, node) => {
                 causes.push(Cause::ClientCutOff { client, node });
             }
@@ -297,6 +316,7 @@ impl Wait {
                 | Self::NoLeaderKnown
                 | Self::Redirected
                 | Self::Merging
+                | Self::Stopped
         )
     }
 }
@@ -323,7 +343,7 @@ impl Observer for Attempts {
                 _ => self.note(what, causes, world),
             }
         }
-        if let Some(owner) = self.owner(world) {
+        if let Some(owner) = self.owner(world).filter(|&owner| !world.takes_writes(owner)) {
             causes.note_recovery(owner, events, world);
         }
         if let Some(attempt) = &mut self.attempt
@@ -334,6 +354,7 @@ impl Observer for Attempts {
             attempt.failure = Some(Wait::Silence);
         }
         self.look_at_flights(world);
+        self.look_at_refusal(world);
         let was_on_its_way = self.parts.last().is_some_and(|last| last.wait == Wait::Arrival);
         self.look(world);
         let present = self.causes(world);

@@ -39,7 +39,9 @@ pub(super) fn of_this_run(usual: Sentence, observation: &Observation, event: &Ev
             let fact = if is_true { &usual.text } else { fact };
             t!("{fact}. Rule off: {rule}", fact, rule = missing_rule(mistake))
         }
-        None if quotes_other_rules(observation, event.rules) => {
+        None if quotes_other_rules(observation, event.rules)
+            || may_be_handed_over(observation, event.rules) =>
+        {
             return Sentence { text: fact.to_owned(), ..usual };
         }
         None => return usual,
@@ -58,6 +60,11 @@ pub(super) fn of_this_run(usual: Sentence, observation: &Observation, event: &Ev
         t!("{what}. The right rule would have decided otherwise here", what)
     };
     Sentence { text, importance: Importance::Major, ..usual }
+}
+
+/// Whether an election can have begun on a leader's word. Its observation does not say whether the timer ran out.
+const fn may_be_handed_over(observation: &Observation, rules: RunRules) -> bool {
+    rules.has_transfer && matches!(observation, Observation::StoodForElection { .. })
 }
 
 fn quotes_other_rules(observation: &Observation, rules: RunRules) -> bool {

@@ -155,7 +155,18 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
         Wait::Deposed => t!("{node} has appended the request, but no longer leads.", node = nodes),
         Wait::Held => t!("A message of {client} is held.", client),
         Wait::Response => t!("The response travels to {client}.", client),
-        Wait::Merging => t!("{client} must wait for the end of a merge.", client),
+        Wait::Merging => tn!(
+            count,
+            "{nodes} replies that its cluster is merging.",
+            "{nodes} reply that their cluster is merging.",
+            nodes
+        ),
+        Wait::Stopped => tn!(
+            count,
+            "{nodes} is stopped, and refuses the request.",
+            "{nodes} are stopped, and refuse the request.",
+            nodes
+        ),
     }
 }
 

@@ -138,6 +138,19 @@ fn a_split_vote_counts_the_votes_of_new_members_that_know_no_cluster_yet() {
 }
 
 #[test]
+fn an_election_after_a_transfer_is_not_blamed_on_a_timer() {
+    let mut setup = Setup::one_cluster(3, 1);
+    setup.settings.extensions.transfer = true;
+    let mut world = World::new(setup);
+    world.command(Command::Timeout { node: NodeId(1) }).unwrap();
+    world.run_until(300_000);
+    world.command(Command::TransferLeadership { cluster: C1, to: NodeId(2) }).unwrap();
+    world.run_until(400_000);
+    let mut texts = world.events().map(|event| sentence(event, NUMBERS).text);
+    assert_eq!(texts.find(|text| text.starts_with("n2 starts")).unwrap(), "n2 starts an election for term 2");
+}
+
+#[test]
 fn a_split_vote_is_reported_as_an_important_event() {
     let mut run = Run::nodes(3);
     run.command(Command::Hold);

@@ -39,16 +39,12 @@ impl ClientCard {
             let operation = &request.operation;
             match request.attempt {
                 0 | 1 => t!(
-                    "it is waiting for {node} to respond to “{operation}”, for {since} so far",
-                    node = session.names().of(node),
-                    operation,
-                    since
+                    "it has waited {since} for the result of “{operation}”, and has asked {node}",
+                    since, operation, node = session.names().of(node)
                 ),
                 attempt => t!(
-                    "it is waiting for {node} to respond to “{operation}”, for {since} so far (attempt {attempt})",
-                    node = session.names().of(node),
-                    operation,
-                    since,
+                    "it has waited {since} for the result of “{operation}”, and last asked {node} (attempt {attempt})",
+                    since, operation, node = session.names().of(node),
                     attempt
                 ),
             }

@@ -26,7 +26,7 @@ impl Witness<'_> {
         match cause {
             Cause::LeaderDown { leader } => !self.is_up(*leader) && has_led(*leader),
             Cause::LeaderPaused { leader } => world.is_paused(*leader) && self.node(*leader).is_leader(),
-            Cause::Down(nodes) => self.all(nodes, |node| !self.is_up(node.id())),
+            Cause::Down(nodes) => self.all(nodes, |node| !self.is_up(node.id()) && !world.manager().has_stopped(node.id())),
             Cause::Paused(nodes) => self.all(nodes, |node| world.is_paused(node.id())),
             Cause::Partition(sides) => sides.iter().all(|side| {
                 let mut others = sides.iter().filter(|other| *other != side).flat_map(NodeSet::iter);
@@ -96,5 +96,5 @@ impl Witness<'_> {
 }
 
 fn is_snapshot_for(node: NodeId, flight: &Flight) -> bool {
-    matches!(&flight.cargo, Cargo::Message(message) if message.to == node && matches!(message.body, Body::InstallSnapshot { .. }))
+    matches!(&flight.cargo, Cargo::Message(message) if message.to == node && matches!(message.body, Body::InstallSnapshot { .. } | Body::PartSnapshot { .. }))
 }

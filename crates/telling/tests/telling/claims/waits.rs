@@ -8,7 +8,7 @@ use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::NodeId;
 use recraft_sim::event::What;
-use recraft_sim::flight::{Cargo, Endpoint, Loss};
+use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, Loss};
 use recraft_sim::world::World;
 use recraft_telling::why::Wait;
 
@@ -69,9 +69,19 @@ impl Evidence<'_> {
             Wait::NoQuorum => {
                 ever(&|world| !world.can_commit(asked) || world.network().loss_ppm == 1_000_000)
             }
-            Wait::Silence => self
-                .events(0, until_us)
-                .any(|what| matches!(what, What::ClientAsked { client: CLIENT, node, .. } if *node == asked)),
+            Wait::Stopped => ever(&|world| world.manager().has_stopped(asked)),
+            Wait::Silence => {
+                let is_refusal = |flight: &Flight| {
+                    [flight.to, flight.from] == ends
+                        && flight.sent_us >= from_us
+                        && flight.fate == Fate::Arrives
+                };
+                let is_question = |what: &What| matches!(what, What::ClientAsked { client: CLIENT, node, .. } if *node == asked);
+                self.events(0, until_us).any(is_question)
+                    && always(&|world| {
+                        !world.manager().has_stopped(asked) || !world.flights().any(is_refusal)
+                    })
+            }
             _ => self.events(from_us, until_us).any(|what| ends_attempt(what, wait, asked)),
         }
     }
