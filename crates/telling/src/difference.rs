@@ -68,34 +68,43 @@ impl Comparison<'_> {
     fn safety(&self) -> Option<Sentence> {
         let end = duration(self.end_us);
         let runs = [self.before, self.now];
-        match runs.map(|tracks| tracks.first_loss_us(self.end_us).map(duration)) {
-            [None, Some(at)] => {
-                return Some((
-                    Rank::Safety,
-                    t!("Now committed data is lost at {at}. Before, none was lost by {end}.", at, end),
-                ));
+        let losses = runs.map(|tracks| tracks.first_loss_us(self.end_us).map(duration));
+        let failures = runs.map(|tracks| tracks.violations(&self.time()).first().copied().map(duration));
+        // After a failed check, data can be gone without a proof of it. So only a run without one is said to lose nothing.
+        let sentence = match (losses, failures) {
+            ([None, Some(at)], [None, _]) => {
+                t!("Now committed data is lost at {at}. Before, none was lost by {end}.", at, end)
             }
-            [Some(at), None] => return Some((Rank::Safety, self.saved_data(&at))),
-            _ => {}
-        }
-        Some(match runs.map(|tracks| tracks.violations(&self.time()).first().copied().map(duration)) {
-            [None, None] => return None,
-            [None, Some(at)] => (
-                Rank::Safety,
-                t!("Now a safety check fails at {at}. Before, none had failed by {end}.", at, end),
-            ),
-            [Some(at), None] => (
-                Rank::Safety,
-                t!("Now no safety check has failed by {end}. Before, one failed at {at}.", end, at),
-            ),
-            [Some(before), Some(at)] if before == at => {
-                (Rank::Safety, t!("A safety check fails at {at} in both runs.", at))
+            ([None, Some(now)], [Some(before), _]) => {
+                t!(
+                    "Now committed data is lost at {now}. Before, a safety check failed at {before}.",
+                    now,
+                    before
+                )
             }
-            [Some(before), Some(now)] => (
-                Rank::Safety,
-                t!("A safety check fails in both runs: now at {now}, before at {before}.", now, before),
-            ),
-        })
+            ([Some(at), None], [_, None]) => self.saved_data(&at),
+            ([Some(before), None], [_, Some(now)]) => {
+                t!(
+                    "Now a safety check fails at {now}. Before, committed data was lost at {before}.",
+                    now,
+                    before
+                )
+            }
+            (_, [None, None]) => return None,
+            (_, [None, Some(at)]) => {
+                t!("Now a safety check fails at {at}. Before, none had failed by {end}.", at, end)
+            }
+            (_, [Some(at), None]) => {
+                t!("Now no safety check has failed by {end}. Before, one failed at {at}.", end, at)
+            }
+            (_, [Some(before), Some(at)]) if before == at => {
+                t!("A safety check fails at {at} in both runs.", at)
+            }
+            (_, [Some(before), Some(now)]) => {
+                t!("A safety check fails in both runs: now at {now}, before at {before}.", now, before)
+            }
+        };
+        Some((Rank::Safety, sentence))
     }
 
     /// The sentence for data that was lost `at` this time, and no longer is. Often only it is in sight, so it names the price.
@@ -103,9 +112,7 @@ impl Comparison<'_> {
         let end = duration(self.end_us);
         let [has_stopped, stops] = [self.before, self.now]
             .map(|tracks| Total::of(&tracks.downtimes(&self.time()), self.end_us).is_open);
-        if let Some(&at_us) = self.now.violations(&self.time()).first() {
-            t!("Now no data is lost by {end}, but a safety check fails at {at}.", end, at = duration(at_us))
-        } else if stops && !has_stopped {
+        if stops && !has_stopped {
             t!("Now no data is lost by {end}, but some keys are still not writable.", end)
         } else {
             t!("Now no data is lost by {end}. Before, committed data was lost at {at}.", end, at)

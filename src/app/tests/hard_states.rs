@@ -482,7 +482,27 @@ fn data_that_is_no_longer_lost_is_reported_with_what_is_still_wrong() {
         expect violation nothing-lost\nexpect violation state-machine-safety";
     assert_eq!(
         Lab::at_ms(&with_seed(FIVE, 22, rest), 2_600).first_difference_without("partition"),
-        "Now no data is lost by 4.00 s, but a safety check fails at 1.25 s."
+        "Now a safety check fails at 1.25 s. Before, committed data was lost at 1.25 s."
+    );
+}
+
+#[test]
+fn a_run_in_which_a_check_fails_is_never_said_to_lose_nothing() {
+    // Without the first pin, two leaders share a term, and a confirmed write is gone though no entry is replaced.
+    let rest = "at 300ms partition n1 n2 n3 | n4 n5\nat 500ms crash n4 n5\nforce members of c1 to n4 n5\nrestart n4 n5
+        at 520ms k1 puts apple = red at n4\nat 530ms k2 puts b = 1 at n1\nat 1200ms heal\nat 1300ms k3 gets b at n4
+        at 2000ms\nexpect violation leader-completeness\nexpect violation state-machine-safety
+        expect violation linearizability\nexpect violation committed-on-quorum";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 6, rest), 2_000);
+    lab.run("#pin-0 #pin-switch");
+    assert_eq!(
+        lab.session().differences()[0],
+        "Now a safety check fails at 572 ms. Before, committed data was lost at 727 ms."
+    );
+    lab.run("#pin-switch");
+    assert_eq!(
+        lab.session().differences()[0],
+        "Now committed data is lost at 727 ms. Before, a safety check failed at 572 ms."
     );
 }
 
@@ -586,4 +606,73 @@ fn a_node_that_asks_for_pre_votes_has_an_election_timer() {
     lab.send(Msg::Act(Action::Select(Some(Selection::Node(NodeId(2))))));
     lab.run("#timeout");
     assert_eq!(lab.session().run().commands.last().unwrap().command, Command::Timeout { node: NodeId(2) });
+}
+
+#[test]
+fn a_manager_whose_orders_are_on_their_way_is_no_cause() {
+    let rest = "at 300ms stop and split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m
+        at 380ms crash the manager\nat 400ms k1 puts apple = red";
+    let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 6"), 13, rest), 1_500);
+    lab.open_pin("write");
+    assert_eq!(
+        lab.causes(),
+        [
+            "The manager has stopped nodes, and has not started all of them again.",
+            "c2 has not had a leader yet."
+        ]
+    );
+}
+
+#[test]
+fn a_change_that_a_forced_recovery_drops_names_it() {
+    let rest = "at 250ms crash n4 n5\nat 300ms add n4 n5 to c1
+        at 900ms crash n1 n2 n3\nforce members of c1 to n2 n3\nrestart n2 n3";
+    let mut lab = Lab::at_ms(&with_seed(&THREE.replace("nodes 3", "nodes 3\nspares n4 n5"), 6, rest), 1_800);
+    lab.open_pin("members");
+    let recovery = "A forced recovery leaves only n2 and n3 in the cluster.";
+    assert!(lab.causes().contains(&recovery.into()), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_downtime_that_begins_within_another_has_its_own_cause() {
+    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms crash n5 n6\nat 600ms crash n1"), 1_500);
+    lab.open_item(LaneItem::Downtime(600_000));
+    assert_eq!(lab.causes(), ["n1, the leader, is down."]);
+    lab.open_item(LaneItem::Downtime(300_000));
+    assert_eq!(lab.causes(), ["n5 and n6 are down."]);
+    assert!(!lab.text("why-downtime").contains("before m"), "{}", lab.text("why-downtime"));
+}
+
+#[test]
+fn a_slow_link_that_deposes_a_leader_is_a_cause_of_the_next_election() {
+    let rest = "at 250ms set link n1 <-> n2 latency 200ms to 220ms\nat 300ms crash n3\nat 1400ms restart n3";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 16, rest), 2_200);
+    let election = lab.picture().steps().filter(|bar| bar.labels[0] == "Election").nth(1).unwrap().clone();
+    lab.open_item(LaneItem::Step(election));
+    assert!(lab.causes()[0].ends_with(" ms Messages from n1 to n2 take up to 220 ms."), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_node_that_is_down_is_a_cause_if_the_quorum_without_it_is_slow() {
+    let rest = "at 250ms set n3 disk 100ms\nat 310ms crash n2\nat 400ms k1 puts apple = red at n1";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 22, rest), 1_200);
+    lab.open_pin("write");
+    assert_eq!(lab.causes(), ["n3 waits for a slow disk.", "n2 is down."]);
+}
+
+#[test]
+fn of_the_worst_outcome_the_worst_case_is_that_with_the_longest_downtime() {
+    let rest =
+        "at 200ms place k1 beside n1\nat 300ms partition n1 | n2 n3 n4 n5\nat 320ms k1 puts apple = red at n1
+        at 900ms crash n1";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 21, rest), 1_200);
+    lab.open_pin("partition");
+    let map = lab.session().fault_map().unwrap();
+    let (_, worst) = map.worst.as_ref().unwrap();
+    let alike =
+        map.rows.iter().flat_map(|(_, regions)| regions).filter(|region| region.outcome == worst.outcome);
+    assert_eq!(
+        alike.map(|region| region.added_downtime_us.unwrap()).max().unwrap(),
+        worst.cost.downtime_us.unwrap() - worst.usual.downtime_us.unwrap()
+    );
 }

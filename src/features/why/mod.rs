@@ -60,7 +60,7 @@ pub fn why(page: &Page) -> Option<Element> {
     Some(
         frame.child(heading.child(question)).child(
             fragment()
-                .child(causes(answer, page))
+                .child(causes(why.question(), answer, page))
                 .child(lines(why.question(), answer, page))
                 .child(why.downtime.as_ref().map(|words| p("small").id("why-downtime").child(words)))
                 .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
@@ -250,17 +250,21 @@ fn step_question(cluster: ClusterId, step: StepName, at_us: u64, names: &NodeNam
     }
 }
 
-fn causes(answer: &Answer, page: &Page) -> Option<Element> {
+fn causes(question: &Question, answer: &Answer, page: &Page) -> Option<Element> {
     answer.causes.first()?;
     let item = |(index, (at_us, cause)): (usize, &(u64, Cause))| {
         let go = button("why-line")
             .id(format!("why-cause-{index}"))
             .title(t!("Go to this moment"))
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::GoTo(*at_us))));
-        // The time is when the cause began to matter. Beside its sentence, it would be read as the time of the fault.
-        el("li").child(
-            go.child(span("grow").child(cause.words(page.session.names()))).child(Icon::Following.draw()),
-        )
+        // The time is when the cause began to matter, which is not always that of the fault. Only an election needs it: a node that
+        // is down here can vote in the lines below.
+        let go = match question {
+            Question::Crown { .. } => go.child(el("time").child(duration(*at_us))).child(" "),
+            _ => go,
+        };
+        let words = span("grow").child(cause.words(page.session.names()));
+        el("li").child(go.child(words).child(Icon::Following.draw()))
     };
     let more = answer.causes.len().saturating_sub(CAUSES_MAX);
     Some(

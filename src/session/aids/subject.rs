@@ -184,7 +184,8 @@ impl KnownRun<'_> {
         }
     }
 
-    /// Of the keys that cannot be written at this time, it follows the one that has the longest downtime.
+    /// Of the keys that cannot be written at this time, it follows one that has stopped last, and of those the one that waits longest.
+    /// Keys that have stopped earlier have a card at that time.
     fn downtime(&self, us: u64) -> Option<Case> {
         let downtimes = self.tracks.downtimes(&(0..self.end_us));
         let present = downtimes.iter().find(|downtime| downtime.time.contains(&us))?;
@@ -195,7 +196,7 @@ impl KnownRun<'_> {
             let time = stretches_of(&piece.start, &downtimes).into_iter().find(|time| time.contains(&us))?;
             stretches.push((time, piece.start));
         }
-        let (time, key) = stretches.into_iter().rev().max_by_key(|(time, _)| time.end - time.start)?;
+        let (time, key) = stretches.into_iter().rev().max_by_key(|(time, _)| (time.start, time.end))?;
         Some(Case {
             own: Start::at(time.start, Question::Downtime { key, until_us: time.end }),
             others: Others::Downtime,

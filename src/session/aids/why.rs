@@ -156,7 +156,7 @@ impl Why {
     fn downtime_around(&self, answer: &Answer) -> Option<String> {
         let began_us = self.case.own.at_us;
         let (clusters, time) = match *self.question() {
-            // A change that never takes effect has stopped no writes.
+            // A downtime during a change that never takes effect often belongs to another request.
             Question::Request if matches!(answer.verdict, Verdict::Aborted | Verdict::Dropped) => {
                 return None;
             }
@@ -170,7 +170,7 @@ impl Why {
                 (vec![cluster], at_us.saturating_sub(1)..at_us)
             }
             Question::Downtime { .. } => {
-                (self.tracks.lineage().iter().map(|record| record.cluster).collect(), began_us..answer.end_us)
+                (self.tracks.lineage().iter().map(|record| record.cluster).collect(), began_us..began_us + 1)
             }
             _ => return None,
         };

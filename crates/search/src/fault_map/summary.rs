@@ -17,8 +17,11 @@ enum Harm {
     Time {
         us: u64,
     },
-    /// Keys or a client stop for good, or a check fails.
-    Lasting(Outcome),
+    /// Keys or a client stop for good, or a check fails. With the same outcome, the added downtime decides.
+    Lasting {
+        outcome: Outcome,
+        us: u64,
+    },
 }
 
 /// One copy of the run with a fault.
@@ -47,13 +50,13 @@ impl Case {
     fn harm(&self) -> Option<Harm> {
         let stops_more = self.outcome == Outcome::AllKeysStop && self.usual_outcome == Outcome::SomeKeysStop;
         let stops_keys = stops_more || (self.cost.downtime_us.is_none() && self.usual.downtime_us.is_some());
+        let lasting =
+            Harm::Lasting { outcome: self.outcome, us: self.added_downtime_us().unwrap_or(u64::MAX) };
         match (self.outcome, self.added_downtime_us()) {
             (Outcome::Undecided, _) => None,
-            (Outcome::Lost | Outcome::Unsafe, _) => Some(Harm::Lasting(self.outcome)),
-            (Outcome::ClientCutOff, _) if self.usual_outcome != self.outcome => {
-                Some(Harm::Lasting(self.outcome))
-            }
-            _ if stops_keys => Some(Harm::Lasting(self.outcome)),
+            (Outcome::Lost | Outcome::Unsafe, _) => Some(lasting),
+            (Outcome::ClientCutOff, _) if self.usual_outcome != self.outcome => Some(lasting),
+            _ if stops_keys => Some(lasting),
             (_, Some(us)) if us >= NOTICEABLE_US => Some(Harm::Time { us }),
             _ => None,
         }

@@ -41,7 +41,7 @@
 //! clusters at once. Nodes do not get data that they already have.
 //!
 //! The manager has a journal, so it continues its work after a crash. Until it restarts, the nodes that it
-//! has stopped stay stopped. This is the price of a single point of failure, and the page shows it.
+//! has stopped stay stopped, unless their order to start is on its way. This is the price of a single point of failure, and the page shows it.
 
 mod disk;
 mod job;

@@ -37,6 +37,12 @@ pub enum Cause {
     Partition(Vec<NodeSet>),
     /// These links are cut or lose every message, as (from, to).
     CutLinks(Vec<(NodeId, NodeId)>),
+    /// Messages on this link can take longer than an election timeout.
+    SlowLink {
+        from: NodeId,
+        to: NodeId,
+        max_us: u64,
+    },
     /// Each of these nodes waits for a write to its disk, which takes longer than a message.
     SlowDisks(NodeSet),
     /// Snapshots for these nodes are on their way, and take longer than other messages.
@@ -227,7 +233,9 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
         }
         Phase::Transfer { leader, to } => {
             causes.extend(faults_among(&NodeSet::from_iter([leader, to]), world));
-            causes.extend(has_slow_write(to, world).then(|| Cause::SlowDisks(NodeSet::from_iter([to]))));
+            if has_slow_write(to, world) {
+                causes.push(Cause::SlowDisks(NodeSet::from_iter([to])));
+            }
             causes.push(Cause::Transfer { leader, to });
         }
         Phase::Leaderless | Phase::Election { .. } | Phase::Stalled { .. } => {
@@ -235,7 +243,9 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
         }
         Phase::Exchange => {
             let receivers = slow_snapshots(None, world).intersection(&members);
-            causes.extend((!receivers.is_empty()).then_some(Cause::SlowSnapshots(receivers)));
+            if !receivers.is_empty() {
+                causes.push(Cause::SlowSnapshots(receivers));
+            }
         }
         Phase::Reconfiguring { step: Reconfiguration::SplitEnd, .. } => causes.push(Cause::Split { cluster }),
         Phase::Reconfiguring { step: Reconfiguration::Decision, .. } => {
@@ -324,27 +334,41 @@ pub(super) fn of_leader(node: &Node, world: &World) -> Vec<Cause> {
         return of_slow_commit(node, &contacts, world);
     }
     if !quorum.is_met_by(&contacts) {
-        let mut absent = voters.without(&contacts);
-        absent.insert(leader);
-        let mut causes = stopped_processes(&absent, world);
-        causes.extend(cuts(&voters.union(&absent), Some(leader), world));
-        return causes;
+        return of_absent_voters(leader, &voters, &contacts, world);
     }
     let is_ahead = |other: &&Node| voters.contains(other.id()) && is_in_later_term(other, node);
     let nodes = world.contacts(leader).filter(is_ahead).map(Node::id).collect();
-    let mut causes = cuts_to_rivals(leader, node.at(), &voters, world);
+    let mut causes = links_to_rivals(leader, node.at(), &voters, world);
     causes.push(Cause::LaterTerm { leader, nodes });
     causes
 }
 
-/// The cut links over which a leader of the term `at` has not kept nodes from going to later terms. A node behind a partition has
-/// deposed nobody.
-fn cuts_to_rivals(leader: NodeId, at: EpochTerm, voters: &NodeSet, world: &World) -> Vec<Cause> {
-    let is_rival = |node: &&Node| node.id() == leader || (voters.contains(node.id()) && node.at() > at);
-    let mut causes =
-        cuts(&world.active_nodes().filter(is_rival).map(Node::id).collect(), Some(leader), world);
-    causes.retain(|cause| matches!(cause, Cause::CutLinks(_)));
+/// Why a leader is not in contact with all of its voters.
+fn of_absent_voters(leader: NodeId, voters: &NodeSet, contacts: &NodeSet, world: &World) -> Vec<Cause> {
+    let mut absent = voters.without(contacts);
+    absent.insert(leader);
+    let mut causes = stopped_processes(&absent, world);
+    causes.extend(cuts(&voters.union(&absent), Some(leader), world));
     causes
+}
+
+/// The cut or slow links over which a leader of the term `at` has not kept nodes from going to later terms. A node behind a
+/// partition has deposed nobody.
+fn links_to_rivals(leader: NodeId, at: EpochTerm, voters: &NodeSet, world: &World) -> Vec<Cause> {
+    let is_rival = |node: &&Node| node.id() == leader || (voters.contains(node.id()) && node.at() > at);
+    let rivals: NodeSet = world.active_nodes().filter(is_rival).map(Node::id).collect();
+    let mut causes = cuts(&rivals, Some(leader), world);
+    causes.retain(|cause| matches!(cause, Cause::CutLinks(_)));
+    causes.extend(rivals.iter().filter_map(|rival| slow_link(leader, rival, world)));
+    causes
+}
+
+/// The link between two nodes, if it has a latency of its own with which a heartbeat can come after an election timeout.
+fn slow_link(from: NodeId, to: NodeId, world: &World) -> Option<Cause> {
+    let latency = world.environment().way(Endpoint::Node(from), Endpoint::Node(to), world.network()).latency;
+    let is_slow =
+        latency != world.network().latency && latency.max_us >= world.settings().timing.election.min_us;
+    if is_slow && from != to { Some(Cause::SlowLink { from, to, max_us: latency.max_us }) } else { None }
 }
 
 /// What a leader with a quorum must wait for, because the nodes that answer quickly are too few.
@@ -357,12 +381,16 @@ fn of_slow_commit(node: &Node, contacts: &NodeSet, world: &World) -> Vec<Cause> 
     if slow.is_empty() || (!disks.contains(leader) && quorum.is_met_by(&contacts.without(&slow))) {
         return Vec::new();
     }
+    let could_be_quick = !disks.contains(leader) && quorum.is_met_by(&quorum.voters().without(&slow));
     let mut causes = Vec::new();
     if !disks.is_empty() {
         causes.push(Cause::SlowDisks(disks));
     }
     if !snapshots.is_empty() {
         causes.push(Cause::SlowSnapshots(snapshots));
+    }
+    if could_be_quick {
+        causes.extend(of_absent_voters(leader, &quorum.voters(), contacts, world));
     }
     causes
 }
@@ -406,7 +434,7 @@ fn end_of_leader(cluster: ClusterId, world: &World) -> Vec<Cause> {
         Some(TenureEnd::SteppedDown(reason)) => {
             let mut causes = match reason {
                 StepDown::HigherTerm { .. } | StepDown::LeaderSeen { .. } => {
-                    cuts_to_rivals(leader, tenure.at, &voters(cluster, world), world)
+                    links_to_rivals(leader, tenure.at, &voters(cluster, world), world)
                 }
                 StepDown::QuorumLost => faults_among(&voters(cluster, world), world),
                 _ => Vec::new(),
@@ -446,12 +474,17 @@ fn stopped_processes(nodes: &NodeSet, world: &World) -> Vec<Cause> {
         causes.push(Cause::Paused(paused));
     }
     if !stopped.is_empty() {
-        if !world.manager().is_up() {
+        if !world.manager().is_up() && stopped.iter().any(|node| !awaits_order(node, world)) {
             causes.push(Cause::ManagerDown);
         }
         causes.push(Cause::Stopped);
     }
     causes
+}
+
+/// Whether an order of the manager is on its way to this node. It arrives even if the manager has crashed.
+fn awaits_order(node: NodeId, world: &World) -> bool {
+    world.flights().any(|flight| flight.from == Endpoint::Manager && flight.to == Endpoint::Node(node))
 }
 
 /// What cuts these nodes off from each other, as far as they are up. With a `hub`, only its own links count.

@@ -115,6 +115,7 @@ impl Observer for Course {
         };
         self.phases.look(cluster, world);
         self.phases.look_at_loss(events, world, causes);
+        causes.note_recovery(cluster, events, world);
         causes.note(world.now_us(), self.causes(world));
         None
     }

@@ -263,7 +263,9 @@ impl Attempts {
         if matches!(wait, Wait::Commit | Wait::Confirmation) {
             // A leader that has accepted the request goes on with it, even if it accepts no further ones.
             causes = of_leader;
-            causes.extend(world.is_held().then_some(Cause::Held));
+            if world.is_held() {
+                causes.push(Cause::Held);
+            }
             return if is_late && causes.is_empty() { cause::of_slow_network(world) } else { causes };
         }
         if let Some(owner) = self.owner(world) {

@@ -5,7 +5,7 @@ use recraft_words::{NodeNames, t, tn};
 
 use super::advice::{self, every_one};
 use super::claims::stepped_down;
-use super::lists::{all_of, sentence};
+use super::lists::{all_of, duration, sentence};
 use super::refusals::{abort_reason, refusal};
 use crate::claims::{Claim, Topic};
 use crate::diagnosis::Fault;
@@ -35,6 +35,12 @@ impl Cause {
                 ),
             },
             Self::CutLinks(links) => cut_links(links, names),
+            Self::SlowLink { from, to, max_us } => t!(
+                "Messages from {from} to {to} take up to {time}.",
+                from = names.of(from),
+                to = names.of(to),
+                time = duration(*max_us)
+            ),
             Self::SlowDisks(nodes) => {
                 tn!(
                     nodes.len(),

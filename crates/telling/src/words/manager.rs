@@ -13,7 +13,7 @@ pub(super) fn sentence(step: &Step, names: &NodeNames) -> Sentence {
         Step::Crashed => Sentence::major(
             Kind::Fault,
             Vec::new(),
-            t!("The manager crashes: the nodes that it stopped stay stopped until it is back").into(),
+            t!("The manager crashes: until it is back, it gives no new orders to stop or start nodes").into(),
         ),
         Step::Restarted => Sentence::major(
             Kind::Fault,

@@ -174,7 +174,7 @@ impl Sentence {
 pub fn sentence(event: &Event, names: &NodeNames) -> Sentence {
     match &event.what {
         What::Observed { node, observation } => {
-            of_this_run(observed(*node, observation, names), observation, event)
+            of_this_run(observed(*node, observation, names), observation, event, names)
         }
         what => outside::sentence(what, names),
     }

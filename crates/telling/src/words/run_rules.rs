@@ -6,8 +6,9 @@ use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::observation::Observation;
 use recraft_sim::event::{Event, RunRules};
 use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_words::{NodeNames, t};
 
+use super::lists::quorum;
 use super::settings::missing_rule;
 use super::{Importance, Sentence};
 
@@ -20,7 +21,12 @@ const IN_SPLITS: [Mistake; 4] = [
 ];
 
 /// The usual sentence for an observation, corrected for the rules of its run.
-pub(super) fn of_this_run(usual: Sentence, observation: &Observation, event: &Event) -> Sentence {
+pub(super) fn of_this_run(
+    usual: Sentence,
+    observation: &Observation,
+    event: &Event,
+    names: &NodeNames,
+) -> Sentence {
     use Observation as O;
     // Sentences have the form “fact: reason”.
     let fact = usual.text.split(signs().colon).next().unwrap_or_default();
@@ -39,10 +45,15 @@ pub(super) fn of_this_run(usual: Sentence, observation: &Observation, event: &Ev
             let fact = if is_true { &usual.text } else { fact };
             t!("{fact}. Rule off: {rule}", fact, rule = missing_rule(mistake))
         }
-        None if quotes_other_rules(observation, event.rules)
-            || may_be_handed_over(observation, event.rules) =>
-        {
+        None if quotes_other_rules(observation, event.rules) => {
             return Sentence { text: fact.to_owned(), ..usual };
+        }
+        // The election can have begun on a leader's word. Its observation does not say whether the timer ran out.
+        None if event.rules.has_transfer
+            && let O::StoodForElection { quorum: need, .. } = observation =>
+        {
+            let text = t!("{fact}: it needs votes from {quorum}", fact, quorum = quorum(need, names));
+            return Sentence { text, ..usual };
         }
         None => return usual,
     };
@@ -60,11 +71,6 @@ pub(super) fn of_this_run(usual: Sentence, observation: &Observation, event: &Ev
         t!("{what}. The right rule would have decided otherwise here", what)
     };
     Sentence { text, importance: Importance::Major, ..usual }
-}
-
-/// Whether an election can have begun on a leader's word. Its observation does not say whether the timer ran out.
-const fn may_be_handed_over(observation: &Observation, rules: RunRules) -> bool {
-    rules.has_transfer && matches!(observation, Observation::StoodForElection { .. })
 }
 
 fn quotes_other_rules(observation: &Observation, rules: RunRules) -> bool {

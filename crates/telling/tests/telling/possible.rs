@@ -147,7 +147,10 @@ fn an_election_after_a_transfer_is_not_blamed_on_a_timer() {
     world.command(Command::TransferLeadership { cluster: C1, to: NodeId(2) }).unwrap();
     world.run_until(400_000);
     let mut texts = world.events().map(|event| sentence(event, NUMBERS).text);
-    assert_eq!(texts.find(|text| text.starts_with("n2 starts")).unwrap(), "n2 starts an election for term 2");
+    assert_eq!(
+        texts.find(|text| text.starts_with("n2 starts")).unwrap(),
+        "n2 starts an election for term 2: it needs votes from 2 of 3"
+    );
 }
 
 #[test]

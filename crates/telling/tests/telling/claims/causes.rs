@@ -7,7 +7,7 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
-use recraft_sim::flight::{Cargo, Flight};
+use recraft_sim::flight::{Cargo, Endpoint, Flight};
 use recraft_sim::server::Server;
 use recraft_telling::why::Cause;
 
@@ -33,6 +33,10 @@ impl Witness<'_> {
                 sides.len() > 1 && others.all(|to| self.all(side, |from| !world.can_reach(from.id(), to)))
             }),
             Cause::CutLinks(links) => !links.is_empty() && links.iter().all(|&(from, to)| !self.sends(from, to)),
+            Cause::SlowLink { from, to, max_us } => {
+                let way = world.environment().way(Endpoint::Node(*from), Endpoint::Node(*to), world.network());
+                way.latency.max_us == *max_us
+            }
             Cause::SlowDisks(nodes) => self.all(nodes, |node| world.write_ends_us(node.id()).is_some()),
             Cause::LostData(nodes) => self.all(nodes, |node| self.has_lost_data(node.id())),
             Cause::Loss { ppm } => *ppm > 0 && world.network().loss_ppm == *ppm,
