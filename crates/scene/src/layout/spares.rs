@@ -98,7 +98,8 @@ pub(super) fn add_spares(plan: &Plan, area: Rect, scale: &Scale, places: &mut Pl
     let count = plan.spares.len();
     let is_upright = area.h > area.w;
     let length = if is_upright { area.h - 3.2 * scale.word } else { area.w };
-    let breadth = if label_height > 0.0 { for_rings } else { area.w.min(area.h) };
+    // On a tiny or hidden stage, the controls can cover more than the whole strip.
+    let breadth = if label_height > 0.0 { for_rings } else { area.w.min(area.h).max(0.0) };
     let mut radius = (0.62 * places.radius).max(11.0).min(0.4 * breadth);
     let (mut least_pitch, mut pitch) = (2.2, 2.6);
     if plan.has_unaware_spare {

@@ -105,6 +105,16 @@ fn a_very_small_stage_has_no_invalid_coordinates() {
     }
 }
 
+#[test]
+fn a_spare_node_has_no_negative_radius_if_the_controls_cover_its_strip() {
+    let mut stage = Stage::of(Setup { spares: NodeSet::from([4, 5]), ..Setup::one_cluster(3, 1) });
+    stage.view.covered = Covered { corner: (230.0, 46.0), top: 0.0 };
+    for size in [(0.0, 0.0), (1.0, 300.0), (60.0, 40.0), (200.0, 300.0)] {
+        let picture = at_size(&mut stage, size);
+        assert!(picture.nodes().all(|node| node.radius >= 0.0), "{size:?}");
+    }
+}
+
 /// The number of votes that a candidate has.
 fn votes(server: &Server) -> usize {
     match server.node().map(Node::role) {
