@@ -1,7 +1,6 @@
 //! Chooses what the headline tells: the latest step, or else the cluster that is worst off. A failed check stands above that.
 
 use recraft_checks::{Contradiction, Violation};
-use recraft_protocol::log::Payload;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::ClusterId;
@@ -70,13 +69,8 @@ const fn is_guidance(claim: &Claim) -> bool {
 pub fn alarm(world: &World, cluster: ClusterId) -> Option<Account> {
     let of_run = |topic, claims| Some(Account { cluster, phase: Phase::of(world, cluster), topic, claims });
     if let Some((cluster, entries)) = world.lost_entries() {
-        let checks = world.checks();
-        let is_no_op = |index| {
-            let entry = checks.committed_entry(cluster, index).and_then(|id| checks.entry(cluster, id));
-            entry.is_some_and(|entry| entry.payload == Payload::Noop)
-        };
         let mut claims = vec![Claim::Note(Note::OnNoDisk)];
-        if entries.clone().all(is_no_op) {
+        if world.are_no_ops(cluster, entries.clone()) {
             claims.push(Claim::Note(Note::OnlyNoOps));
         }
         return of_run(Topic::Lost { cluster, entries }, claims);

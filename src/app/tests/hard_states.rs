@@ -1,5 +1,8 @@
 //! The cards, the comparison and the guidance in states that have several causes at once.
 
+mod causes;
+mod differences;
+
 use recraft_history::edit::PinId;
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Detail, Lane, PinKey};
@@ -16,6 +19,11 @@ const TWO_CLUSTERS: &str =
     "recraft scenario 1\nseed 3\nchance keyed\ncluster c1 of n1 n2 n3 with keys up to m
     cluster c2 of n4 n5 n6 with keys from m\nat 0ms n1 times out\nn4 times out\n";
 const FIVE: &str = "recraft scenario 1\nseed 3\nchance keyed\nnodes 5\nat 0ms n1 times out\n";
+const THREE: &str = "recraft scenario 1\nchance keyed\nnodes 3\nat 0ms n1 times out\n";
+
+fn with_seed(start: &str, seed: u64, rest: &str) -> String {
+    format!("{}{rest}", start.replace("seed 3\n", "").replace("chance", &format!("seed {seed}\nchance")))
+}
 
 impl Lab {
     fn at_ms(scenario: &str, ms: u64) -> Self {
@@ -407,59 +415,6 @@ fn a_row_counts_the_downtime_as_the_comparison_after_its_press_does() {
     );
 }
 
-const THREE: &str = "recraft scenario 1\nchance keyed\nnodes 3\nat 0ms n1 times out\n";
-
-fn with_seed(start: &str, seed: u64, rest: &str) -> String {
-    format!("{}{rest}", start.replace("seed 3\n", "").replace("chance", &format!("seed {seed}\nchance")))
-}
-
-impl Lab {
-    fn causes(&self) -> Vec<String> {
-        let ids = (0..).map(|index| format!("why-cause-{index}"));
-        ids.take_while(|id| self.has(id)).map(|id| self.text(&id)).collect()
-    }
-
-    fn first_difference_without(&mut self, label: &str) -> String {
-        self.open_pin(label);
-        self.run("#pin-switch");
-        self.session().differences()[0].clone()
-    }
-}
-
-#[test]
-fn an_aborted_merge_has_no_downtime_and_a_write_waits_for_the_split_that_has_aborted_it() {
-    let rest = "at 300ms merge c1 with c2\nat 320ms split c2 into n4 n5 with keys from m to t | n6 n7 with keys from t
-        at 380ms k1 puts zebra = red";
-    let mut lab = Lab::at_ms(&with_seed(&TWO_CLUSTERS.replace("n6 with", "n6 n7 with"), 26, rest), 1_600);
-    lab.open_pin("merge");
-    assert_eq!(lab.text("why-question"), "Why is the merge aborted?");
-    assert!(!lab.has("why-downtime"));
-    lab.open_pin("write");
-    assert!(lab.causes()[0].starts_with("The split of c2 stops writes"));
-}
-
-#[test]
-fn what_is_over_before_a_client_tries_again_is_no_cause_of_its_wait() {
-    let rest = "set transfer on\nat 300ms transfer leadership of c1 to n2\nat 305ms crash n2\nat 320ms k1 puts apple = red";
-    let mut lab = Lab::at_ms(&with_seed(THREE, 13, rest), 1_500);
-    lab.open_pin("write");
-    assert_eq!(lab.causes(), ["n2 is down."]);
-}
-
-#[test]
-fn a_manager_that_is_down_and_a_slow_voter_are_causes() {
-    let rest = "at 300ms stop and merge c1 and c2\nat 340ms crash the manager\nat 400ms k1 puts apple = red
-        at 1200ms restart the manager";
-    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 7, rest), 2_400);
-    lab.open_pin("write");
-    assert!(lab.causes().contains(&"The manager is down.".into()), "{:?}", lab.causes());
-
-    let rest = "at 250ms set n2 disk 200ms\nat 900ms pause n1";
-    let mut lab = Lab::at_ms(&with_seed(THREE, 28, rest), 2_600);
-    lab.open_item(LaneItem::Downtime(900_000));
-    assert!(lab.causes().contains(&"n2 waits for a slow disk.".into()), "{:?}", lab.causes());
-}
-
 #[test]
 fn the_advice_to_restart_a_node_without_its_data_comes_with_the_warning() {
     let rest = "at 200ms k1 puts apple = red\nat 400ms n2 loses its disk\nat 450ms n1 loses its disk";
@@ -467,133 +422,6 @@ fn the_advice_to_restart_a_node_without_its_data_comes_with_the_warning() {
     lab.ask_about("Stuck");
     let card = lab.page_text();
     assert!(card.contains("Restarting n1 can lose committed data") && lab.has("why-repair"), "{card}");
-}
-
-#[test]
-fn data_that_is_no_longer_lost_is_reported_with_what_is_still_wrong() {
-    let rest = "at 200ms crash n3\nat 300ms k1 puts apple = red\nat 500ms crash n1 n2
-        at 900ms force members of c1 to n3\nrestart n3\nexpect violation nothing-lost";
-    assert_eq!(
-        Lab::at_ms(&with_seed(THREE, 21, rest), 2_400).first_difference_without("recovery"),
-        "Now no data is lost by 3.00 s, but some keys are still not writable."
-    );
-    let rest = "at 300ms partition n1 n2 n3 | n4 n5\nat 700ms crash n4 n5\nforce members of c1 to n4 n5\nrestart n4 n5
-        at 1200ms k1 puts apple = red at n1\nat 1800ms heal\nat 2600ms\nexpect violation committed-on-quorum
-        expect violation nothing-lost\nexpect violation state-machine-safety";
-    assert_eq!(
-        Lab::at_ms(&with_seed(FIVE, 22, rest), 2_600).first_difference_without("partition"),
-        "Now a safety check fails at 1.25 s. Before, committed data was lost at 1.25 s."
-    );
-}
-
-#[test]
-fn a_run_in_which_a_check_fails_is_never_said_to_lose_nothing() {
-    // Without the first pin, two leaders share a term, and a confirmed write is gone though no entry is replaced.
-    let rest = "at 300ms partition n1 n2 n3 | n4 n5\nat 500ms crash n4 n5\nforce members of c1 to n4 n5\nrestart n4 n5
-        at 520ms k1 puts apple = red at n4\nat 530ms k2 puts b = 1 at n1\nat 1200ms heal\nat 1300ms k3 gets b at n4
-        at 2000ms\nexpect violation leader-completeness\nexpect violation state-machine-safety
-        expect violation linearizability\nexpect violation committed-on-quorum";
-    let mut lab = Lab::at_ms(&with_seed(FIVE, 6, rest), 2_000);
-    lab.run("#pin-0 #pin-switch");
-    assert_eq!(
-        lab.session().differences()[0],
-        "Now a safety check fails at 572 ms. Before, committed data was lost at 727 ms."
-    );
-    lab.run("#pin-switch");
-    assert_eq!(
-        lab.session().differences()[0],
-        "Now committed data is lost at 727 ms. Before, a safety check failed at 572 ms."
-    );
-}
-
-#[test]
-fn a_long_downtime_of_other_keys_does_not_hide_a_difference() {
-    let rest = "at 300ms split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m
-        at 340ms partition n1 n2 n3 | n4 n5 n6\nat 1500ms heal";
-    let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 6"), 16, rest), 2_600);
-    assert_eq!(
-        lab.first_difference_without("split"),
-        "The downtime of keys before m is 1.44 s instead of 25 ms. The downtime of keys from m is 1.44 s instead of 1.73 s."
-    );
-}
-
-#[test]
-fn a_request_that_ends_alike_in_both_runs_says_so() {
-    let rest = "at 300ms crash n4 n5\nmerge c1 with c2\nat 1s crash n3";
-    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}{rest}"), 2_000);
-    lab.first_difference_without("crash");
-    assert_eq!(
-        lab.session().differences().last().unwrap(),
-        "The merge at 300 ms has not finished by 3.00 s. That was so before, too."
-    );
-}
-
-#[test]
-fn stopped_nodes_refuse_a_request_and_are_no_cause_beside_a_quorum() {
-    let rest = "at 300ms stop and merge c1 and c2\nat 305ms crash the manager\nat 400ms k1 puts a = 1
-        at 1100ms restart the manager";
-    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 123, rest), 2_400);
-    lab.open_pin("write");
-    assert!(lab.answer()[0].ends_with("are stopped, and refuse the request."), "{:?}", lab.answer());
-    assert!(lab.causes().iter().all(|cause| !cause.contains("are down")), "{:?}", lab.causes());
-
-    let rest = "at 300ms stop and merge c1 and c2\nat 400ms\nuntil the manager sends order to n6
-        drop order from the manager to n6\nat 520ms crash the manager\nat 1100ms crash n5";
-    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 5, rest), 2_500);
-    lab.open_item(LaneItem::Downtime(1_100_000));
-    assert_eq!(lab.causes(), ["n5, the leader, is down."]);
-}
-
-#[test]
-fn what_begins_after_a_leader_has_appended_a_write_does_not_hold_it_up() {
-    let transfer = "set transfer on\nat 280ms k2 puts b = 1\nat 340ms transfer leadership of c1 to n2";
-    let recovery = "at 300ms crash n4 n5\nat 500ms k1 puts a = 1 at n1\nat 545ms force members of c1 to n4 n5
-        restart n4 n5\nat 1800ms\nexpect violation committed-on-quorum";
-    for scenario in [with_seed(THREE, 122, transfer), with_seed(FIVE, 105, recovery)] {
-        let mut lab = Lab::at_ms(&scenario, 1_800);
-        lab.open_pin("write");
-        assert!(!lab.answer().is_empty() && lab.causes().is_empty(), "{:?}", lab.causes());
-    }
-}
-
-#[test]
-fn a_leader_that_is_cut_off_only_says_that_its_cluster_is_merging() {
-    let rest = "at 300ms merge c1 with c2\nat 384ms cut off n1\nat 450ms k1 puts a = 1 at n2
-        at 660ms try cancel merge tx1 of c1\nat 1300ms heal";
-    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 107, rest), 2_200);
-    lab.open_pin("write");
-    assert!(
-        lab.answer().contains(&"717 ms n1 replies that its cluster is merging.".into()),
-        "{:?}",
-        lab.answer()
-    );
-    assert!(lab.causes()[0].starts_with("A partition separates n1 from"), "{:?}", lab.causes());
-}
-
-#[test]
-fn a_slow_disk_on_the_side_of_the_majority_and_a_slow_exchange_are_causes() {
-    let rest = "at 250ms set n3 disk 250ms\nat 400ms partition n1 n2 | n3 n4 n5";
-    let mut lab = Lab::at_ms(&with_seed(FIVE, 104, rest), 2_600);
-    lab.open_item(LaneItem::Downtime(400_000));
-    assert!(lab.causes().contains(&"n3 waits for a slow disk.".into()), "{:?}", lab.causes());
-
-    let start =
-        TWO_CLUSTERS.replace("at 0ms", "data 60000 bytes\nset bandwidth 100000 bytes per second\nat 0ms");
-    let mut lab = Lab::at_ms(&format!("{start}at 300ms merge c1 with c2"), 3_000);
-    lab.open_pin("merge");
-    assert!(lab.causes().iter().any(|cause| cause.contains("snapshot")), "{:?}", lab.causes());
-}
-
-#[test]
-fn a_downtime_that_moves_to_other_keys_is_no_cure() {
-    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms crash n1"), 1_500);
-    let pin = lab.pin_named("crash");
-    lab.send(Msg::Act(Action::Pin(PinAction::Adjust { pin, at_us: 300_000, node: Some(NodeId(4)) })));
-    lab.wait();
-    assert_eq!(
-        lab.session().differences()[0],
-        "The downtime of keys before m is 0 ms instead of 238 ms. The downtime of keys from m is 226 ms instead of 0 ms."
-    );
 }
 
 #[test]
@@ -609,55 +437,30 @@ fn a_node_that_asks_for_pre_votes_has_an_election_timer() {
 }
 
 #[test]
-fn a_manager_whose_orders_are_on_their_way_is_no_cause() {
-    let rest = "at 300ms stop and split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m
-        at 380ms crash the manager\nat 400ms k1 puts apple = red";
-    let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 6"), 13, rest), 1_500);
-    lab.open_pin("write");
-    assert_eq!(
-        lab.causes(),
-        [
-            "The manager has stopped nodes, and has not started all of them again.",
-            "c2 has not had a leader yet."
-        ]
-    );
-}
-
-#[test]
-fn a_change_that_a_forced_recovery_drops_names_it() {
-    let rest = "at 250ms crash n4 n5\nat 300ms add n4 n5 to c1
-        at 900ms crash n1 n2 n3\nforce members of c1 to n2 n3\nrestart n2 n3";
-    let mut lab = Lab::at_ms(&with_seed(&THREE.replace("nodes 3", "nodes 3\nspares n4 n5"), 6, rest), 1_800);
-    lab.open_pin("members");
-    let recovery = "A forced recovery leaves only n2 and n3 in the cluster.";
-    assert!(lab.causes().contains(&recovery.into()), "{:?}", lab.causes());
-}
-
-#[test]
-fn a_downtime_that_begins_within_another_has_its_own_cause() {
-    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms crash n5 n6\nat 600ms crash n1"), 1_500);
-    lab.open_item(LaneItem::Downtime(600_000));
-    assert_eq!(lab.causes(), ["n1, the leader, is down."]);
-    lab.open_item(LaneItem::Downtime(300_000));
-    assert_eq!(lab.causes(), ["n5 and n6 are down."]);
-    assert!(!lab.text("why-downtime").contains("before m"), "{}", lab.text("why-downtime"));
-}
-
-#[test]
-fn a_slow_link_that_deposes_a_leader_is_a_cause_of_the_next_election() {
-    let rest = "at 250ms set link n1 <-> n2 latency 200ms to 220ms\nat 300ms crash n3\nat 1400ms restart n3";
-    let mut lab = Lab::at_ms(&with_seed(THREE, 16, rest), 2_200);
-    let election = lab.picture().steps().filter(|bar| bar.labels[0] == "Election").nth(1).unwrap().clone();
+fn an_election_counts_the_failed_term_that_has_deposed_the_last_leader() {
+    let rest = "set transfer on\nat 300ms pause n3\nat 320ms transfer leadership of c1 to n3
+        at 330ms k1 puts a = 1 at n1\nat 900ms resume n3\nat 920ms k2 puts b = 1";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 55, rest), 2_000);
+    let election = lab.picture().steps().filter(|bar| bar.labels[0] == "Election").last().unwrap().clone();
     lab.open_item(LaneItem::Step(election));
-    assert!(lab.causes()[0].ends_with(" ms Messages from n1 to n2 take up to 220 ms."), "{:?}", lab.causes());
+    assert!(lab.answer()[0].ends_with("2 terms pass without a winner."), "{:?}", lab.answer());
 }
 
 #[test]
-fn a_node_that_is_down_is_a_cause_if_the_quorum_without_it_is_slow() {
-    let rest = "at 250ms set n3 disk 100ms\nat 310ms crash n2\nat 400ms k1 puts apple = red at n1";
-    let mut lab = Lab::at_ms(&with_seed(THREE, 22, rest), 1_200);
-    lab.open_pin("write");
-    assert_eq!(lab.causes(), ["n3 waits for a slow disk.", "n2 is down."]);
+fn a_lost_no_op_is_no_lost_data() {
+    let all =
+        "at 500ms n1 loses its disk\nn2 loses its disk\nn3 loses its disk\nat 800ms restart n1 n2\nat 2s";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 84, &format!("at 250ms k1 puts a = 1 at n1\n{all}")), 2_000);
+    lab.open_item(LaneItem::Downtime(500_000));
+    assert!(lab.text("without-nothing").contains("committed data is lost"));
+    assert!(lab.row_without("let k1").contains("no data is lost"), "{}", lab.row_without("let k1"));
+
+    let most = "at 200ms crash n3\nat 250ms k1 puts a = 1 at n1\nat 500ms n1 loses its last entry\nn2 loses its last entry
+        at 800ms restart n1\nat 900ms restart n2\nat 2s\nexpect violation state-machine-safety";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 85, most), 2_000);
+    lab.open_item(LaneItem::Downtime(500_000));
+    assert!(lab.text("without-nothing").contains("committed data is lost"));
+    assert!(lab.row_without("let k1").contains("a safety check fails"), "{}", lab.row_without("let k1"));
 }
 
 #[test]

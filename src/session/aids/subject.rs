@@ -9,7 +9,7 @@ use recraft_sim::downtime::{pieces, stretches_of};
 use recraft_sim::event::What;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{Phase, Reconfiguration, StepKind};
-use recraft_sim::tracks::{Span, Status, StepName, Tracks};
+use recraft_sim::tracks::{Bid, Span, Status, StepName, Tracks};
 use recraft_sim::world::World;
 use recraft_telling::why::Question;
 
@@ -109,15 +109,41 @@ impl KnownRun<'_> {
                 && matches!(span.value.status, Status::Leading | Status::Paused)
         });
         let at_us = in_office.filter(|span| span.value.status == Status::Leading).last()?.from_us;
-        let phases = self.tracks.phases(cluster, &(0..at_us));
-        let led_until_us =
-            phases.iter().rfind(|span| span.value.working_leader().is_some()).map_or(0, |span| span.until_us);
-        let bid_us = self.tracks.bids(node, &(0..at_us + 1)).last().map_or(at_us, |(us, _)| *us);
-        let own = Start::at(led_until_us.min(bid_us).saturating_sub(1), Question::Crown { node, at_us });
+        let began_us = self.start_of_election(node, cluster, at_us);
+        let own = Start::at(began_us.saturating_sub(1), Question::Crown { node, at_us });
         Some(Case {
             own,
             others: Others::Question(Start::at(at_us, Question::Leader { key: self.key_of(cluster)? })),
         })
+    }
+
+    /// The earliest thing that can have led to a victory at `won_us`: the end of the last leader, the first candidacy against
+    /// it, or a forced recovery.
+    fn start_of_election(&self, winner: NodeId, cluster: ClusterId, won_us: u64) -> u64 {
+        let last_bid_us = |node, end_us| self.tracks.bids(node, &(0..end_us)).last().map(|(us, _)| *us);
+        let phases = self.tracks.phases(cluster, &(0..won_us));
+        let led = phases.iter().rev().find_map(|span| Some((span.value.working_leader()?, span.until_us)));
+        let Some((leader, until_us)) = led else { return 0 };
+        let mut start_us = until_us.min(last_bid_us(winner, won_us + 1).unwrap_or(won_us));
+
+        let stood_us = last_bid_us(leader, until_us).unwrap_or(0);
+        let tenure = phases
+            .iter()
+            .find(|span| span.from_us >= stood_us && span.value.working_leader() == Some(leader));
+        let since_us = tenure.map_or(until_us, |span| span.from_us);
+        for node in self.tracks.nodes() {
+            let bids = self.tracks.bids(node, &(since_us..until_us + 1));
+            if let Some((us, _)) = bids.iter().find(|(_, bid)| *bid == Bid::Votes) {
+                start_us = start_us.min(*us);
+            }
+        }
+
+        let is_recovery = |pin: &&Pin| {
+            pin.works()
+                && pin.at_us <= won_us
+                && matches!(pin.command, Command::ForceMembers { cluster: own, .. } if own == cluster)
+        };
+        self.editor.pins().iter().rfind(is_recovery).map_or(start_us, |pin| start_us.min(pin.at_us))
     }
 
     fn entry(&self, cluster: ClusterId, id: LogId) -> Case {

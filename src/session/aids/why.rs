@@ -170,7 +170,7 @@ impl Why {
                 (vec![cluster], at_us.saturating_sub(1)..at_us)
             }
             Question::Downtime { .. } => {
-                (self.tracks.lineage().iter().map(|record| record.cluster).collect(), began_us..began_us + 1)
+                (self.tracks.lineage().iter().map(|record| record.cluster).collect(), began_us..answer.end_us)
             }
             _ => return None,
         };

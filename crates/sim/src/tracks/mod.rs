@@ -9,6 +9,7 @@ mod track;
 
 use std::ops::Range;
 
+use recraft_checks::Contradiction;
 use recraft_checks::lineage::Lineage;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::table::Table;
@@ -165,13 +166,22 @@ impl Tracks {
                     what,
                     What::Commanded { command: Command::LoseDisk { .. } | Command::LoseEntries { .. } }
                 );
-                if harms_disk && world.lost_entries().is_some() {
+                if harms_disk
+                    && let Some((cluster, indexes)) = world.lost_entries()
+                    && !world.are_no_ops(cluster, indexes)
+                {
                     self.first_loss.get_or_insert(self.end);
                 }
             }
             What::Violated { violation } => {
                 self.violations.push(self.end, ());
-                if violation.what.loses_data() {
+                let replaces_only_no_ops = match *violation.what {
+                    Contradiction::DifferentCommits { cluster, entries: [first, _], .. } => {
+                        world.are_no_ops(cluster, first.index..=world.checks().ever_committed(cluster))
+                    }
+                    _ => false,
+                };
+                if violation.what.loses_data() && !replaces_only_no_ops {
                     self.first_loss.get_or_insert(self.end);
                 }
             }

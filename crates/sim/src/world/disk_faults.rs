@@ -5,6 +5,7 @@
 
 use std::ops::RangeInclusive;
 
+use recraft_protocol::log::Payload;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 
@@ -34,6 +35,16 @@ impl World {
             // After a split, the log begins with entries of the old cluster, which other nodes may still have.
             let first = (most + 1..=last).find(|&index| checks.committed_entry(cluster, index).is_some())?;
             Some((cluster, first..=last))
+        })
+    }
+
+    /// Whether these committed entries of a cluster are all no-ops, so that no data depends on them.
+    #[must_use]
+    pub fn are_no_ops(&self, cluster: ClusterId, mut indexes: RangeInclusive<Index>) -> bool {
+        let checks = self.checks();
+        indexes.all(|index| {
+            let entry = checks.committed_entry(cluster, index).and_then(|id| checks.entry(cluster, id));
+            entry.is_some_and(|entry| entry.payload == Payload::Noop)
         })
     }
 

@@ -6,13 +6,13 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{AbortReason, Stage};
 use recraft_protocol::io::Refusal;
 use recraft_protocol::message::Body;
-use recraft_protocol::node::Node;
+use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::StepDown;
 use recraft_protocol::quorum::majority;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
-use recraft_sim::flight::{Cargo, Endpoint};
+use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight};
 use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::steps::phase::{is_in_later_term, latest_leader};
@@ -37,11 +37,11 @@ pub enum Cause {
     Partition(Vec<NodeSet>),
     /// These links are cut or lose every message, as (from, to).
     CutLinks(Vec<(NodeId, NodeId)>),
-    /// Messages on this link can take longer than an election timeout.
+    /// A message on this link takes `us`, and its receiver has timed out meanwhile.
     SlowLink {
         from: NodeId,
         to: NodeId,
-        max_us: u64,
+        us: u64,
     },
     /// Each of these nodes waits for a write to its disk, which takes longer than a message.
     SlowDisks(NodeSet),
@@ -140,6 +140,7 @@ impl Cause {
                 own.iter().filter(holds_one).count() == sides.len()
             }
             (Self::LaterTerm { leader: own, .. }, Self::LaterTerm { leader, .. }) => own == leader,
+            (Self::SlowLink { to: own, .. }, Self::SlowLink { to, .. }) => own == to,
             _ => self == later,
         }
     }
@@ -359,16 +360,33 @@ fn links_to_rivals(leader: NodeId, at: EpochTerm, voters: &NodeSet, world: &Worl
     let rivals: NodeSet = world.active_nodes().filter(is_rival).map(Node::id).collect();
     let mut causes = cuts(&rivals, Some(leader), world);
     causes.retain(|cause| matches!(cause, Cause::CutLinks(_)));
-    causes.extend(rivals.iter().filter_map(|rival| slow_link(leader, rival, world)));
+    causes.extend(world.active_nodes().filter(is_rival).filter_map(|rival| slow_link(leader, rival, world)));
     causes
 }
 
-/// The link between two nodes, if it has a latency of its own with which a heartbeat can come after an election timeout.
-fn slow_link(from: NodeId, to: NodeId, world: &World) -> Option<Cause> {
-    let latency = world.environment().way(Endpoint::Node(from), Endpoint::Node(to), world.network()).latency;
-    let is_slow =
-        latency != world.network().latency && latency.max_us >= world.settings().timing.election.min_us;
-    if is_slow && from != to { Some(Cause::SlowLink { from, to, max_us: latency.max_us }) } else { None }
+/// The slow link that has let a rival's election timer run out. The rival is then a candidate, and an old message of the leader
+/// is still on its way to it.
+fn slow_link(leader: NodeId, rival: &Node, world: &World) -> Option<Cause> {
+    let (from, to) = (Endpoint::Node(leader), Endpoint::Node(rival.id()));
+    let election = world.settings().timing.election;
+    let usual_us = world.network().latency.max_us;
+    let is_late = |flight: &&Flight| {
+        flight.from == from
+            && flight.to == to
+            && flight.fate == Fate::Arrives
+            && flight.holds.is_empty()
+            && flight.cargo.state_bytes() == 0
+            && world.now_us() - flight.sent_us > 2 * usual_us
+    };
+    let us = world.flights().find(is_late)?.way_us();
+    let mut recent = world.events().rev().take_while(|event| event.at_us + election.max_us > world.now_us());
+    let was_told = recent.any(|event| {
+        matches!(event.what, What::Commanded { command: Command::Timeout { node } } if node == rival.id())
+    });
+    if was_told || !matches!(rival.role(), Role::Candidate { .. }) {
+        return None;
+    }
+    Some(Cause::SlowLink { from: leader, to: rival.id(), us })
 }
 
 /// What a leader with a quorum must wait for, because the nodes that answer quickly are too few.
@@ -381,7 +399,10 @@ fn of_slow_commit(node: &Node, contacts: &NodeSet, world: &World) -> Vec<Cause> 
     if slow.is_empty() || (!disks.contains(leader) && quorum.is_met_by(&contacts.without(&slow))) {
         return Vec::new();
     }
-    let could_be_quick = !disks.contains(leader) && quorum.is_met_by(&quorum.voters().without(&slow));
+    // A slow disk counts here even if its write has not begun yet.
+    let is_quick = |voter: &NodeId| !slow.contains(*voter) && !has_slow_disk(*voter, world);
+    let quick: NodeSet = quorum.voters().iter().filter(is_quick).collect();
+    let could_be_quick = !disks.contains(leader) && quorum.is_met_by(&quick);
     let mut causes = Vec::new();
     if !disks.is_empty() {
         causes.push(Cause::SlowDisks(disks));
@@ -420,6 +441,10 @@ fn of_slow_votes(members: &NodeSet, world: &World) -> Option<Cause> {
     };
     let needed: NodeSet = slow.iter().filter(is_needed).collect();
     if needed.is_empty() { None } else { Some(Cause::SlowDisks(needed)) }
+}
+
+fn has_slow_disk(node: NodeId, world: &World) -> bool {
+    world.environment().disk_of(node).is_some_and(|write| write.max_us > world.network().latency.max_us)
 }
 
 fn has_slow_write(node: NodeId, world: &World) -> bool {

@@ -15,7 +15,7 @@ use recraft_sim::steps::Phase;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
 
-use super::cause::{self, Cause, Causes};
+use super::cause::{self, Causes};
 use super::{Finding, Line, Observer, Trigger, Verdict};
 use crate::claims::Claim;
 
@@ -67,15 +67,12 @@ impl Election {
         if self.cluster.replace(cluster) != Some(cluster) {
             *causes = Causes::default();
         }
-        let last_leader = world.steps().tenure(cluster).and_then(|tenure| world.server(tenure.leader));
-        if last_leader.is_some_and(|server| world.is_excluded(server.node_or_disk())) {
-            // The old leader may go on, but the survivors no longer follow it.
-            let Some(winner) = world.server(self.winner) else { return };
-            let members = winner.node_or_disk().configuration().members.clone();
-            if !world.is_excluded(winner.node_or_disk()) {
-                causes.add(world.now_us(), Cause::ForcedRecovery { members });
-            }
-        } else if world.takes_writes(cluster) {
+        let is_excluded =
+            |node: NodeId| world.server(node).is_some_and(|server| world.is_excluded(server.node_or_disk()));
+        // After a forced recovery, the old leader may go on, but the survivors no longer follow it.
+        let has_left_leader = !is_excluded(self.winner)
+            && world.steps().tenure(cluster).is_some_and(|tenure| is_excluded(tenure.leader));
+        if world.takes_writes(cluster) && !has_left_leader {
             *causes = Causes::default();
             return;
         }

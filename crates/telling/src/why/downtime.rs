@@ -30,6 +30,11 @@ impl Observer for UnwritableKey {
         }
         // In a merge, the old cluster comes first. The new one cannot begin without it.
         let cluster = owners().next()?.cluster;
+        if self.phases.lines.is_empty() {
+            // The inquiry begins after the commands that have started the downtime.
+            let present = world.events().rev().take_while(|event| event.at_us == world.now_us());
+            causes.note_recovery(cluster, &present.map(|event| &event.what).collect::<Vec<_>>(), world);
+        }
         self.phases.look(cluster, world);
         self.phases.look_at_loss(events, world, causes);
         causes.note_recovery(cluster, events, world);

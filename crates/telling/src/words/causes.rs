@@ -35,11 +35,11 @@ impl Cause {
                 ),
             },
             Self::CutLinks(links) => cut_links(links, names),
-            Self::SlowLink { from, to, max_us } => t!(
-                "Messages from {from} to {to} take up to {time}.",
+            Self::SlowLink { from, to, us } => t!(
+                "A message from {from} to {to} takes {time}.",
                 from = names.of(from),
                 to = names.of(to),
-                time = duration(*max_us)
+                time = duration(*us)
             ),
             Self::SlowDisks(nodes) => {
                 tn!(

@@ -33,9 +33,10 @@ impl Witness<'_> {
                 sides.len() > 1 && others.all(|to| self.all(side, |from| !world.can_reach(from.id(), to)))
             }),
             Cause::CutLinks(links) => !links.is_empty() && links.iter().all(|&(from, to)| !self.sends(from, to)),
-            Cause::SlowLink { from, to, max_us } => {
-                let way = world.environment().way(Endpoint::Node(*from), Endpoint::Node(*to), world.network());
-                way.latency.max_us == *max_us
+            Cause::SlowLink { from, to, us } => {
+                let ends = (Endpoint::Node(*from), Endpoint::Node(*to));
+                matches!(self.node(*to).role(), Role::Candidate { .. })
+                    && world.flights().any(|flight| (flight.from, flight.to) == ends && flight.way_us() == *us)
             }
             Cause::SlowDisks(nodes) => self.all(nodes, |node| world.write_ends_us(node.id()).is_some()),
             Cause::LostData(nodes) => self.all(nodes, |node| self.has_lost_data(node.id())),

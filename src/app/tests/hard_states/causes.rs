@@ -1,0 +1,199 @@
+//! Which faults a card names as its causes, and which it leaves out.
+
+use recraft_protocol::types::NodeId;
+
+use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
+use crate::app::tests::lab::Lab;
+use crate::msg::{LaneItem, Msg};
+use crate::session::{Action, Selection};
+
+impl Lab {
+    fn causes(&self) -> Vec<String> {
+        let ids = (0..).map(|index| format!("why-cause-{index}"));
+        ids.take_while(|id| self.has(id)).map(|id| self.text(&id)).collect()
+    }
+}
+
+#[test]
+fn an_aborted_merge_has_no_downtime_and_a_write_waits_for_the_split_that_has_aborted_it() {
+    let rest = "at 300ms merge c1 with c2\nat 320ms split c2 into n4 n5 with keys from m to t | n6 n7 with keys from t
+        at 380ms k1 puts zebra = red";
+    let mut lab = Lab::at_ms(&with_seed(&TWO_CLUSTERS.replace("n6 with", "n6 n7 with"), 26, rest), 1_600);
+    lab.open_pin("merge");
+    assert_eq!(lab.text("why-question"), "Why is the merge aborted?");
+    assert!(!lab.has("why-downtime"));
+    lab.open_pin("write");
+    assert!(lab.causes()[0].starts_with("The split of c2 stops writes"));
+}
+
+#[test]
+fn what_is_over_before_a_client_tries_again_is_no_cause_of_its_wait() {
+    let rest = "set transfer on\nat 300ms transfer leadership of c1 to n2\nat 305ms crash n2\nat 320ms k1 puts apple = red";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 13, rest), 1_500);
+    lab.open_pin("write");
+    assert_eq!(lab.causes(), ["n2 is down."]);
+}
+
+#[test]
+fn a_manager_that_is_down_and_a_slow_voter_are_causes() {
+    let rest = "at 300ms stop and merge c1 and c2\nat 340ms crash the manager\nat 400ms k1 puts apple = red
+        at 1200ms restart the manager";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 7, rest), 2_400);
+    lab.open_pin("write");
+    assert!(lab.causes().contains(&"The manager is down.".into()), "{:?}", lab.causes());
+
+    let rest = "at 250ms set n2 disk 200ms\nat 900ms pause n1";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 28, rest), 2_600);
+    lab.open_item(LaneItem::Downtime(900_000));
+    assert!(lab.causes().contains(&"n2 waits for a slow disk.".into()), "{:?}", lab.causes());
+}
+
+#[test]
+fn stopped_nodes_refuse_a_request_and_are_no_cause_beside_a_quorum() {
+    let rest = "at 300ms stop and merge c1 and c2\nat 305ms crash the manager\nat 400ms k1 puts a = 1
+        at 1100ms restart the manager";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 123, rest), 2_400);
+    lab.open_pin("write");
+    assert!(lab.answer()[0].ends_with("are stopped, and refuse the request."), "{:?}", lab.answer());
+    assert!(lab.causes().iter().all(|cause| !cause.contains("are down")), "{:?}", lab.causes());
+
+    let rest = "at 300ms stop and merge c1 and c2\nat 400ms\nuntil the manager sends order to n6
+        drop order from the manager to n6\nat 520ms crash the manager\nat 1100ms crash n5";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 5, rest), 2_500);
+    lab.open_item(LaneItem::Downtime(1_100_000));
+    assert_eq!(lab.causes(), ["n5, the leader, is down."]);
+}
+
+#[test]
+fn what_begins_after_a_leader_has_appended_a_write_does_not_hold_it_up() {
+    let transfer = "set transfer on\nat 280ms k2 puts b = 1\nat 340ms transfer leadership of c1 to n2";
+    let recovery = "at 300ms crash n4 n5\nat 500ms k1 puts a = 1 at n1\nat 545ms force members of c1 to n4 n5
+        restart n4 n5\nat 1800ms\nexpect violation committed-on-quorum";
+    for scenario in [with_seed(THREE, 122, transfer), with_seed(FIVE, 105, recovery)] {
+        let mut lab = Lab::at_ms(&scenario, 1_800);
+        lab.open_pin("write");
+        assert!(!lab.answer().is_empty() && lab.causes().is_empty(), "{:?}", lab.causes());
+    }
+}
+
+#[test]
+fn a_leader_that_is_cut_off_only_says_that_its_cluster_is_merging() {
+    let rest = "at 300ms merge c1 with c2\nat 384ms cut off n1\nat 450ms k1 puts a = 1 at n2
+        at 660ms try cancel merge tx1 of c1\nat 1300ms heal";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 107, rest), 2_200);
+    lab.open_pin("write");
+    assert!(
+        lab.answer().contains(&"717 ms n1 replies that its cluster is merging.".into()),
+        "{:?}",
+        lab.answer()
+    );
+    assert!(lab.causes()[0].starts_with("A partition separates n1 from"), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_slow_disk_on_the_side_of_the_majority_and_a_slow_exchange_are_causes() {
+    let rest = "at 250ms set n3 disk 250ms\nat 400ms partition n1 n2 | n3 n4 n5";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 104, rest), 2_600);
+    lab.open_item(LaneItem::Downtime(400_000));
+    assert!(lab.causes().contains(&"n3 waits for a slow disk.".into()), "{:?}", lab.causes());
+
+    let start =
+        TWO_CLUSTERS.replace("at 0ms", "data 60000 bytes\nset bandwidth 100000 bytes per second\nat 0ms");
+    let mut lab = Lab::at_ms(&format!("{start}at 300ms merge c1 with c2"), 3_000);
+    lab.open_pin("merge");
+    assert!(lab.causes().iter().any(|cause| cause.contains("snapshot")), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_manager_whose_orders_are_on_their_way_is_no_cause() {
+    let rest = "at 300ms stop and split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m
+        at 380ms crash the manager\nat 400ms k1 puts apple = red";
+    let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 6"), 13, rest), 1_500);
+    lab.open_pin("write");
+    assert_eq!(
+        lab.causes(),
+        [
+            "The manager has stopped nodes, and has not started all of them again.",
+            "c2 has not had a leader yet."
+        ]
+    );
+}
+
+#[test]
+fn a_change_that_a_forced_recovery_drops_names_it() {
+    let rest = "at 250ms crash n4 n5\nat 300ms add n4 n5 to c1
+        at 900ms crash n1 n2 n3\nforce members of c1 to n2 n3\nrestart n2 n3";
+    let mut lab = Lab::at_ms(&with_seed(&THREE.replace("nodes 3", "nodes 3\nspares n4 n5"), 6, rest), 1_800);
+    lab.open_pin("members");
+    let recovery = "A forced recovery leaves only n2 and n3 in the cluster.";
+    assert!(lab.causes().contains(&recovery.into()), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_downtime_that_begins_within_another_has_its_own_cause() {
+    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms crash n5 n6\nat 600ms crash n1"), 1_500);
+    lab.open_item(LaneItem::Downtime(600_000));
+    assert_eq!(lab.causes(), ["n1, the leader, is down."]);
+    lab.open_item(LaneItem::Downtime(300_000));
+    assert_eq!(lab.causes(), ["n5 and n6 are down."]);
+}
+
+#[test]
+fn a_slow_link_that_deposes_a_leader_is_a_cause_of_the_next_election() {
+    let rest = "at 250ms set link n1 <-> n2 latency 200ms to 220ms\nat 300ms crash n3\nat 1400ms restart n3";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 16, rest), 2_200);
+    let election = lab.picture().steps().filter(|bar| bar.labels[0] == "Election").nth(1).unwrap().clone();
+    lab.open_item(LaneItem::Step(election));
+    assert!(lab.causes()[0].contains(" ms A message from n1 to n2 takes 2"), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_slow_link_is_a_cause_only_if_it_has_let_a_timer_run_out() {
+    let moved =
+        "at 300ms set link n1 -> n2 latency 400ms to 500ms\nat 480ms set link n1 -> n2 like the others
+        at 490ms set link n1 -> n3 latency 900ms to 1s\nat 500ms k1 puts a = 1 at n1";
+    let to_voter =
+        "at 200ms set link n1 -> n3 latency 10ms to 200ms\nat 500ms n2 times out\nat 520ms k1 puts a = 1";
+    let told =
+        "at 200ms set link n1 <-> n3 latency 100ms to 160ms\nat 600ms n3 times out\nat 620ms k1 puts a = 1";
+    for (seed, rest) in [(79, moved), (70, to_voter), (42, told)] {
+        let mut lab = Lab::at_ms(&with_seed(THREE, seed, rest), 1_500);
+        let downtimes = lab.session().lanes_now().tracks.downtimes(&(400_000..1_500_000));
+        lab.open_item(LaneItem::Downtime(downtimes[0].time.start));
+        assert!(
+            !lab.causes().is_empty() && !lab.causes().concat().contains("to n3 takes"),
+            "{:?}",
+            lab.causes()
+        );
+    }
+}
+
+#[test]
+fn a_forced_recovery_is_a_cause_at_its_own_time() {
+    let rest = "at 300ms partition n1 n2 n3 | n4 n5\nat 600ms crash n4\nforce members of c1 to n4\nrestart n4
+        at 1300ms crash n1";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 81, rest), 1_200);
+    lab.send(Msg::Act(Action::Select(Some(Selection::Node(NodeId(4))))));
+    lab.send(Msg::ExplainCrown(NodeId(4)));
+    lab.wait();
+    assert_eq!(lab.causes()[0], "600 ms A forced recovery leaves only n4 in the cluster.");
+
+    let rest = "at 1s crash n1 n2 n3\nforce members of c1 to n1 n2\nrestart n1 n2";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 71, rest), 2_000);
+    lab.open_item(LaneItem::Downtime(1_000_000));
+    assert_eq!(lab.causes()[0], "A forced recovery leaves only n1 and n2 in the cluster.");
+}
+
+#[test]
+fn a_node_that_is_down_is_a_cause_if_the_quorum_without_it_is_slow() {
+    let rest = "at 250ms set n3 disk 100ms\nat 310ms crash n2\nat 400ms k1 puts apple = red at n1";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 22, rest), 1_200);
+    lab.open_pin("write");
+    assert_eq!(lab.causes(), ["n3 waits for a slow disk.", "n2 is down."]);
+
+    let rest = "at 200ms set n2 disk 200ms\nset n3 disk 200ms\nset n4 disk 200ms\nat 300ms pause n5
+        at 400ms k1 puts a = 1 at n1";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 66, rest), 1_200);
+    lab.open_pin("write");
+    assert_eq!(lab.causes(), ["n2, n3 and n4 wait for slow disks."]);
+}

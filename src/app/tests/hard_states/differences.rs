@@ -1,0 +1,87 @@
+//! What Before and Now says after an edit.
+
+use recraft_protocol::types::NodeId;
+
+use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
+use crate::app::tests::lab::Lab;
+use crate::msg::Msg;
+use crate::session::{Action, PinAction};
+
+impl Lab {
+    fn first_difference_without(&mut self, label: &str) -> String {
+        self.open_pin(label);
+        self.run("#pin-switch");
+        self.session().differences()[0].clone()
+    }
+}
+
+#[test]
+fn data_that_is_no_longer_lost_is_reported_with_what_is_still_wrong() {
+    let rest = "at 200ms crash n3\nat 300ms k1 puts apple = red\nat 500ms crash n1 n2
+        at 900ms force members of c1 to n3\nrestart n3\nexpect violation nothing-lost";
+    assert_eq!(
+        Lab::at_ms(&with_seed(THREE, 21, rest), 2_400).first_difference_without("recovery"),
+        "Now no data is lost by 3.00 s, but some keys are still not writable."
+    );
+    let rest = "at 300ms partition n1 n2 n3 | n4 n5\nat 700ms crash n4 n5\nforce members of c1 to n4 n5\nrestart n4 n5
+        at 1200ms k1 puts apple = red at n1\nat 1800ms heal\nat 2600ms\nexpect violation committed-on-quorum
+        expect violation nothing-lost\nexpect violation state-machine-safety";
+    assert_eq!(
+        Lab::at_ms(&with_seed(FIVE, 22, rest), 2_600).first_difference_without("partition"),
+        "Now a safety check fails at 1.25 s. Before, committed data was lost at 1.26 s."
+    );
+}
+
+#[test]
+fn a_run_in_which_a_check_fails_is_never_said_to_lose_nothing() {
+    // Without the first pin, two leaders share a term, and a confirmed write is gone though no entry is replaced.
+    let rest = "at 300ms partition n1 n2 n3 | n4 n5\nat 500ms crash n4 n5\nforce members of c1 to n4 n5\nrestart n4 n5
+        at 520ms k1 puts apple = red at n4\nat 530ms k2 puts b = 1 at n1\nat 1200ms heal\nat 1300ms k3 gets b at n4
+        at 2000ms\nexpect violation leader-completeness\nexpect violation state-machine-safety
+        expect violation linearizability\nexpect violation committed-on-quorum";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 6, rest), 2_000);
+    lab.run("#pin-0 #pin-switch");
+    assert_eq!(
+        lab.session().differences()[0],
+        "Now a safety check fails at 572 ms. Before, committed data was lost at 727 ms."
+    );
+    lab.run("#pin-switch");
+    assert_eq!(
+        lab.session().differences()[0],
+        "Now committed data is lost at 727 ms. Before, a safety check failed at 572 ms."
+    );
+}
+
+#[test]
+fn a_long_downtime_of_other_keys_does_not_hide_a_difference() {
+    let rest = "at 300ms split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m
+        at 340ms partition n1 n2 n3 | n4 n5 n6\nat 1500ms heal";
+    let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 6"), 16, rest), 2_600);
+    assert_eq!(
+        lab.first_difference_without("split"),
+        "The downtime of keys before m is 1.44 s instead of 25 ms. The downtime of keys from m is 1.44 s instead of 1.73 s."
+    );
+}
+
+#[test]
+fn a_request_that_ends_alike_in_both_runs_says_so() {
+    let rest = "at 300ms crash n4 n5\nmerge c1 with c2\nat 1s crash n3";
+    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}{rest}"), 2_000);
+    lab.first_difference_without("crash");
+    assert_eq!(
+        lab.session().differences().last().unwrap(),
+        "The merge at 300 ms has not finished by 3.00 s. That was so before, too."
+    );
+}
+
+#[test]
+fn a_downtime_that_moves_to_other_keys_is_no_cure() {
+    let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms crash n1"), 1_500);
+    let pin = lab.pin_named("crash");
+    lab.send(Msg::Act(Action::Pin(PinAction::Adjust { pin, at_us: 300_000, node: Some(NodeId(4)) })));
+    lab.wait();
+    assert_eq!(
+        lab.session().differences()[0],
+        "The downtime of keys before m is 0 ms instead of 238 ms. The downtime of keys from m is 226 ms instead of 0 ms."
+    );
+}
