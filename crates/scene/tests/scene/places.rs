@@ -106,8 +106,9 @@ fn a_very_small_stage_has_no_invalid_coordinates() {
 }
 
 #[test]
-fn a_spare_node_has_no_negative_radius_if_the_controls_cover_its_strip() {
+fn a_spare_node_can_be_cut_off_while_the_controls_cover_its_strip() {
     let mut stage = Stage::of(Setup { spares: NodeSet::from([4, 5]), ..Setup::one_cluster(3, 1) });
+    stage.command(Command::Partition { groups: vec![NodeSet::from([4])] });
     stage.view.covered = Covered { corner: (230.0, 46.0), top: 0.0 };
     for size in [(0.0, 0.0), (1.0, 300.0), (60.0, 40.0), (200.0, 300.0)] {
         let picture = at_size(&mut stage, size);

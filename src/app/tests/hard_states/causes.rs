@@ -161,7 +161,7 @@ fn a_slow_link_is_a_cause_only_if_it_has_let_a_timer_run_out() {
         let downtimes = lab.session().lanes_now().tracks.downtimes(&(400_000..1_500_000));
         lab.open_item(LaneItem::Downtime(downtimes[0].time.start));
         assert!(
-            !lab.causes().is_empty() && !lab.causes().concat().contains("to n3 takes"),
+            !lab.causes().is_empty() && !lab.causes().concat().contains("n1 to n3"),
             "{:?}",
             lab.causes()
         );
