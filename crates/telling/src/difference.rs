@@ -359,12 +359,12 @@ fn is_alike(one: &Goal, other: &Goal) -> bool {
     }
 }
 
-/// Whether both are a split or a merge of one cluster, whose members an earlier edit has changed.
+/// Whether both are the same kind of reconfiguration of one cluster, whose members an earlier edit has changed.
 fn has_other_members(one: &Goal, other: &Goal) -> bool {
     match (one, other) {
-        (Goal::Split(_, one), Goal::Split(_, other)) | (Goal::Merge(_, one), Goal::Merge(_, other)) => {
-            !one.intersection(other).is_empty()
-        }
+        (Goal::Split(_, one), Goal::Split(_, other))
+        | (Goal::Merge(_, one), Goal::Merge(_, other))
+        | (Goal::Members(one), Goal::Members(other)) => !one.intersection(other).is_empty(),
         _ => false,
     }
 }

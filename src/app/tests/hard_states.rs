@@ -479,3 +479,10 @@ fn of_the_worst_outcome_the_worst_case_is_that_with_the_longest_downtime() {
         worst.cost.downtime_us.unwrap() - worst.usual.downtime_us.unwrap()
     );
 }
+
+#[test]
+fn an_election_leaves_out_what_an_isolated_node_has_tried_before() {
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 176, "at 200ms cut off n5\nat 1200ms crash n1"), 2_000);
+    lab.ask_about("n3 leads");
+    assert!(lab.answer().iter().all(|line| line.starts_with("1.")), "{:?}", lab.answer());
+}

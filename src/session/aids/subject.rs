@@ -133,7 +133,9 @@ impl KnownRun<'_> {
         let since_us = tenure.map_or(until_us, |span| span.from_us);
         for node in self.tracks.nodes() {
             let bids = self.tracks.bids(node, &(since_us..until_us + 1));
-            if let Some((us, _)) = bids.iter().find(|(_, bid)| *bid == Bid::Votes) {
+            // A candidate that is cut off deposes no leader.
+            let is_heard = |us: u64| self.tracks.cut_offs(node, &(us..us + 1)).is_empty();
+            if let Some((us, _)) = bids.iter().find(|(us, bid)| *bid == Bid::Votes && is_heard(*us)) {
                 start_us = start_us.min(*us);
             }
         }

@@ -166,10 +166,7 @@ impl Tracks {
                     what,
                     What::Commanded { command: Command::LoseDisk { .. } | Command::LoseEntries { .. } }
                 );
-                if harms_disk
-                    && let Some((cluster, indexes)) = world.lost_entries()
-                    && !world.are_no_ops(cluster, indexes)
-                {
+                if harms_disk && world.has_lost_committed_data() {
                     self.first_loss.get_or_insert(self.end);
                 }
             }

@@ -18,23 +18,39 @@ impl World {
     /// The committed entries of a cluster that are on no disk any more.
     #[must_use]
     pub fn lost_entries(&self) -> Option<(ClusterId, RangeInclusive<Index>)> {
+        self.lineage.live().find_map(|record| Some((record.cluster, self.lost_entries_of(record.cluster)?)))
+    }
+
+    fn lost_entries_of(&self, cluster: ClusterId) -> Option<RangeInclusive<Index>> {
         let checks = self.checks();
-        self.lineage.live().find_map(|record| {
+        let last = checks.ever_committed(cluster);
+        let kept = |server: &Server| {
+            let log = &server.durable().log;
+            let base = log.base().index;
+            let is_kept = |&index: &Index| log.id(index) == checks.committed_entry(cluster, index);
+            (base + 1..=last.min(log.last().index)).rev().find(is_kept).unwrap_or(base)
+        };
+        // A node that was removed still has its log.
+        let has_log =
+            |server: &&Server| server.durable().base.as_ref().is_some_and(|base| base.cluster == cluster);
+        let most = self.servers().filter(has_log).map(kept).max().unwrap_or(0);
+        // After a split, the log begins with entries of the old cluster, which other nodes may still have.
+        let first = (most + 1..=last).find(|&index| checks.committed_entry(cluster, index).is_some())?;
+        Some(first..=last)
+    }
+
+    /// Whether any cluster has committed something that is on no disk any more, apart from no-ops.
+    #[must_use]
+    pub fn has_lost_committed_data(&self) -> bool {
+        self.lineage.live().any(|record| {
             let cluster = record.cluster;
-            let last = checks.ever_committed(cluster);
-            let kept = |server: &Server| {
-                let log = &server.durable().log;
-                let base = log.base().index;
-                let is_kept = |&index: &Index| log.id(index) == checks.committed_entry(cluster, index);
-                (base + 1..=last.min(log.last().index)).rev().find(is_kept).unwrap_or(base)
-            };
-            // A node that was removed still has its log.
-            let has_log =
-                |server: &&Server| server.durable().base.as_ref().is_some_and(|base| base.cluster == cluster);
-            let most = self.servers().filter(has_log).map(kept).max().unwrap_or(0);
-            // After a split, the log begins with entries of the old cluster, which other nodes may still have.
-            let first = (most + 1..=last).find(|&index| checks.committed_entry(cluster, index).is_some())?;
-            Some((cluster, first..=last))
+            if self.lost_entries_of(cluster).is_some_and(|indexes| !self.are_no_ops(cluster, indexes)) {
+                return true;
+            }
+            // The data that a cluster inherits from a split or a merge is in none of its own entries.
+            let has_data = self.checks().must_hold().any(|(key, _)| record.ranges.contains(key));
+            let mut stored = self.servers().filter_map(|server| server.durable().base.as_ref());
+            has_data && !stored.any(|base| self.lineage.descendants(base.cluster).contains(&cluster))
         })
     }
 

@@ -127,6 +127,7 @@ impl Cause {
         match (self, later) {
             (Self::Down(own), Self::Down(nodes))
             | (Self::Paused(own), Self::Paused(nodes))
+            | (Self::LostData(own), Self::LostData(nodes))
             | (Self::SlowSnapshots(own), Self::SlowSnapshots(nodes))
             | (Self::SlowDisks(own), Self::SlowDisks(nodes)) => nodes.is_subset(own),
             (Self::Down(own), Self::LeaderDown { leader }) => own.contains(*leader),
@@ -365,7 +366,7 @@ fn links_to_rivals(leader: NodeId, at: EpochTerm, voters: &NodeSet, world: &Worl
 }
 
 /// The slow link that has let a rival's election timer run out. The rival is then a candidate, and an old message of the leader
-/// is still on its way to it.
+/// is still on its way to it, which takes at least the shortest election timeout.
 fn slow_link(leader: NodeId, rival: &Node, world: &World) -> Option<Cause> {
     let (from, to) = (Endpoint::Node(leader), Endpoint::Node(rival.id()));
     let election = world.settings().timing.election;
@@ -376,6 +377,7 @@ fn slow_link(leader: NodeId, rival: &Node, world: &World) -> Option<Cause> {
             && flight.fate == Fate::Arrives
             && flight.holds.is_empty()
             && flight.cargo.state_bytes() == 0
+            && flight.way_us() >= election.min_us
             && world.now_us() - flight.sent_us > 2 * usual_us
     };
     let us = world.flights().find(is_late)?.way_us();

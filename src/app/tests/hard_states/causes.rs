@@ -156,7 +156,8 @@ fn a_slow_link_is_a_cause_only_if_it_has_let_a_timer_run_out() {
         "at 200ms set link n1 -> n3 latency 10ms to 200ms\nat 500ms n2 times out\nat 520ms k1 puts a = 1";
     let told =
         "at 200ms set link n1 <-> n3 latency 100ms to 160ms\nat 600ms n3 times out\nat 620ms k1 puts a = 1";
-    for (seed, rest) in [(79, moved), (70, to_voter), (42, told)] {
+    let healed = "at 200ms cut off n3\nat 250ms set link n1 -> n3 latency 120ms to 140ms\nat 900ms heal";
+    for (seed, rest) in [(79, moved), (70, to_voter), (42, told), (144, healed)] {
         let mut lab = Lab::at_ms(&with_seed(THREE, seed, rest), 1_500);
         let downtimes = lab.session().lanes_now().tracks.downtimes(&(400_000..1_500_000));
         lab.open_item(LaneItem::Downtime(downtimes[0].time.start));
@@ -196,4 +197,13 @@ fn a_node_that_is_down_is_a_cause_if_the_quorum_without_it_is_slow() {
     let mut lab = Lab::at_ms(&with_seed(FIVE, 66, rest), 1_200);
     lab.open_pin("write");
     assert_eq!(lab.causes(), ["n2, n3 and n4 wait for slow disks."]);
+}
+
+#[test]
+fn disks_that_are_lost_one_after_the_other_are_one_cause() {
+    let rest = "at 700ms n1 loses its disk\nat 800ms n2 loses its disk\nat 900ms n3 loses its disk";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 175, rest), 1_500);
+    lab.open_item(LaneItem::Downtime(700_000));
+    let disks: Vec<String> = lab.causes().into_iter().filter(|cause| cause.contains("disks")).collect();
+    assert_eq!(disks, ["The disks of n1, n2 and n3 have lost entries."]);
 }

@@ -85,3 +85,35 @@ fn a_downtime_that_moves_to_other_keys_is_no_cure() {
         "The downtime of keys before m is 0 ms instead of 238 ms. The downtime of keys from m is 226 ms instead of 0 ms."
     );
 }
+
+#[test]
+fn a_lost_no_op_hides_neither_inherited_data_nor_that_of_another_cluster() {
+    let lose = |nodes: &[u8]| {
+        nodes.iter().map(|node| format!("n{node} loses its disk\n")).collect::<Vec<_>>().concat()
+    };
+    let write = "at 200ms k1 puts z = 1 at n4";
+    let merged = format!(
+        "{write}\nat 400ms merge c1 with c2\nat 1100ms k2 puts a = 1\nat 1600ms {}",
+        lose(&[1, 2, 3, 4, 5, 6])
+    );
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 184, &merged), 2_000);
+    let first = lab.first_difference_without("write");
+    assert!(!first.contains("lost"), "{first}");
+    assert!(!lab.text("now-why").contains("only no-ops"), "{}", lab.text("now-why"));
+
+    let apart = format!("{write}\nat 400ms {}at 900ms {}", lose(&[1, 2, 3]), lose(&[4, 5, 6]));
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 175, &apart), 1_500);
+    assert_eq!(lab.session().lanes_now().tracks.first_loss_us(1_500_000), Some(900_000));
+    lab.run("#pin-3 #pin-switch");
+    assert!(!lab.session().differences()[0].contains("lost"), "{:?}", lab.session().differences());
+}
+
+#[test]
+fn a_membership_change_that_leads_to_other_members_still_starts() {
+    let mut lab =
+        Lab::at_ms(&with_seed(FIVE, 167, "at 300ms remove n5 from c1\nat 700ms remove n4 from c1"), 1_200);
+    lab.run("#pin-1 #pin-switch");
+    let differences = lab.session().differences().concat();
+    assert!(differences.contains("The change to 4 members at 700 ms takes"), "{differences}");
+    assert!(!differences.contains("700 ms no longer starts"), "{differences}");
+}

@@ -9,11 +9,8 @@ use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::event::What;
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::placement::Clients;
-use recraft_sim::presets::{Preset, figure_3_parts};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
-use recraft_sim::setup::Setup;
-use recraft_sim::stage::StagedEntry;
 use recraft_sim::steps::{News, Phase, Step, StepKind};
 use recraft_sim::tracks::{Ending, Goal, StepName, Tracks};
 use recraft_sim::world::World;
@@ -29,83 +26,6 @@ const FOLLOWED_US: u64 = 1_500_000;
 /// Questions begin up to this time.
 const ASKED_US: u64 = 6_000_000;
 pub(super) const CLIENT: ClientId = ClientId(50);
-
-/// What the explorer does not do: a run that starts with a leader and a committed entry, a forced recovery, a lost write, a
-/// quorum that needs a slow snapshot, and a manager that crashes in the middle of its work.
-pub(super) fn staged() -> Vec<Run> {
-    let mut run = Run::new(Setup::one_cluster(3, 1));
-    for node in [1, 2, 3].map(NodeId) {
-        let stage = run.setup.stage.or_default(node);
-        stage.term = 1;
-        stage.log = vec![StagedEntry { term: 1, operation: None }];
-        stage.commit = 1;
-        stage.vote = Some(NodeId(1));
-        stage.leads = node == NodeId(1);
-    }
-    vec![run, forced_recovery(), lost_write(), slow_snapshot(), crashed_manager()]
-}
-
-fn forced_recovery() -> Run {
-    let mut run = Run::new(Setup::one_cluster(3, 1));
-    let mut commands = Vec::from([1, 2, 3].map(|node| Command::Crash { node: NodeId(node) }));
-    commands.push(Command::ForceMembers { cluster: ClusterId(1), members: [3].into() });
-    commands.push(Command::Restart { node: NodeId(3) });
-    run.commands.extend(commands.into_iter().map(|command| TimedCommand { at_us: 1_000_000, command }));
-    // The questions end at the last command, so one must follow the election.
-    run.commands.push(TimedCommand { at_us: 2_000_000, command: Command::Heal });
-    run
-}
-
-/// Two of the three nodes with a committed write lose their disks, and the others catch up with a leader that lacks it.
-fn lost_write() -> Run {
-    let [n1, n2, n3] = [1, 2, 3].map(NodeId);
-    let operation = Operation::Delete { key: "apple".into() };
-    let commands = [
-        (0, Command::Timeout { node: n1 }),
-        (100, Command::Partition { groups: vec![[4].into(), [5].into()] }),
-        (200, Command::RequestAt { client: ClientId(1), node: n1, operation }),
-        (400, Command::LoseDisk { node: n2 }),
-        (400, Command::LoseDisk { node: n3 }),
-        (400, Command::Crash { node: n1 }),
-        (400, Command::Heal),
-        (500, Command::Restart { node: n2 }),
-        (500, Command::Restart { node: n3 }),
-        (2_000, Command::Heal),
-    ];
-    let mut run = Run::new(Setup::one_cluster(5, 3));
-    run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
-    run
-}
-
-/// The leader needs a follower that is behind its snapshot, on a slow network.
-fn slow_snapshot() -> Run {
-    let [n1, n2, n3] = [1, 2, 3].map(NodeId);
-    let mut run = Run::new(Setup::one_cluster(3, 1));
-    run.setup.network.bytes_per_second = Some(50);
-    for node in [n1, n2] {
-        let stage = run.setup.stage.or_default(node);
-        stage.term = 1;
-        stage.log = vec![StagedEntry { term: 1, operation: None }; 3];
-        stage.commit = 3;
-        stage.vote = Some(n1);
-        stage.leads = node == n1;
-    }
-    _ = run.setup.stage.or_default(n3);
-    let commands = [Command::Compact { node: n1, up_to: None }, Command::Crash { node: n2 }];
-    run.commands.extend(commands.map(|command| TimedCommand { at_us: 0, command }));
-    run
-}
-
-fn crashed_manager() -> Run {
-    let mut run = Preset::Figure3.run(1);
-    let commands = [
-        (1_500, Command::ManagedSplit { cluster: ClusterId(1), into: figure_3_parts() }),
-        (1_540, Command::CrashManager),
-        (2_500, Command::RestartManager),
-    ];
-    run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
-    run
-}
 
 /// A world, and the commands that are still to come.
 #[derive(Clone)]

@@ -9,6 +9,7 @@ mod fate_runs;
 mod fates;
 mod findings;
 mod forecasts;
+mod question_runs;
 mod recovery;
 mod sentences;
 mod topics;
@@ -59,7 +60,7 @@ impl Audit {
             audit.check_all(&world, &mut Rng::new(0));
         }
         audit.origin = "a staged run".into();
-        for run in findings::staged() {
+        for run in question_runs::staged() {
             audit.inquire_into(&run, &mut Rng::new(0));
         }
         (0..runs).for_each(|nth| audit.play(seed, nth));
