@@ -52,7 +52,7 @@ impl Comparison<'_> {
         found.push(self.downtime());
         found.extend(self.now.lineage().iter().filter_map(|record| self.leaders(record.cluster)));
         // The later request is closer to what the user is doing.
-        let mut pairs = pairs(self.before, self.now, self.end_us);
+        let mut pairs = pairs(self.before, self.now, self.end_us, self.removed_us);
         pairs.reverse();
         // A reconfiguration concerns all clients.
         pairs.order_by_key(|(old, new)| new.or(*old).is_some_and(is_of_client));
@@ -72,6 +72,12 @@ impl Comparison<'_> {
         let failures = runs.map(|tracks| tracks.violations(&self.time()).first().copied().map(duration));
         // After a failed check, data can be gone without a proof of it. So only a run without one is said to lose nothing.
         let sentence = match (losses, failures) {
+            ([None, Some(at)], [None, _]) if self.before.may_have_lost_data(self.end_us) => {
+                t!("Now committed data is lost at {at}. Before, some may have been lost, too.", at)
+            }
+            ([Some(at), None], [_, None]) if self.now.may_have_lost_data(self.end_us) => {
+                t!("Now some data may still be lost. Before, committed data was lost at {at}.", at)
+            }
             ([None, Some(at)], [None, _]) => {
                 t!("Now committed data is lost at {at}. Before, none was lost by {end}.", at, end)
             }
@@ -325,11 +331,13 @@ fn tenures(tracks: &Tracks, cluster: ClusterId, time: &Range<u64>) -> Vec<(NodeI
 /// Says whether two requests of different runs are the same one.
 type Rule = dyn Fn(&Request, &Request) -> bool;
 
-/// Finds each request in the other run: at the same time if possible, or else in order.
+/// Finds each request in the other run: at the same time if possible, or else in order. A request that the user has removed at
+/// `removed_us` has not moved to another time.
 fn pairs<'a>(
     before: &'a Tracks,
     now: &'a Tracks,
     end_us: u64,
+    removed_us: Option<u64>,
 ) -> Vec<(Option<&'a Request>, Option<&'a Request>)> {
     let begun = |tracks: &'a Tracks| tracks.requests().iter().filter(|request| request.began.at_us < end_us);
     let mut unpaired: Vec<&Request> = begun(before).collect();
@@ -337,7 +345,7 @@ fn pairs<'a>(
     let has_same_time = |one: &Request, other: &Request| one.began.at_us == other.began.at_us;
     let rules: [&Rule; 3] = [
         &move |one, other| is_alike(&one.goal, &other.goal) && has_same_time(one, other),
-        &|one, other| is_alike(&one.goal, &other.goal),
+        &move |old, new| is_alike(&old.goal, &new.goal) && Some(old.began.at_us) != removed_us,
         &move |one, other| has_other_members(&one.goal, &other.goal) && has_same_time(one, other),
     ];
     for rule in rules {

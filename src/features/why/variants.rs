@@ -84,7 +84,9 @@ fn result(judgement: &Judgement, why: &Why, names: &NodeNames) -> String {
         parts.push(t!("committed data is lost").into());
     } else if judgement.is_unsafe {
         parts.push(t!("a safety check fails").into());
-    } else if own.is_some_and(|own| own.loses_data) {
+    } else if judgement.may_lose_data {
+        parts.push(t!("data may be lost").into());
+    } else if own.is_some_and(|own| own.loses_data || own.may_lose_data) {
         parts.push(t!("no data is lost").into());
     } else if own.is_some_and(|own| own.is_unsafe) {
         parts.push(t!("no check fails").into());

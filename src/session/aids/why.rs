@@ -76,6 +76,8 @@ pub struct Judgement {
     pub downtime: Total,
     pub downtime_by_keys: Vec<(KeyRanges, Total)>,
     pub loses_data: bool,
+    /// A loss is neither proven nor ruled out.
+    pub may_lose_data: bool,
     pub is_unsafe: bool,
 }
 
@@ -188,6 +190,7 @@ impl Why {
             downtime: Total::of(&downtimes, end_us),
             downtime_by_keys: totals_by_keys(tracks.lineage(), &downtimes, end_us, &|_, _| true),
             loses_data: tracks.first_loss_us(end_us + 1).is_some(),
+            may_lose_data: tracks.may_have_lost_data(end_us + 1),
             is_unsafe: !tracks.violations(&(0..end_us + 1)).is_empty(),
         }
     }

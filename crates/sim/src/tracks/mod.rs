@@ -86,6 +86,8 @@ pub struct Tracks {
     violations: Track<()>,
     /// When a check first found that committed data is lost, or when its last disk lost it.
     first_loss: Option<Moment>,
+    /// When a disk fault has left it open whether inherited data is lost (`true`), and when that data is safe again.
+    doubts: Vec<(Moment, bool)>,
     requests: Vec<Request>,
     /// The indexes of the reconfigurations among them that have not ended.
     open_changes: Vec<usize>,
@@ -138,6 +140,7 @@ impl Tracks {
         tracks.bids.values_mut().for_each(|track| track.forget_after(end));
         tracks.violations.forget_after(end);
         tracks.first_loss.take_if(|loss| *loss > end);
+        tracks.doubts.retain(|(moment, _)| *moment <= end);
         tracks.rewind_requests();
         tracks
     }
@@ -159,6 +162,9 @@ impl Tracks {
                 if let Some(server) = world.server(*node) {
                     self.note_node(server, world);
                 }
+                if matches!(self.doubts.last(), Some((_, true))) && world.has_inherited_data_on_disk() {
+                    self.doubts.push((self.end, false));
+                }
             }
             What::Commanded { .. } | What::Crashed { .. } | What::Managed { .. } => {
                 self.note_all_nodes(world);
@@ -166,6 +172,9 @@ impl Tracks {
                     what,
                     What::Commanded { command: Command::LoseDisk { .. } | Command::LoseEntries { .. } }
                 );
+                if harms_disk && !world.has_inherited_data_on_disk() {
+                    self.doubts.push((self.end, true));
+                }
                 if harms_disk && world.has_lost_committed_data() {
                     self.first_loss.get_or_insert(self.end);
                 }
@@ -328,6 +337,12 @@ impl Tracks {
     pub fn first_loss_us(&self, end_us: u64) -> Option<u64> {
         let at_us = self.first_loss?.at_us;
         if at_us < end_us { Some(at_us) } else { None }
+    }
+
+    /// Whether a disk fault before `end_us` may have destroyed data that a cluster has inherited, without a proof either way.
+    #[must_use]
+    pub fn may_have_lost_data(&self, end_us: u64) -> bool {
+        matches!(self.doubts.iter().rfind(|(moment, _)| moment.at_us < end_us), Some((_, true)))
     }
 
     /// A time around `us` in which no cluster has more than `count` phases on either side. It can reach beyond the end.

@@ -15,10 +15,14 @@ use crate::server::Server;
 use crate::world::World;
 
 impl World {
-    /// The committed entries of a cluster that are on no disk any more.
+    /// The committed entries of a cluster that are on no disk any more. A cluster that has lost more than no-ops comes first.
     #[must_use]
     pub fn lost_entries(&self) -> Option<(ClusterId, RangeInclusive<Index>)> {
-        self.lineage.live().find_map(|record| Some((record.cluster, self.lost_entries_of(record.cluster)?)))
+        let losses = self
+            .lineage
+            .live()
+            .filter_map(|record| Some((record.cluster, self.lost_entries_of(record.cluster)?)));
+        losses.min_by_key(|(cluster, indexes)| self.are_no_ops(*cluster, indexes.clone()))
     }
 
     fn lost_entries_of(&self, cluster: ClusterId) -> Option<RangeInclusive<Index>> {
@@ -39,7 +43,7 @@ impl World {
         Some(first..=last)
     }
 
-    /// Whether any cluster has committed something that is on no disk any more, apart from no-ops.
+    /// Whether it is certain that something committed is on no disk any more, apart from no-ops.
     #[must_use]
     pub fn has_lost_committed_data(&self) -> bool {
         self.lineage.live().any(|record| {
@@ -51,6 +55,21 @@ impl World {
             let has_data = self.checks().must_hold().any(|(key, _)| record.ranges.contains(key));
             let mut stored = self.servers().filter_map(|server| server.durable().base.as_ref());
             has_data && !stored.any(|base| self.lineage.descendants(base.cluster).contains(&cluster))
+        })
+    }
+
+    /// Whether each cluster that has inherited data has a disk with all of it. If not, the data may still be on the disks of the
+    /// old clusters, or it may be gone.
+    #[must_use]
+    pub fn has_inherited_data_on_disk(&self) -> bool {
+        self.lineage.live().filter(|record| !record.parents.is_empty()).all(|record| {
+            let is_whole = |server: &Server| {
+                let disk = server.durable();
+                disk.exchange.is_none()
+                    && disk.base.as_ref().is_some_and(|base| base.cluster == record.cluster)
+            };
+            self.servers().any(is_whole)
+                || self.checks().must_hold().all(|(key, _)| !record.ranges.contains(key))
         })
     }
 

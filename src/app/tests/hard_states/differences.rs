@@ -117,3 +117,51 @@ fn a_membership_change_that_leads_to_other_members_still_starts() {
     assert!(differences.contains("The change to 4 members at 700 ms takes"), "{differences}");
     assert!(!differences.contains("700 ms no longer starts"), "{differences}");
 }
+
+#[test]
+fn a_new_cluster_without_a_whole_disk_is_never_said_to_lose_nothing() {
+    let write = "at 200ms k1 puts z = 1 at n4";
+    let disks = "n4 loses its disk\nn5 loses its disk\nn6 loses its disk";
+    let stale = format!(
+        "{write}\nat 300ms crash n3\nat 400ms merge c1 with c2\nat 1400ms n1 loses its disk\nn2 loses its disk\n{disks}"
+    );
+    let collecting = format!(
+        "{write}\nat 400ms merge c1 with c2\nat 450ms cut n4 -> n2 n3, n5 -> n1 n2 n3, n6 -> n1 n2 n3
+        at 490ms cut n4 -> n1\nat 1s {disks}\nat 1100ms heal"
+    );
+    for (seed, rest) in [(544, stale), (563, collecting)] {
+        let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, seed, &rest), 2_000);
+        assert!(!lab.text("now-why").contains("only no-ops"), "{}", lab.text("now-why"));
+        lab.open_pin("merge");
+        assert!(lab.text("without-nothing").contains("data may be lost"), "{}", lab.text("without-nothing"));
+        let first = lab.first_difference_without("merge");
+        assert!(first.ends_with("Before, some may have been lost, too."), "{first}");
+        lab.run("#pin-switch");
+        assert!(lab.session().differences()[0].starts_with("Now some data may still be lost."));
+    }
+
+    // The doubt ends when the merged cluster has all of its data.
+    let harmless = format!("{write}\nat 400ms merge c1 with c2\nat 530ms n3 loses its disk");
+    let lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 544, &harmless), 2_000);
+    let tracks = lab.session().lanes_now().tracks;
+    assert_eq!([531_000, 2_000_000].map(|us| tracks.may_have_lost_data(us)), [true, false]);
+}
+
+#[test]
+fn a_request_that_is_switched_off_is_not_compared_with_a_later_one() {
+    let rest = "at 300ms merge c1 with c2\nat 900ms try merge c1 with c2\nat 950ms crash n4 n5";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 561, rest), 2_200);
+    lab.run("#pin-2 #pin-switch");
+    let differences = lab.session().differences();
+    assert!(
+        differences.contains(&"The merge at 900 ms has not finished by 3.00 s.".into()),
+        "{differences:?}"
+    );
+}
+
+#[test]
+fn the_headline_names_a_lost_write_before_a_lost_no_op() {
+    let disks = (1..=6).map(|node| format!("n{node} loses its disk\n")).collect::<Vec<_>>().concat();
+    let lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 200ms k1 puts z = 1 at n4\nat 500ms {disks}"), 600);
+    assert!(lab.text("now-what").ends_with("of c2"), "{}", lab.text("now-what"));
+}
