@@ -355,7 +355,7 @@ fn of_absent_voters(leader: NodeId, voters: &NodeSet, contacts: &NodeSet, world:
 }
 
 /// The cut or slow links over which a leader of the term `at` has not kept nodes from going to later terms. A node behind a
-/// partition has deposed nobody.
+/// partition does not count, because its later term has not reached the leader.
 fn links_to_rivals(leader: NodeId, at: EpochTerm, voters: &NodeSet, world: &World) -> Vec<Cause> {
     let is_rival = |node: &&Node| node.id() == leader || (voters.contains(node.id()) && node.at() > at);
     let rivals: NodeSet = world.active_nodes().filter(is_rival).map(Node::id).collect();
