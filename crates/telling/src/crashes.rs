@@ -128,6 +128,6 @@ impl Facts<'_> {
     fn still_commits(&self, leader: NodeId) -> bool {
         let Some((facts, node)) = self.running(leader) else { return false };
         let acknowledging = self.reached_by(leader, &|other| has_data(other) && other.at <= facts.at);
-        node.commit_quorum().is_met_by(&acknowledging)
+        self.world.commits_with(node, &acknowledging)
     }
 }

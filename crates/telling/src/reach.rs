@@ -84,7 +84,7 @@ impl Facts<'_> {
                 let is_here = side.contains(node.id())
                     || (!cluster.nodes.contains(node.id())
                         && side.iter().any(|own| self.are_connected(own, node.id())));
-                is_here && self.world.is_electable(node, cluster.id)
+                is_here && self.world.is_or_becomes_electable(node, cluster.id)
             };
             leader.is_some_and(|leader| side.contains(leader)) || self.world.active_nodes().any(is_electable)
         };

@@ -2,6 +2,7 @@
 
 mod causes;
 mod differences;
+mod quorums;
 
 use recraft_history::edit::PinId;
 use recraft_protocol::types::NodeId;

@@ -17,9 +17,9 @@ pub enum Phase {
     Election {
         at: EpochTerm,
     },
-    /// No leader has a quorum, and no node is [electable](World::is_electable).
+    /// No leader has a quorum, and no node [is or becomes electable](World::is_or_becomes_electable).
     Stuck,
-    /// The leader is paused or has no quorum, but a node is electable.
+    /// The leader is paused or has no quorum, but a node is or becomes electable.
     Stalled {
         leader: NodeId,
     },
@@ -79,7 +79,7 @@ impl Phase {
         if parents.iter().any(|parent| !world.lineage().has_ended(*parent)) {
             return Self::Exchange;
         }
-        if !world.active_nodes().any(|node| world.is_electable(node, cluster)) {
+        if !world.active_nodes().any(|node| world.is_or_becomes_electable(node, cluster)) {
             return Self::Stuck;
         }
         let leader = latest_leader(world, cluster);
@@ -143,12 +143,13 @@ impl Phase {
         }
         if !world.changes_commit_quorum() {
             let followers = || world.contacts(leader).filter(|other| !is_in_later_term(other, node));
-            let quorum = node.commit_quorum();
-            if !quorum.is_met_by(&followers().map(Node::id).collect()) {
+            if !world.commits_with(node, &followers().map(Node::id).collect()) {
                 return None;
             }
             let collects = |other: &Node| other.cluster() == Some(cluster) && other.exchange().is_some();
-            if !quorum.is_met_by(&followers().filter(|other| !collects(other)).map(Node::id).collect()) {
+            if !world
+                .commits_with(node, &followers().filter(|other| !collects(other)).map(Node::id).collect())
+            {
                 return Some(Self::Exchange);
             }
         }

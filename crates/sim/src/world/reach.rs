@@ -102,12 +102,33 @@ impl World {
     /// cluster yet count, because they vote as soon as they enter it.
     #[must_use]
     pub fn is_electable(&self, candidate: &Node, cluster: ClusterId) -> bool {
+        self.is_electable_with(candidate, last_in(candidate, cluster), cluster)
+    }
+
+    /// Whether a node is electable, or will be when it has the entries of the leader that it follows.
+    #[must_use]
+    pub fn is_or_becomes_electable(&self, candidate: &Node, cluster: ClusterId) -> bool {
+        if self.is_electable(candidate, cluster) {
+            return true;
+        }
+        // A leader does not repair a log that has lost acknowledged entries. With another configuration, the quorum would change.
+        let feeds = |leader: &&Node| {
+            leader.is_leader()
+                && (leader.cluster(), leader.at()) == (candidate.cluster(), candidate.at())
+                && leader.configuration() == candidate.configuration()
+                && !self.has_lost_data(candidate.id())
+        };
+        let Some(leader) = self.contacts(candidate.id()).find(feeds) else { return false };
+        self.is_electable_with(candidate, last_in(leader, cluster), cluster)
+    }
+
+    /// Whether a node would be electable if its log ended with `last`.
+    fn is_electable_with(&self, candidate: &Node, last: LogId, cluster: ClusterId) -> bool {
         let Some(quorum) = self.quorum_to_elect(candidate, cluster) else { return false };
         if self.changes_election_quorum() {
             return true;
         }
         let ignores_logs = self.settings.makes(Mistake::VoteForStaleLog) || self.changes_any(&[Rule::Vote]);
-        let last = last_in(candidate, cluster);
         let voters = quorum.voters();
         let mut votes = NodeSet::new();
         for voter in self.contacts(candidate.id()).filter(|voter| voters.contains(voter.id())) {

@@ -12,7 +12,7 @@ use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes};
-use super::{Finding, Line, Observer, Verdict, lacks_quorum};
+use super::{Finding, Line, Observer, Verdict, lacks_quorum, lacks_quorum_for};
 use crate::claims::Claim;
 use crate::node_log::NodeLog;
 
@@ -124,7 +124,7 @@ impl Life {
         }
         if self.leader != Some(leader) {
             self.leader = None;
-        } else if !self.lacks_quorum && lacks_quorum(node, world) {
+        } else if !self.lacks_quorum && lacks_quorum_for(self.id.index, node, world) {
             self.lacks_quorum = true;
             self.add(Finding::NoQuorum { leader }, world);
         }
@@ -140,6 +140,12 @@ impl Life {
         }
         let has_it = |node: &&Node| node.is_leader() && self.holders.contains(node.id());
         match world.nodes_in(self.cluster).filter(has_it).max_by_key(|node| node.at()) {
+            // The acknowledgements have come before the faults.
+            Some(leader)
+                if lacks_quorum(leader, world) && !lacks_quorum_for(self.id.index, leader, world) =>
+            {
+                Vec::new()
+            }
             Some(leader) => cause::of_leader(leader, world),
             None => cause::of_cluster(self.cluster, world),
         }

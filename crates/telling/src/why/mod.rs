@@ -17,7 +17,7 @@ mod request;
 mod step;
 
 use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClusterId, LogId, NodeId};
+use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
 use recraft_sim::event::What;
 use recraft_sim::progress::Pending;
 use recraft_sim::steps::phase::is_in_later_term;
@@ -152,8 +152,17 @@ impl Answer {
 
 /// Whether a leader is paused, or reaches too few nodes that accept its term. A changed rule can have another quorum.
 fn lacks_quorum(leader: &Node, world: &World) -> bool {
-    let followers =
-        world.contacts(leader.id()).filter(|node| !is_in_later_term(node, leader)).map(Node::id).collect();
     !world.changes_commit_quorum()
-        && (world.is_paused(leader.id()) || !leader.commit_quorum().is_met_by(&followers))
+        && (world.is_paused(leader.id()) || !world.commits_with(leader, &followers(leader, world)))
+}
+
+/// The same for an entry in its log, which nodes can have acknowledged before they failed.
+fn lacks_quorum_for(index: Index, leader: &Node, world: &World) -> bool {
+    lacks_quorum(leader, world)
+        && (world.is_paused(leader.id())
+            || !world.commits_entry_with(leader, index, &followers(leader, world)))
+}
+
+fn followers(leader: &Node, world: &World) -> NodeSet {
+    world.contacts(leader.id()).filter(|node| !is_in_later_term(node, leader)).map(Node::id).collect()
 }

@@ -14,7 +14,7 @@ use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
 use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes};
-use super::{Finding, Line, Observer, Verdict, Wait, lacks_quorum};
+use super::{Finding, Line, Observer, Verdict, Wait, lacks_quorum, lacks_quorum_for};
 
 pub(super) struct Attempts {
     client: ClientId,
@@ -198,10 +198,13 @@ impl Attempts {
         let Role::Leader(leading) = node.role() else {
             return if attempt.is_appended { Wait::Deposed } else { Wait::Silence };
         };
-        if lacks_quorum(node, world) {
+        let entry = leading.waiting.iter().find(|(_, own)| **own == (self.client, self.seq));
+        if let Some((&index, _)) = entry
+            && attempt.is_appended
+        {
+            if lacks_quorum_for(index, node, world) { Wait::NoQuorum } else { Wait::Commit }
+        } else if lacks_quorum(node, world) {
             Wait::NoQuorum
-        } else if attempt.is_appended && leading.waiting.values().any(|own| *own == (self.client, self.seq)) {
-            Wait::Commit
         } else if leading.held.iter().any(|command| self.is_own(command)) {
             if leading.transfer.is_some() { Wait::Transfer } else { Wait::Split }
         } else if leading.reads.pending.iter().any(|read| self.is_own(&read.command)) {
@@ -262,7 +265,10 @@ impl Attempts {
         let of_leader = leader.map(|leader| cause::of_leader(leader, world)).unwrap_or_default();
         if matches!(wait, Wait::Commit | Wait::Confirmation) {
             // A leader that has accepted the request goes on with it, even if it accepts no further ones.
-            causes = of_leader;
+            // If it has lost its quorum meanwhile, the acknowledgements came in time.
+            if leader.is_some_and(|leader| !lacks_quorum(leader, world)) {
+                causes = of_leader;
+            }
             if world.is_held() {
                 causes.push(Cause::Held);
             }

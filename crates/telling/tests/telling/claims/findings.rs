@@ -14,7 +14,7 @@ use recraft_sim::run::Run;
 use recraft_sim::steps::{News, Phase, Step, StepKind};
 use recraft_sim::tracks::{Ending, Goal, StepName, Tracks};
 use recraft_sim::world::World;
-use recraft_telling::claims::Claim;
+use recraft_telling::claims::{Claim, Topic};
 use recraft_telling::why::{Answer, Cause, Finding, Inquiry, Line, Question, Trigger, Verdict, Wait};
 
 use super::witness::Witness;
@@ -510,6 +510,10 @@ impl Evidence<'_> {
             }
             (_, Question::Crown { node, .. }) => self.confirms_election(line, *node, &witness),
             (_, Question::Entry { id, .. }) => self.confirms_entry(line, *id, &witness),
+            // Unlike the headline, the card also tells of a candidate that has given up since.
+            (Finding::Topic(Topic::RefusedPreVote { candidate, voters }), _) => {
+                witness.have_refused(voters, *candidate)
+            }
             (Finding::Topic(topic), _) => witness.confirms_topic(topic),
             (Finding::Claim(claim), _) => match &self.answer.lines[0].finding {
                 Finding::Topic(topic) => witness.confirms(claim, topic),
@@ -581,7 +585,9 @@ impl Evidence<'_> {
             Finding::Holders { nodes } => {
                 witness.all(nodes, |node| node.log().holds(id)) && witness.holders(id).is_subset(nodes)
             }
-            Finding::NoQuorum { leader } => witness.leads(*leader) && !witness.has_quorum(*leader),
+            Finding::NoQuorum { leader } => {
+                witness.leads(*leader) && !witness.can_commit_entry(*leader, id.index)
+            }
             Finding::LeadsWithout { leader, at } => {
                 leads_in(*leader, *at) && !witness.node(*leader).log().holds(id)
             }

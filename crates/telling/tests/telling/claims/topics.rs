@@ -4,7 +4,7 @@ use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::message::VoteRefusal;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::{Crossing, Observation as O};
-use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_telling::claims::Topic;
 use recraft_telling::managing::Managing;
 
@@ -160,14 +160,19 @@ impl Witness<'_> {
                 _ => false,
             }),
             Topic::RefusedPreVote { candidate, voters } => {
-                let is_refusal = |report: &O| match report {
-                    O::VoteRefused { to, reason: VoteRefusal::LeaderAlive { .. } } => *to == candidate,
-                    _ => false,
-                };
                 matches!(self.node(candidate).role(), Role::PreCandidate { .. })
-                    && self.all(&voters, |voter| self.has_reported(voter.id(), is_refusal))
+                    && self.have_refused(&voters, candidate)
             }
         }
+    }
+
+    /// Whether all these voters have refused a candidate because their leader was alive.
+    pub(super) fn have_refused(&self, voters: &NodeSet, candidate: NodeId) -> bool {
+        let is_refusal = |report: &O| match report {
+            O::VoteRefused { to, reason: VoteRefusal::LeaderAlive { .. } } => *to == candidate,
+            _ => false,
+        };
+        self.all(voters, |voter| self.has_reported(voter.id(), is_refusal))
     }
 
     fn parents(&self, cluster: ClusterId) -> &[ClusterId] {

@@ -3,14 +3,14 @@
 use recraft_protocol::io::{Input, Output};
 use recraft_protocol::machine::{Command as ClientCommand, Operation};
 use recraft_protocol::message::{Body, Message};
-use recraft_protocol::node::Node;
+use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::Observation;
 use recraft_protocol::quorum::Quorum;
-use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId, NodeSet};
+use recraft_protocol::types::{ClientId, ClusterId, Index, LogId, NodeId, NodeSet};
 use recraft_sim::client::ClientView;
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
-use recraft_sim::flight::Endpoint;
+use recraft_sim::flight::{Cargo, Endpoint, Fate};
 use recraft_sim::placement::Clients;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -83,11 +83,47 @@ impl Witness<'_> {
             .collect()
     }
 
-    pub(super) fn has_quorum(&self, leader: NodeId) -> bool {
+    fn followers(&self, leader: NodeId) -> NodeSet {
         let own = self.node(leader);
-        let followers = self
-            .among(&self.reached_by(leader), |node| node.cluster() != own.cluster() || node.at() <= own.at());
-        self.is_active(leader) && own.commit_quorum().is_met_by(&followers)
+        self.among(&self.reached_by(leader), |node| node.cluster() != own.cluster() || node.at() <= own.at())
+    }
+
+    pub(super) fn has_quorum(&self, leader: NodeId) -> bool {
+        self.is_active(leader) && self.is_enough(self.node(leader), &self.followers(leader))
+    }
+
+    /// Whether these followers are a quorum, at the latest when the leader has their answers and those that are on their way.
+    fn is_enough(&self, leader: &Node, followers: &NodeSet) -> bool {
+        leader.commit_quorum().is_met_by(followers)
+            || self.after_answers(leader, followers).commit_quorum().is_met_by(followers)
+    }
+
+    /// Whether a leader has a quorum, or has collected enough acknowledgements for this entry before it lost that.
+    pub(super) fn can_commit_entry(&self, leader: NodeId, index: Index) -> bool {
+        let later = self.after_answers(self.node(leader), &self.followers(leader));
+        self.has_quorum(leader) || (self.is_active(leader) && later.commit() >= index)
+    }
+
+    /// A copy of a leader that has got all acknowledgements in flight, and one of its whole log from each of these followers.
+    fn after_answers(&self, leader: &Node, followers: &NodeSet) -> Node {
+        let mut copy = leader.clone();
+        let Role::Leader(leading) = leader.role() else { return copy };
+        for flight in self.world.flights().filter(|flight| flight.fate == Fate::Arrives) {
+            if let Cargo::Message(message) = &flight.cargo
+                && matches!(message.body, Body::AppendAccepted { .. })
+                && (message.to, message.at) == (leader.id(), leader.at())
+            {
+                copy.handle(Input::Message(message.clone()), &mut Output::default());
+            }
+        }
+        for (&from, progress) in leading.progress.iter().filter(|(node, _)| followers.contains(**node)) {
+            let matched = leader.log().last().index;
+            let body =
+                Body::AppendAccepted { matched, round: progress.round, membership: progress.membership };
+            let message = Message { from, to: leader.id(), cluster: leader.cluster(), at: leader.at(), body };
+            copy.handle(Input::Message(message), &mut Output::default());
+        }
+        copy
     }
 
     /// Whether a leader with a quorum appends a write in the very step in which it gets it. A changed rule can have any quorum.
@@ -109,7 +145,7 @@ impl Witness<'_> {
             let with_data = self.among(&self.reached_by(leader.id()), |node| {
                 has_data(node) && (node.cluster() != leader.cluster() || node.at() <= leader.at())
             });
-            appends && (self.world.changes_commit_quorum() || leader.commit_quorum().is_met_by(&with_data))
+            appends && (self.world.changes_commit_quorum() || self.is_enough(leader, &with_data))
         })
     }
 
