@@ -70,7 +70,10 @@ pub fn alarm(world: &World, cluster: ClusterId) -> Option<Account> {
     let of_run = |topic, claims| Some(Account { cluster, phase: Phase::of(world, cluster), topic, claims });
     if let Some((cluster, entries)) = world.lost_entries() {
         let mut claims = vec![Claim::Note(Note::OnNoDisk)];
-        if !world.has_lost_committed_data() && world.has_inherited_data_on_disk() {
+        if world.are_no_ops(cluster, entries.clone())
+            && !world.has_lost_committed_data()
+            && world.has_inherited_data_on_disk()
+        {
             claims.push(Claim::Note(Note::OnlyNoOps));
         }
         return of_run(Topic::Lost { cluster, entries }, claims);

@@ -181,13 +181,13 @@ impl Tracks {
             }
             What::Violated { violation } => {
                 self.violations.push(self.end, ());
-                let replaces_only_no_ops = match *violation.what {
+                let replaces_no_request = match *violation.what {
                     Contradiction::DifferentCommits { cluster, entries: [first, _], .. } => {
-                        world.are_no_ops(cluster, first.index..=world.checks().ever_committed(cluster))
+                        !world.have_requests(cluster, first.index..=world.checks().ever_committed(cluster))
                     }
                     _ => false,
                 };
-                if violation.what.loses_data() && !replaces_only_no_ops {
+                if violation.what.loses_data() && !replaces_no_request {
                     self.first_loss.get_or_insert(self.end);
                 }
             }

@@ -43,12 +43,12 @@ impl World {
         Some(first..=last)
     }
 
-    /// Whether it is certain that something committed is on no disk any more, apart from no-ops.
+    /// Whether it is certain that something committed is on no disk any more, apart from no-ops and configurations.
     #[must_use]
     pub fn has_lost_committed_data(&self) -> bool {
         self.lineage.live().any(|record| {
             let cluster = record.cluster;
-            if self.lost_entries_of(cluster).is_some_and(|indexes| !self.are_no_ops(cluster, indexes)) {
+            if self.lost_entries_of(cluster).is_some_and(|indexes| self.have_requests(cluster, indexes)) {
                 return true;
             }
             // The data that a cluster inherits from a split or a merge is in none of its own entries.
@@ -76,11 +76,19 @@ impl World {
     /// Whether these committed entries of a cluster are all no-ops, so that no data depends on them.
     #[must_use]
     pub fn are_no_ops(&self, cluster: ClusterId, mut indexes: RangeInclusive<Index>) -> bool {
-        let checks = self.checks();
-        indexes.all(|index| {
-            let entry = checks.committed_entry(cluster, index).and_then(|id| checks.entry(cluster, id));
-            entry.is_some_and(|entry| entry.payload == Payload::Noop)
+        indexes.all(|index| self.committed_payload(cluster, index) == Some(Payload::Noop))
+    }
+
+    /// Whether any of these committed entries of a cluster can be the request of a client.
+    pub(crate) fn have_requests(&self, cluster: ClusterId, mut indexes: RangeInclusive<Index>) -> bool {
+        indexes.any(|index| {
+            !matches!(self.committed_payload(cluster, index), Some(Payload::Noop | Payload::Config(_)))
         })
+    }
+
+    fn committed_payload(&self, cluster: ClusterId, index: Index) -> Option<Payload> {
+        let id = self.checks().committed_entry(cluster, index)?;
+        Some(self.checks().entry(cluster, id)?.payload.clone())
     }
 
     pub(super) fn lose_disk(&mut self, node: NodeId) -> Result<(), CommandError> {

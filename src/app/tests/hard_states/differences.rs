@@ -165,3 +165,12 @@ fn the_headline_names_a_lost_write_before_a_lost_no_op() {
     let lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 200ms k1 puts z = 1 at n4\nat 500ms {disks}"), 600);
     assert!(lab.text("now-what").ends_with("of c2"), "{}", lab.text("now-what"));
 }
+
+#[test]
+fn a_lost_configuration_is_neither_lost_data_nor_a_no_op() {
+    let rest = "at 300ms remove n3 from c1\nat 600ms n1 loses its disk\nn2 loses its disk\nn3 loses its disk";
+    let lab = Lab::at_ms(&with_seed(THREE, 1, rest), 700);
+    assert!(lab.session().world().lost_entries().is_some());
+    assert_eq!(lab.session().lanes_now().tracks.first_loss_us(700_000), None);
+    assert!(!lab.text("now").contains("no-op"), "{}", lab.text("now"));
+}
