@@ -186,3 +186,16 @@ fn each_step_of_random_runs_has_a_question_with_an_answer() {
         assert!(seen.contains(name), "{name} is not in {seen:?}");
     }
 }
+
+#[test]
+fn a_refused_pre_vote_keeps_its_answer_when_the_candidate_has_given_up() {
+    let mut lab = Lab::with_scenario(
+        "recraft scenario 1\nnodes 3\nset pre-vote on\nat 0ms n1 times out\nat 300ms n2 times out",
+    );
+    lab.send(Msg::Lanes(LanesMsg::Show(Detail::Nodes)));
+    lab.play_for_ms(700);
+    assert_in_order(
+        &lab.ask_about("Pre-vote refused"),
+        &["Why is the pre-vote refused?", "n3 has refused a pre-vote for n2.", "recently alive"],
+    );
+}

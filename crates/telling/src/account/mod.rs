@@ -69,6 +69,16 @@ impl Account {
         Cluster::new(world, cluster, false).news(news)
     }
 
+    /// The account of a refusal. Unlike the news, it still holds when the candidate has given up.
+    pub(crate) fn of_refused_pre_vote(
+        world: &World,
+        cluster: ClusterId,
+        candidate: NodeId,
+        voters: NodeSet,
+    ) -> Self {
+        Cluster::new(world, cluster, false).refused_pre_vote(candidate, voters)
+    }
+
     /// Whether this tells how a leader carries out a request whose response cannot reach its client.
     pub(crate) fn is_about_cut_off_client(&self, world: &World) -> bool {
         let is_cut_off = |client| world.leader_out_of_reach(client).is_some();

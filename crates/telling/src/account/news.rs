@@ -2,6 +2,7 @@
 
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::node::Role;
+use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::steps::{News, Phase, Reconfiguration};
 
 use crate::claims::{Claim, Note, Topic};
@@ -12,6 +13,11 @@ use super::{Account, Cluster};
 impl Cluster<'_> {
     fn is_changing_quorum(&self) -> bool {
         matches!(self.phase, Phase::Reconfiguring { step, .. } if step != Reconfiguration::Promised)
+    }
+
+    pub(super) fn refused_pre_vote(&self, candidate: NodeId, voters: NodeSet) -> Account {
+        let claims = vec![Claim::Note(Note::LeaderWasAlive), Claim::Note(Note::PreVoteKeepsTerm)];
+        self.says(Topic::RefusedPreVote { candidate, voters }, claims)
     }
 
     pub(super) fn news(&self, news: &News) -> Option<Account> {
@@ -58,8 +64,7 @@ impl Cluster<'_> {
                 if !votes.intersection(&voters).is_empty() {
                     return None;
                 }
-                let claims = vec![Claim::Note(Note::LeaderWasAlive), Claim::Note(Note::PreVoteKeepsTerm)];
-                Some(self.says(Topic::RefusedPreVote { candidate, voters }, claims))
+                Some(self.refused_pre_vote(candidate, voters))
             }
             News::Completion { step: Reconfiguration::Abort } => {
                 let leader = working_leader()?;

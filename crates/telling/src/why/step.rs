@@ -49,11 +49,12 @@ impl Observer for State {
 
 /// The latest refusal of a pre-vote, and the cut links that can have led to it.
 fn refused_pre_vote(cluster: ClusterId, world: &World) -> Option<Account> {
-    let news = world.steps().iter().rev().find_map(|step| match &step.kind {
-        StepKind::News(news @ News::RefusedPreVote { .. }) if step.cluster == cluster => Some(news),
+    let mut account = world.steps().iter().rev().find_map(|step| match &step.kind {
+        StepKind::News(News::RefusedPreVote { candidate, voters }) if step.cluster == cluster => {
+            Some(Account::of_refused_pre_vote(world, cluster, *candidate, voters.clone()))
+        }
         _ => None,
     })?;
-    let mut account = Account::of_news(world, cluster, news)?;
     let others = Account::of(world, cluster).claims;
     account.claims.extend(
         others.into_iter().filter(|claim| matches!(claim, Claim::CutLinks(_) | Claim::OutOfReach { .. })),
