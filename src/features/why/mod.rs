@@ -257,14 +257,13 @@ fn causes(question: &Question, answer: &Answer, page: &Page) -> Option<Element> 
             .id(format!("why-cause-{index}"))
             .title(t!("Go to this moment"))
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::GoTo(*at_us))));
-        // The time is when the cause began to matter, which is not always that of the fault. Only an election needs it: a node that
-        // is down here can vote in the lines below.
-        let go = match question {
-            Question::Crown { .. } => go.child(el("time").child(duration(*at_us))).child(" "),
-            _ => go,
-        };
+        // Several causes need not hold at the same time, and a node that is down here can vote in the lines of an election.
+        // The time is when the cause began to matter, which is not always that of the fault.
+        let needs_time = answer.causes.len() > 1 || matches!(question, Question::Crown { .. });
+        let time =
+            needs_time.then(|| span("dim small").child(" ").child(t!("at {at}", at = duration(*at_us))));
         let words = span("grow").child(cause.words(page.session.names()));
-        el("li").child(go.child(words).child(Icon::Following.draw()))
+        el("li").child(go.child(words).child(time).child(Icon::Following.draw()))
     };
     let more = answer.causes.len().saturating_sub(CAUSES_MAX);
     Some(
@@ -304,7 +303,8 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
         }
         let time = match question {
             Question::Request | Question::Downtime { .. } => {
-                Some(el("strong").child(format!("{} ms", waits_ms[covered].iter().sum::<u64>())))
+                let ms: u64 = waits_ms[covered].iter().sum();
+                Some(el("strong").child(if ms == 0 { "<1 ms".to_owned() } else { format!("{ms} ms") }))
             }
             Question::Step { .. } => None,
             _ => Some(el("time").child(duration(line.at_us))),

@@ -213,6 +213,14 @@ impl Causes {
         all.order_by_key(|(at_us, cause)| (cause.rank(), *at_us));
         all
     }
+
+    /// The same for a subject that is still held up. What holds it up now comes before what is over.
+    pub(super) fn list_while_open(&self) -> Vec<(u64, Cause)> {
+        let is_over = |cause: &Cause| !self.latest.1.iter().any(|present| cause.covers(present));
+        let mut all = self.list();
+        all.order_by_key(|(_, cause)| (cause.rank(), is_over(cause)));
+        all
+    }
 }
 
 /// Why a cluster takes no writes at present, or why its leader is slow to commit them. Empty if nothing holds it up.
@@ -433,8 +441,9 @@ fn slow_snapshots(sender: Option<NodeId>, world: &World) -> NodeSet {
     receivers
 }
 
-/// The slow disks that an election must wait for, because the members around them are a majority only with them.
-fn of_slow_votes(members: &NodeSet, world: &World) -> Option<Cause> {
+/// The slow disks that an election must wait for, because the members around them are a majority only with them. Members
+/// that are down or paused count, too, if the election would not need these disks with them.
+fn of_slow_votes(members: &NodeSet, world: &World) -> Vec<Cause> {
     let slow: NodeSet = members.iter().filter(|&member| has_slow_write(member, world)).collect();
     let need = majority(members.len());
     let is_needed = |node: &NodeId| {
@@ -442,7 +451,15 @@ fn of_slow_votes(members: &NodeSet, world: &World) -> Option<Cause> {
         near.len() >= need && near.without(&slow).len() < need
     };
     let needed: NodeSet = slow.iter().filter(is_needed).collect();
-    if needed.is_empty() { None } else { Some(Cause::SlowDisks(needed)) }
+    if needed.is_empty() {
+        return Vec::new();
+    }
+    let mut causes = vec![Cause::SlowDisks(needed)];
+    let quick: NodeSet = members.without(&slow).iter().filter(|&node| !has_slow_disk(node, world)).collect();
+    if quick.len() >= need && cuts(members, None, world).is_empty() {
+        causes.extend(stopped_processes(&quick, world));
+    }
+    causes
 }
 
 fn has_slow_disk(node: NodeId, world: &World) -> bool {

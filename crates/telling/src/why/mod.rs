@@ -131,7 +131,8 @@ impl Inquiry {
     /// The answer for a run that ends here.
     #[must_use]
     pub fn answer_at_end(&self, world: &World) -> Answer {
-        self.answer(self.observer.verdict_at_end(world), world)
+        let answer = self.answer(self.observer.verdict_at_end(world), world);
+        Answer { causes: self.causes.list_while_open(), ..answer }
     }
 
     fn answer(&self, verdict: Verdict, world: &World) -> Answer {

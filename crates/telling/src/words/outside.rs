@@ -14,7 +14,7 @@ use recraft_words::{NodeNames, t, tn};
 use super::lists::{all_of, attempt, duration, entries, nodes};
 use super::log::client_result;
 use super::messages::{end, loss, nodes_of};
-use super::reconfiguration::change_words;
+use super::reconfiguration::{change_words, learner_words};
 use super::settings::mistakes_words;
 use super::{Importance, Kind, Sentence, checks, election, environment, manager, violations};
 
@@ -208,7 +208,7 @@ pub fn command_words(command: &Command, names: &NodeNames) -> String {
             t!("transfer leadership of {cluster} to {to}", cluster, to = names.of(to))
         }
         Command::ChangeLearners { cluster, add, remove } => {
-            t!("change {cluster}: {change} as learners", cluster, change = change_words(add, remove, names))
+            t!("change {cluster}: {change}", cluster, change = learner_words(add, remove, names))
         }
         Command::Promote { cluster, learners, .. } => {
             t!("promote {learners} in {cluster}", learners = names.list(learners), cluster)

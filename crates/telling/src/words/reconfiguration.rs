@@ -6,7 +6,7 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::quorum::majority;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_words::punctuation::{signs, with_brackets};
-use recraft_words::{NodeNames, t};
+use recraft_words::{NodeNames, t, tn};
 
 use super::lists::{all_of, nodes};
 use super::refusals::{abort_reason, refusal};
@@ -225,9 +225,7 @@ fn request_words(request: &AdminRequest, names: &NodeNames) -> String {
         }
         AdminRequest::CancelMerge { txid } => t!("cancel merge {txid}", txid),
         AdminRequest::TransferLeadership { to } => t!("transfer leadership to {to}", to = names.of(to)),
-        AdminRequest::ChangeLearners { add, remove } => {
-            t!("{change} as learners", change = change_words(add, remove, names))
-        }
+        AdminRequest::ChangeLearners { add, remove } => learner_words(add, remove, names),
     }
 }
 
@@ -245,6 +243,11 @@ pub(crate) fn change_words(add: &NodeSet, remove: &NodeSet, names: &NodeNames) -
             )
         }
     }
+}
+
+pub(crate) fn learner_words(add: &NodeSet, remove: &NodeSet, names: &NodeNames) -> String {
+    let change = change_words(add, remove, names);
+    tn!(add.len() + remove.len(), "{change} as a learner", "{change} as learners", change)
 }
 
 fn sub_names(subs: &[SubCluster]) -> String {

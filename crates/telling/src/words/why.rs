@@ -128,7 +128,13 @@ fn attempts(client: ClientId, asked: &[NodeId], wait: Wait, names: &NodeNames) -
             client,
             nodes
         ),
-        Wait::Lost => t!("A message between {client} and {nodes} is lost.", client, nodes),
+        Wait::Lost => tn!(
+            count,
+            "A message between {client} and {nodes} is lost.",
+            "Messages between {client} and the nodes {nodes} are lost.",
+            client,
+            nodes
+        ),
         Wait::CutOff => t!("A cut separates {client} from {nodes}.", client, nodes),
         Wait::Silence => t!("{client} waits for a response from {nodes}.", client, nodes),
         Wait::NoLeaderKnown => tn!(
@@ -262,7 +268,7 @@ fn phase_words(cluster: ClusterId, phase: Phase, need: Option<&Quorum>, names: &
             leader = names.of(leader),
             quorum = quorum(need, names)
         ),
-        (Phase::Exchange, _) => t!("The nodes of {cluster} collect the data of the old clusters.", cluster),
+        (Phase::Exchange, _) => t!("{cluster} waits for the data of the old clusters.", cluster),
         (Phase::Stalled { leader }, _) => {
             t!(
                 "{leader} is still the leader of {cluster}, but cannot commit.",
@@ -278,7 +284,7 @@ fn phase_words(cluster: ClusterId, phase: Phase, need: Option<&Quorum>, names: &
             )
         }
         (Phase::PreVote, _) => t!("{cluster} holds a pre-vote.", cluster),
-        (Phase::Stuck, _) => t!("{cluster} is stuck without a quorum.", cluster),
+        (Phase::Stuck, _) => t!("No node of {cluster} can commit, or win an election.", cluster),
         (Phase::Leaderless, _) => t!("{cluster} has no leader.", cluster),
         (Phase::Election { at }, _) => {
             t!("{cluster} holds an election for {term}.", cluster, term = time(at))

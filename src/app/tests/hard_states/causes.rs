@@ -8,9 +8,12 @@ use crate::msg::{LaneItem, Msg};
 use crate::session::{Action, Selection};
 
 impl Lab {
+    /// The sentences of the causes, without their times.
     fn causes(&self) -> Vec<String> {
         let ids = (0..).map(|index| format!("why-cause-{index}"));
-        ids.take_while(|id| self.has(id)).map(|id| self.text(&id)).collect()
+        let sentence =
+            |text: String| text.split_inclusive(". at ").next().unwrap().trim_end_matches(" at ").to_owned();
+        ids.take_while(|id| self.has(id)).map(|id| sentence(self.text(&id))).collect()
     }
 }
 
@@ -144,7 +147,7 @@ fn a_slow_link_that_deposes_a_leader_is_a_cause_of_the_next_election() {
     let mut lab = Lab::at_ms(&with_seed(THREE, 16, rest), 2_200);
     let election = lab.picture().steps().filter(|bar| bar.labels[0] == "Election").nth(1).unwrap().clone();
     lab.open_item(LaneItem::Step(election));
-    assert!(lab.causes()[0].contains(" ms A message from n1 to n2 takes 2"), "{:?}", lab.causes());
+    assert!(lab.causes()[0].starts_with("A message from n1 to n2 takes 2"), "{:?}", lab.causes());
 }
 
 #[test]
@@ -177,7 +180,7 @@ fn a_forced_recovery_is_a_cause_at_its_own_time() {
     lab.send(Msg::Act(Action::Select(Some(Selection::Node(NodeId(4))))));
     lab.send(Msg::ExplainCrown(NodeId(4)));
     lab.wait();
-    assert_eq!(lab.causes()[0], "600 ms A forced recovery leaves only n4 in the cluster.");
+    assert_eq!(lab.text("why-cause-0"), "A forced recovery leaves only n4 in the cluster. at 600 ms");
 
     let rest = "at 1s crash n1 n2 n3\nforce members of c1 to n1 n2\nrestart n1 n2";
     let mut lab = Lab::at_ms(&with_seed(THREE, 71, rest), 2_000);
@@ -206,4 +209,21 @@ fn disks_that_are_lost_one_after_the_other_are_one_cause() {
     lab.open_item(LaneItem::Downtime(700_000));
     let disks: Vec<String> = lab.causes().into_iter().filter(|cause| cause.contains("disks")).collect();
     assert_eq!(disks, ["The disks of n1, n2 and n3 have lost entries."]);
+}
+
+#[test]
+fn a_downtime_that_goes_on_begins_with_the_cause_that_still_holds() {
+    let rest = "at 300ms crash n2 n3\nat 600ms partition n1 | n2 | n3\nrestart n2 n3\nat 1500ms";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 1, rest), 1_500);
+    lab.open_item(LaneItem::Downtime(300_000));
+    assert_eq!(lab.text("why-cause-0"), "A partition separates these groups: {n1}, {n2} and {n3}. at 600 ms");
+    assert_eq!(lab.text("why-cause-1"), "n2 and n3 are down. at 300 ms");
+}
+
+#[test]
+fn nodes_that_are_down_are_a_cause_if_an_election_without_them_needs_a_slow_disk() {
+    let rest = "at 300ms crash n1 n2\nset n4 disk 300ms";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 815, rest), 1_500);
+    lab.open_item(LaneItem::Downtime(300_000));
+    assert_eq!(lab.causes(), ["n4 waits for a slow disk.", "n1 and n2 are down."]);
 }
