@@ -106,6 +106,16 @@ impl Change {
         Some(Self { clusters, at: id.at, aim })
     }
 
+    /// Whether this change, as it was commanded, is the one that a leader has `accepted` with `request`.
+    pub(crate) fn is_accepted_as(&self, request: &AdminRequest, accepted: &Self) -> bool {
+        let has_same_aim = match (&self.aim, &accepted.aim, request) {
+            (Aim::Split(new), _, AdminRequest::Split { subs }) => subs.iter().any(|sub| sub.cluster == *new),
+            (Aim::Members(own, _), Aim::Members(members, _), _) => own == members,
+            (own, other, _) => own == other,
+        };
+        has_same_aim && self.clusters[0] == accepted.clusters[0]
+    }
+
     #[must_use]
     pub const fn merge(&self) -> Option<TxId> {
         if let Aim::Merge(_, txid) = self.aim { Some(txid) } else { None }

@@ -17,6 +17,7 @@ use recraft_protocol::types::{ClusterId, NodeId, Term};
 
 use crate::command::Command;
 use crate::event::What;
+use crate::progress::Change;
 use crate::run::Moment;
 use crate::server::Server;
 use crate::steps::{News, Phase, StepKind};
@@ -91,6 +92,8 @@ pub struct Tracks {
     requests: Vec<Request>,
     /// The indexes of the reconfigurations among them that have not ended.
     open_changes: Vec<usize>,
+    /// The reconfigurations as they were commanded, whether a leader has accepted them or not.
+    commanded: Vec<(Moment, Change)>,
 }
 
 impl Tracks {

@@ -9,7 +9,7 @@ use super::Tracks;
 use crate::client::FIRST_LOAD_CLIENT;
 use crate::command::Command;
 use crate::event::What;
-use crate::progress::{Change, Progress};
+use crate::progress::{Change, Pending, Progress};
 use crate::run::Moment;
 use crate::world::World;
 
@@ -17,7 +17,10 @@ use crate::world::World;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
     pub goal: Goal,
+    /// When it was commanded.
     pub began: Moment,
+    /// When it was noted. A leader that is paused or waits for its disk accepts a reconfiguration only later.
+    noted: Moment,
     /// When the client got its response, or when the reconfiguration was committed and all its keys could be written again.
     pub finished: Option<Moment>,
     change: Option<Change>,
@@ -95,7 +98,14 @@ impl Tracks {
         match what {
             What::Commanded {
                 command: Command::Request { client, operation } | Command::RequestAt { client, operation, .. },
-            } if *client < FIRST_LOAD_CLIENT => self.begin(Goal::Response(*client, operation.clone()), None),
+            } if *client < FIRST_LOAD_CLIENT => {
+                self.begin(Goal::Response(*client, operation.clone()), self.end, None)
+            }
+            What::Commanded { command } => {
+                if let Some(Pending::Change(change)) = Pending::of(command, world) {
+                    self.commanded.push((self.end, change));
+                }
+            }
             What::ClientAnswered { client, operation, .. } if *client < FIRST_LOAD_CLIENT => {
                 let goal = Goal::Response(*client, operation.clone());
                 if let Some(request) = self.requests.iter_mut().rfind(|request| request.goal == goal) {
@@ -105,7 +115,9 @@ impl Tracks {
             What::Observed { node, observation: Observation::RequestAccepted { request, id } } => {
                 if let Some((goal, change)) = accepted(request, *id, *node, world) {
                     self.open_changes.push(self.requests.len());
-                    self.begin(goal, Some(change));
+                    let command =
+                        self.commanded.iter().rfind(|(_, own)| own.is_accepted_as(request, &change));
+                    self.begin(goal, command.map_or(self.end, |(moment, _)| *moment), Some(change));
                 }
             }
             _ => {}
@@ -122,7 +134,8 @@ impl Tracks {
     /// Forgets what has happened to the requests after the end of the tracks.
     pub(super) fn rewind_requests(&mut self) {
         let end = self.end;
-        self.requests.retain(|request| request.began <= end);
+        self.requests.retain(|request| request.noted <= end);
+        self.commanded.retain(|(moment, _)| *moment <= end);
         self.open_changes.clear();
         for (index, request) in self.requests.iter_mut().enumerate() {
             request.finished.take_if(|finished| *finished > end);
@@ -133,8 +146,8 @@ impl Tracks {
         }
     }
 
-    fn begin(&mut self, goal: Goal, change: Option<Change>) {
-        self.requests.push(Request { goal, began: self.end, finished: None, change, decided: None });
+    fn begin(&mut self, goal: Goal, began: Moment, change: Option<Change>) {
+        self.requests.push(Request { goal, began, noted: self.end, finished: None, change, decided: None });
     }
 }
 
