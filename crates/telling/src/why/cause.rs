@@ -15,7 +15,7 @@ use recraft_sim::event::What;
 use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight};
 use recraft_sim::order::Order;
 use recraft_sim::server::Server;
-use recraft_sim::steps::phase::{is_in_later_term, latest_leader};
+use recraft_sim::steps::phase::{contenders, is_in_later_term, latest_leader};
 use recraft_sim::steps::{Phase, Reconfiguration, TenureEnd};
 use recraft_sim::world::{TOTAL_LOSS_PPM, World};
 
@@ -104,6 +104,23 @@ pub enum Cause {
 }
 
 impl Cause {
+    /// Whether its time can stand beside its sentence. That of an event in the past, such as a step-down, cannot: the time says
+    /// when the cause began to hold the subject up, and would be read as that of the event.
+    #[must_use]
+    pub const fn has_own_time(&self) -> bool {
+        !matches!(
+            self,
+            Self::SteppedDown { .. }
+                | Self::LeaderRestarted { .. }
+                | Self::LostData(_)
+                | Self::Stopped
+                | Self::Abort(_)
+                | Self::Transfer { .. }
+                | Self::Split { .. }
+                | Self::Merge { .. }
+        )
+    }
+
     /// Whether it often only follows from a fault, as when a paused leader resumes and steps down.
     const fn is_sequel(&self) -> bool {
         matches!(self, Self::LeaderRestarted { .. } | Self::SteppedDown { .. } | Self::LaterTerm { .. })
@@ -216,8 +233,15 @@ impl Causes {
 
     /// The same for a subject that is still held up. What holds it up now comes before what is over.
     pub(super) fn list_while_open(&self) -> Vec<(u64, Cause)> {
-        let is_over = |cause: &Cause| !self.latest.1.iter().any(|present| cause.covers(present));
+        let (now_us, present) = &self.latest;
+        let is_over = |cause: &Cause| !present.iter().any(|own| own.covers(cause));
         let mut all = self.list();
+        for cause in present.iter().filter(|cause| !cause.is_sequel()) {
+            // Only some of the nodes or links of an earlier fault are left.
+            if !all.iter().any(|(_, known)| known.covers(cause) && !is_over(known)) {
+                all.push((*now_us, cause.clone()));
+            }
+        }
         all.order_by_key(|(_, cause)| (cause.rank(), is_over(cause)));
         all
     }
@@ -243,13 +267,17 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
         }
         Phase::Transfer { leader, to } => {
             causes.extend(faults_among(&NodeSet::from_iter([leader, to]), world));
+            let contacts: NodeSet = world.contacts(to).map(Node::id).collect();
+            if contacts.contains(leader) && contacts.intersection(&members).len() < majority(members.len()) {
+                causes.extend(of_absent_voters(to, &members, &contacts, world));
+            }
             if has_slow_write(to, world) {
                 causes.push(Cause::SlowDisks(NodeSet::from_iter([to])));
             }
             causes.push(Cause::Transfer { leader, to });
         }
         Phase::Leaderless | Phase::Election { .. } | Phase::Stalled { .. } => {
-            causes.extend(of_slow_votes(&members, world));
+            causes.extend(of_slow_votes(cluster, &members, world));
         }
         Phase::Exchange => {
             let receivers = slow_snapshots(None, world).intersection(&members);
@@ -441,16 +469,18 @@ fn slow_snapshots(sender: Option<NodeId>, world: &World) -> NodeSet {
     receivers
 }
 
-/// The slow disks that an election must wait for, because the members around them are a majority only with them. Members
+/// The slow disks that an election must wait for, because the members around a candidate are a majority only with them. Members
 /// that are down or paused count, too, if the election would not need these disks with them.
-fn of_slow_votes(members: &NodeSet, world: &World) -> Vec<Cause> {
+fn of_slow_votes(cluster: ClusterId, members: &NodeSet, world: &World) -> Vec<Cause> {
     let slow: NodeSet = members.iter().filter(|&member| has_slow_write(member, world)).collect();
     let need = majority(members.len());
-    let is_needed = |node: &NodeId| {
-        let near = members.intersection(&world.contacts(*node).map(Node::id).collect());
-        near.len() >= need && near.without(&slow).len() < need
-    };
-    let needed: NodeSet = slow.iter().filter(is_needed).collect();
+    let mut needed = NodeSet::new();
+    for node in contenders(world, cluster).map(Node::id).chain(slow.iter()) {
+        let near = members.intersection(&world.contacts(node).map(Node::id).collect());
+        if near.len() >= need && near.without(&slow).len() < need {
+            needed = needed.union(&near.intersection(&slow));
+        }
+    }
     if needed.is_empty() {
         return Vec::new();
     }

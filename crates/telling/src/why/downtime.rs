@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use recraft_sim::event::What;
+use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
 use super::cause::{self, Causes};
@@ -26,6 +27,7 @@ impl Observer for UnwritableKey {
     fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         let owners = || world.lineage().live().filter(|record| record.ranges.contains(&self.key));
         if world.now_us() >= self.time.end && owners().any(|record| world.takes_writes(record.cluster)) {
+            self.phases.end(world);
             return Some(Verdict::Took { us: world.now_us() - self.time.start });
         }
         // In a merge, the old cluster comes first. The new one cannot begin without it.
@@ -39,7 +41,8 @@ impl Observer for UnwritableKey {
         self.phases.look_at_loss(events, world, causes);
         causes.note_recovery(cluster, events, world);
         let mut present = cause::of_cluster(cluster, world);
-        if self.phases.is_overdue(world) {
+        // A cluster without a quorum would be no faster on a better network.
+        if self.phases.is_overdue(world) && Phase::of(world, cluster) != Phase::Stuck {
             present.extend(cause::of_delay(&cause::voters(cluster, world), world));
         }
         causes.note(world.now_us(), present);

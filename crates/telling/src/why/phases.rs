@@ -33,6 +33,13 @@ impl Phases {
         }
     }
 
+    /// The subject has ended now. A phase between two commands with this time gets no line.
+    pub(super) fn end(&mut self, world: &World) {
+        if self.lines.len() > 1 {
+            self.lines.pop_if(|last| last.at_us == world.now_us());
+        }
+    }
+
     /// A message that is lost by chance is a cause if its phase takes longer than two round trips.
     pub(super) fn look_at_loss(&mut self, events: &[&What], world: &World, causes: &mut Causes) {
         let Some(began_us) = self.lines.last().map(|last| last.at_us) else { return };

@@ -14,7 +14,7 @@ use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
 use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes};
-use super::{Finding, Line, Observer, Verdict, Wait, lacks_quorum, lacks_quorum_for};
+use super::{Finding, Line, Observer, Verdict, Wait, followers, lacks_quorum, lacks_quorum_for};
 
 pub(super) struct Attempts {
     client: ClientId,
@@ -203,12 +203,13 @@ impl Attempts {
             && attempt.is_appended
         {
             if lacks_quorum_for(index, node, world) { Wait::NoQuorum } else { Wait::Commit }
+        } else if let Some(read) = leading.reads.pending.iter().find(|read| self.is_own(&read.command)) {
+            let is_confirmed = world.confirms_read_with(node, read.round, &followers(node, world));
+            if lacks_quorum(node, world) && !is_confirmed { Wait::NoQuorum } else { Wait::Confirmation }
         } else if lacks_quorum(node, world) {
             Wait::NoQuorum
         } else if leading.held.iter().any(|command| self.is_own(command)) {
             if leading.transfer.is_some() { Wait::Transfer } else { Wait::Split }
-        } else if leading.reads.pending.iter().any(|read| self.is_own(&read.command)) {
-            Wait::Confirmation
         } else {
             Wait::Silence
         }
@@ -277,7 +278,7 @@ impl Attempts {
         if let Some(owner) = self.owner(world) {
             causes = cause::of_cluster(owner, world);
         }
-        if self.attempt.as_ref().is_some_and(Attempt::awaits_timeout) {
+        if wait == Wait::Paused || self.attempt.as_ref().is_some_and(Attempt::awaits_timeout) {
             // The client notices nothing of what happens in the cluster meanwhile.
             causes.retain(|cause| explains_silence(cause, node, wait));
         }
@@ -299,10 +300,12 @@ impl Attempts {
 /// Whether this is why a client hears nothing from the node that it has asked.
 fn explains_silence(cause: &Cause, node: NodeId, wait: Wait) -> bool {
     match cause {
-        Cause::LeaderDown { leader } | Cause::LeaderRestarted { leader } => *leader == node,
+        Cause::LeaderDown { leader } | Cause::LeaderPaused { leader } | Cause::LeaderRestarted { leader } => {
+            *leader == node
+        }
         Cause::Down(nodes) => nodes.contains(node),
         Cause::Partition(_) | Cause::CutLinks(_) => wait == Wait::CutOff,
-        Cause::Stopped | Cause::ManagerDown => wait != Wait::CutOff,
+        Cause::Stopped | Cause::ManagerDown => !matches!(wait, Wait::CutOff | Wait::Paused),
         _ => false,
     }
 }

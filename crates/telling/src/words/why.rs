@@ -284,7 +284,7 @@ fn phase_words(cluster: ClusterId, phase: Phase, need: Option<&Quorum>, names: &
             )
         }
         (Phase::PreVote, _) => t!("{cluster} holds a pre-vote.", cluster),
-        (Phase::Stuck, _) => t!("No node of {cluster} can commit, or win an election.", cluster),
+        (Phase::Stuck, _) => t!("No node of {cluster} has a quorum for new writes.", cluster),
         (Phase::Leaderless, _) => t!("{cluster} has no leader.", cluster),
         (Phase::Election { at }, _) => {
             t!("{cluster} holds an election for {term}.", cluster, term = time(at))

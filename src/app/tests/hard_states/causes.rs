@@ -227,3 +227,59 @@ fn nodes_that_are_down_are_a_cause_if_an_election_without_them_needs_a_slow_disk
     lab.open_item(LaneItem::Downtime(300_000));
     assert_eq!(lab.causes(), ["n4 waits for a slow disk.", "n1 and n2 are down."]);
 }
+
+#[test]
+fn a_downtime_that_goes_on_begins_with_the_nodes_that_are_still_down() {
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 1, "at 300ms crash n2 n3 n4 n5\nat 600ms restart n2"), 1_500);
+    lab.open_item(LaneItem::Downtime(300_000));
+    assert_eq!(lab.causes(), ["n3, n4 and n5 are down.", "n2, n3, n4 and n5 are down."]);
+}
+
+#[test]
+fn a_step_down_does_not_get_the_time_at_which_a_client_meets_it() {
+    let rest = "set transfer on, check quorum on, pre-vote on\nat 500ms cut n3 -> n2 n4 n5
+        at 510ms transfer leadership of c1 to n3\nat 520ms k1 puts a = 1 at n1\nat 1200ms heal";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 71, rest), 2_000);
+    lab.open_pin("write");
+    let texts: Vec<String> =
+        (0..lab.causes().len()).map(|index| lab.text(&format!("why-cause-{index}"))).collect();
+    assert!(
+        texts.len() > 1 && texts.contains(&"n1 stepped down, because n3 was in a later term.".into()),
+        "{texts:?}"
+    );
+
+    // The successor cannot win, so its links are a cause.
+    lab.open_item(LaneItem::Downtime(510_000));
+    assert_eq!(lab.causes()[0], "The links n3 → n2, n3 → n4 and n3 → n5 are cut.");
+}
+
+#[test]
+fn a_client_that_waits_for_a_paused_leader_does_not_wait_for_its_followers() {
+    let rest =
+        "at 500ms k1 puts a = 1 at n1\nuntil n1 sends append to n2\nuntil n2 has entry 2 of n1\npause n1
+        crash n2 n3\nat 700ms resume n1";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 1, rest), 1_000);
+    lab.open_pin("write");
+    assert_eq!(lab.causes(), ["n1, the leader, is paused."]);
+}
+
+#[test]
+fn a_slow_voter_is_a_cause_if_the_candidate_needs_it() {
+    let rest = "at 500ms cut n1 <-> n4 n5\nset n2 disk 300ms\ncrash n3\nat 1400ms heal";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 82, rest), 2_200);
+    lab.open_item(LaneItem::Downtime(500_000));
+    assert!(lab.causes().contains(&"n2 waits for a slow disk.".into()), "{:?}", lab.causes());
+}
+
+#[test]
+fn a_slow_link_is_no_cause_of_a_lost_quorum_and_an_instant_gets_no_line() {
+    let rest = "at 300ms set link n3 -> n1 latency 30ms to 30ms\ncrash n3 n4 n5\nat 1s restart n3";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 1, rest), 1_500);
+    lab.open_item(LaneItem::Downtime(300_000));
+    assert_eq!(lab.causes(), ["n3, n4 and n5 are down."]);
+
+    let rest = "at 300ms cut n1 <-> n4\ncrash n2 n3\nat 1400ms restart n2 n3";
+    let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 4"), 86, rest), 1_500);
+    lab.open_item(LaneItem::Downtime(300_000));
+    assert_eq!(lab.answer(), ["1100 ms No node of c1 has a quorum for new writes."]);
+}

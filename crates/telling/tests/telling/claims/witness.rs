@@ -10,7 +10,7 @@ use recraft_protocol::types::{ClientId, ClusterId, Index, LogId, NodeId, NodeSet
 use recraft_sim::client::ClientView;
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
-use recraft_sim::flight::{Cargo, Endpoint, Fate};
+use recraft_sim::flight::Endpoint;
 use recraft_sim::placement::Clients;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -94,8 +94,11 @@ impl Witness<'_> {
 
     /// Whether these followers are a quorum, at the latest when the leader has their answers and those that are on their way.
     fn is_enough(&self, leader: &Node, followers: &NodeSet) -> bool {
-        leader.commit_quorum().is_met_by(followers)
-            || self.after_answers(leader, followers).commit_quorum().is_met_by(followers)
+        if leader.commit_quorum().is_met_by(followers) {
+            return true;
+        }
+        let later = self.after_answers(leader, followers);
+        later.is_leader() && later.cluster() == leader.cluster() && later.commit_quorum().is_met_by(followers)
     }
 
     /// Whether a leader has a quorum, or has collected enough acknowledgements for this entry before it lost that.
@@ -108,11 +111,8 @@ impl Witness<'_> {
     fn after_answers(&self, leader: &Node, followers: &NodeSet) -> Node {
         let mut copy = leader.clone();
         let Role::Leader(leading) = leader.role() else { return copy };
-        for flight in self.world.flights().filter(|flight| flight.fate == Fate::Arrives) {
-            if let Cargo::Message(message) = &flight.cargo
-                && matches!(message.body, Body::AppendAccepted { .. })
-                && (message.to, message.at) == (leader.id(), leader.at())
-            {
+        for message in self.world.messages_due(leader.id()) {
+            if matches!(message.body, Body::AppendAccepted { .. }) && message.at == leader.at() {
                 copy.handle(Input::Message(message.clone()), &mut Output::default());
             }
         }
