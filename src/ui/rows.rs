@@ -8,6 +8,7 @@
 //! invisible copies of the longest steps in the same place. Only the browser knows where their lines break.
 
 use recraft_script::lesson::is_long_caption;
+use recraft_sim::order::Order;
 use recraft_words::wide::columns;
 
 use crate::ui::element::{Element, div, el, fragment, span};
@@ -52,9 +53,10 @@ pub struct Room {
 
 impl Rows {
     pub fn draw(self) -> Element {
-        let Self { mut steps, words, act, ways } = self;
-        steps.sort_by_cached_key(|room| std::cmp::Reverse(room.estimate()));
-        let copies = steps.into_iter().take(COPIES_MAX).map(Room::draw);
+        let Self { steps, words, act, ways } = self;
+        let mut steps: Vec<(usize, Room)> = steps.into_iter().map(|room| (room.estimate(), room)).collect();
+        steps.order_by_key(|(estimate, _)| std::cmp::Reverse(*estimate));
+        let copies = steps.into_iter().take(COPIES_MAX).map(|(_, room)| room.draw());
         let shown = div("shown").child(words).child(div("act").child(act));
         let small = div("small-ways").children(ways.small);
         fragment()
