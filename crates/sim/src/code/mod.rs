@@ -14,6 +14,9 @@
 //! Input from outside is not trusted. [`read_run`] checks each length before it allocates memory. It refuses
 //! codes longer than [`BYTES_MAX`], runs longer than [`LASTS_US_MAX`], invalid values and remaining bytes. It
 //! returns only runs that [`Setup::check`](crate::setup::Setup::check) accepts.
+//!
+//! This crate is optimised for speed. So the functions for numbers, strings and sets of nodes forbid inlining: the page would
+//! contain a copy for each field.
 
 mod kinds;
 mod shapes;
@@ -86,6 +89,7 @@ impl<'a> Reader<'a> {
     ///
     /// # Errors
     /// If the number has no end, or does not fit into 64 bits.
+    #[inline(never)]
     pub fn number(&mut self) -> Result<u64, Unreadable> {
         let mut number = 0u64;
         for shift in (0..64).step_by(7) {
@@ -106,6 +110,7 @@ impl<'a> Reader<'a> {
     ///
     /// # Errors
     /// If fewer bytes than items remain.
+    #[inline(never)]
     pub fn length(&mut self) -> Result<usize, Unreadable> {
         let length = usize::try_from(self.number()?).map_err(|_| Unreadable::Ends)?;
         if length > self.rest.len() { Err(Unreadable::Ends) } else { Ok(length) }
@@ -120,6 +125,7 @@ impl<'a> Reader<'a> {
     }
 }
 
+#[inline(never)]
 pub fn write_number(mut number: u64, out: &mut Vec<u8>) {
     while number >= 0x80 {
         out.push(number as u8 | 0x80);

@@ -69,11 +69,13 @@ impl Codec for f64 {
 }
 
 impl Codec for String {
+    #[inline(never)]
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.len() as u64, out);
         out.extend_from_slice(self.as_bytes());
     }
 
+    #[inline(never)]
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let length = from.length()?;
         let text = std::str::from_utf8(from.bytes(length)?).map_err(|_| Unreadable::Text)?;
@@ -82,10 +84,12 @@ impl Codec for String {
 }
 
 impl Codec for Text {
+    #[inline(never)]
     fn write(&self, out: &mut Vec<u8>) {
         self.to_string().write(out);
     }
 
+    #[inline(never)]
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         String::read(from).map(Self::from)
     }
@@ -169,11 +173,13 @@ macro_rules! names {
 names!(NodeId, ClusterId, ClientId, TxId, FlightId);
 
 impl Codec for NodeSet {
+    #[inline(never)]
     fn write(&self, out: &mut Vec<u8>) {
         write_number(self.len() as u64, out);
         self.iter().for_each(|node| node.write(out));
     }
 
+    #[inline(never)]
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(Vec::<NodeId>::read(from)?.into_iter().collect())
     }
