@@ -3,7 +3,7 @@
 use recraft_protocol::config::Stage;
 use recraft_protocol::io::AdminRequest;
 use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeSet, TxId};
+use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, TxId};
 
 use crate::client::Outstanding;
 use crate::command::Command;
@@ -44,6 +44,28 @@ enum Aim {
     Merge(ClusterId, TxId),
     /// Configurations before this index are older than the request.
     Members(NodeSet, Index),
+}
+
+/// A reconfiguration that waits for a leader which is paused, or writes to its disk. The leader can still refuse it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QueuedChange {
+    pub leader: NodeId,
+    pub request: AdminRequest,
+}
+
+impl QueuedChange {
+    /// `world` has just carried out the command. `None` if it is no reconfiguration, or if the leader has handled it at once.
+    #[must_use]
+    pub fn of(command: &Command, world: &World) -> Option<Self> {
+        let leader = world.cluster(*command.reconfigured_clusters().first()?)?.leader?;
+        Some(Self { leader, request: (*world.queued_requests(leader).last()?).clone() })
+    }
+
+    /// How many requests like this one wait for the leader. It handles the oldest first.
+    #[must_use]
+    pub fn copies(&self, world: &World) -> usize {
+        world.queued_requests(self.leader).into_iter().filter(|request| **request == self.request).count()
+    }
 }
 
 impl Pending {
@@ -104,16 +126,6 @@ impl Change {
             _ => return None,
         };
         Some(Self { clusters, at: id.at, aim })
-    }
-
-    /// Whether this change, as it was commanded, is the one that a leader has `accepted` with `request`.
-    pub(crate) fn is_accepted_as(&self, request: &AdminRequest, accepted: &Self) -> bool {
-        let has_same_aim = match (&self.aim, &accepted.aim, request) {
-            (Aim::Split(new), _, AdminRequest::Split { subs }) => subs.iter().any(|sub| sub.cluster == *new),
-            (Aim::Members(own, _), Aim::Members(members, _), _) => own == members,
-            (own, other, _) => own == other,
-        };
-        has_same_aim && self.clusters[0] == accepted.clusters[0]
     }
 
     #[must_use]

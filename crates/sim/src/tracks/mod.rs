@@ -17,7 +17,6 @@ use recraft_protocol::types::{ClusterId, NodeId, Term};
 
 use crate::command::Command;
 use crate::event::What;
-use crate::progress::Change;
 use crate::run::Moment;
 use crate::server::Server;
 use crate::steps::{News, Phase, StepKind};
@@ -92,8 +91,7 @@ pub struct Tracks {
     requests: Vec<Request>,
     /// The indexes of the reconfigurations among them that have not ended.
     open_changes: Vec<usize>,
-    /// The reconfigurations as they were commanded, whether a leader has accepted them or not.
-    commanded: Vec<(Moment, Change)>,
+    queue: Vec<requests::Wait>,
 }
 
 impl Tracks {

@@ -9,7 +9,7 @@ use super::Tracks;
 use crate::client::FIRST_LOAD_CLIENT;
 use crate::command::Command;
 use crate::event::What;
-use crate::progress::{Change, Pending, Progress};
+use crate::progress::{Change, Progress, QueuedChange};
 use crate::run::Moment;
 use crate::world::World;
 
@@ -26,6 +26,14 @@ pub struct Request {
     change: Option<Change>,
     /// When the reconfiguration was committed, aborted or dropped.
     decided: Option<(Moment, Progress)>,
+}
+
+/// The time in which a reconfiguration waits until its leader handles it.
+#[derive(Clone, Debug)]
+pub(super) struct Wait {
+    change: QueuedChange,
+    began: Moment,
+    ended: Option<Moment>,
 }
 
 /// What has become of a request up to some time.
@@ -102,8 +110,8 @@ impl Tracks {
                 self.begin(Goal::Response(*client, operation.clone()), self.end, None)
             }
             What::Commanded { command } => {
-                if let Some(Pending::Change(change)) = Pending::of(command, world) {
-                    self.commanded.push((self.end, change));
+                if let Some(change) = QueuedChange::of(command, world) {
+                    self.queue.push(Wait { change, began: self.end, ended: None });
                 }
             }
             What::ClientAnswered { client, operation, .. } if *client < FIRST_LOAD_CLIENT => {
@@ -115,16 +123,31 @@ impl Tracks {
             What::Observed { node, observation: Observation::RequestAccepted { request, id } } => {
                 if let Some((goal, change)) = accepted(request, *id, *node, world) {
                     self.open_changes.push(self.requests.len());
-                    let command =
-                        self.commanded.iter().rfind(|(_, own)| own.is_accepted_as(request, &change));
-                    self.begin(goal, command.map_or(self.end, |(moment, _)| *moment), Some(change));
+                    let began = self.end_wait(*node, request).unwrap_or(self.end);
+                    self.begin(goal, began, Some(change));
                 }
             }
             _ => {}
         }
     }
 
+    /// Ends the oldest wait of this request, and returns when it began. `None` if the request has not waited.
+    fn end_wait(&mut self, leader: NodeId, request: &AdminRequest) -> Option<Moment> {
+        let is_its_wait = |wait: &&mut Wait| {
+            wait.ended.is_none() && wait.change.leader == leader && wait.change.request == *request
+        };
+        let wait = self.queue.iter_mut().find(is_its_wait)?;
+        wait.ended = Some(self.end);
+        Some(wait.began)
+    }
+
     pub(super) fn follow_changes(&mut self, world: &World) {
+        // These were refused, or lost in a crash.
+        for wait in
+            self.queue.iter_mut().filter(|wait| wait.ended.is_none() && wait.change.copies(world) == 0)
+        {
+            wait.ended = Some(self.end);
+        }
         self.open_changes.retain(|&index| {
             self.requests[index].follow_change(world, self.end);
             self.requests[index].is_open_change()
@@ -135,7 +158,10 @@ impl Tracks {
     pub(super) fn rewind_requests(&mut self) {
         let end = self.end;
         self.requests.retain(|request| request.noted <= end);
-        self.commanded.retain(|(moment, _)| *moment <= end);
+        self.queue.retain(|wait| wait.began <= end);
+        for wait in &mut self.queue {
+            wait.ended.take_if(|ended| *ended > end);
+        }
         self.open_changes.clear();
         for (index, request) in self.requests.iter_mut().enumerate() {
             request.finished.take_if(|finished| *finished > end);

@@ -27,6 +27,17 @@ impl World {
         self.living(cluster)?.leader.ok_or(CommandError::NoLeader(cluster))
     }
 
+    /// The requests of administrators that wait for the disk of a node, or for the end of its pause. The oldest comes first.
+    pub(crate) fn queued_requests(&self, node: NodeId) -> Vec<&AdminRequest> {
+        let mut requests = Vec::new();
+        for input in self.disks.inputs(node).chain(self.paused.get(&node).into_iter().flatten()) {
+            if let Input::Admin(request) = input {
+                requests.push(request);
+            }
+        }
+        requests
+    }
+
     /// Sends an administrator's request to the leader of a cluster.
     pub(super) fn ask_leader(
         &mut self,

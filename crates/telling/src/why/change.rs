@@ -4,8 +4,9 @@ use recraft_protocol::config::{AbortReason, ConfigEntry};
 use recraft_protocol::io::Refusal;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_sim::command::Command;
 use recraft_sim::event::What;
-use recraft_sim::progress::{Change, Progress};
+use recraft_sim::progress::{Change, Progress, QueuedChange};
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_sim::world::World;
@@ -17,6 +18,8 @@ use super::{Line, Observer, Verdict};
 pub(super) struct Course {
     change: Change,
     began_us: u64,
+    /// While the request waits for its leader: the request, and how many like it are ahead of it.
+    queued: Option<(QueuedChange, usize)>,
     is_committed: bool,
     /// The refusals of the merge so far, each with its time and the node that gave it.
     refusals: Vec<(u64, NodeId, Refusal)>,
@@ -24,8 +27,41 @@ pub(super) struct Course {
 }
 
 impl Course {
-    pub(super) fn new(change: Change, began_us: u64) -> Self {
-        Self { change, began_us, is_committed: false, refusals: Vec::new(), phases: Phases::default() }
+    /// `world` has just carried out the command for this change.
+    pub(super) fn new(change: Change, command: &Command, world: &World) -> Self {
+        let queued = QueuedChange::of(command, world).map(|queued| {
+            let ahead = queued.copies(world) - 1;
+            (queued, ahead)
+        });
+        let began_us = world.now_us();
+        Self {
+            change,
+            began_us,
+            queued,
+            is_committed: false,
+            refusals: Vec::new(),
+            phases: Phases::default(),
+        }
+    }
+
+    /// Follows a request that waits for its leader. Returns whether the leader has refused it now.
+    fn is_refused(&mut self, what: &What) -> bool {
+        let Some((queued, ahead)) = &mut self.queued else { return false };
+        let What::Observed { node, observation } = what else { return false };
+        let (Observation::RequestAccepted { request, .. } | Observation::RequestRefused { request, .. }) =
+            observation
+        else {
+            return false;
+        };
+        if *node != queued.leader || *request != queued.request {
+            return false;
+        }
+        if *ahead > 0 {
+            *ahead -= 1;
+            return false;
+        }
+        self.queued = None;
+        matches!(observation, Observation::RequestRefused { .. })
     }
 
     fn note_merge(&mut self, what: &What, world: &World, causes: &mut Causes) {
@@ -94,11 +130,15 @@ impl Course {
 impl Observer for Course {
     fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         for what in events {
+            if self.is_refused(what) {
+                return Some(Verdict::Dropped);
+            }
             self.note_merge(what, world, causes);
         }
         if !self.is_committed {
             match self.change.progress(world) {
-                Progress::Finished => self.is_committed = true,
+                // As long as the request waits, only an earlier one with the same aim can have finished.
+                Progress::Finished => self.is_committed = self.queued.is_none(),
                 Progress::Aborted => return Some(Verdict::Aborted),
                 Progress::Dropped => return Some(Verdict::Dropped),
                 Progress::Open => {}

@@ -115,7 +115,7 @@ impl Inquiry {
             Pending::Client(client, request) => {
                 Box::new(request::Attempts::new(client, request.seq, request.operation.key()))
             }
-            Pending::Change(change) => Box::new(change::Course::new(change, world.now_us())),
+            Pending::Change(change) => Box::new(change::Course::new(change, command, world)),
         };
         Some(Self { observer, causes: Causes::default(), seq })
     }

@@ -174,3 +174,16 @@ fn a_lost_configuration_is_neither_lost_data_nor_a_no_op() {
     assert_eq!(lab.session().lanes_now().tracks.first_loss_us(700_000), None);
     assert!(!lab.text("now").contains("no-op"), "{}", lab.text("now"));
 }
+
+#[test]
+fn of_two_equal_requests_to_a_paused_leader_only_the_first_finishes() {
+    let rest =
+        "at 400ms pause n1\nat 410ms remove n5 from c1\nat 430ms remove n5 from c1\nat 470ms resume n1";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 98, rest), 1_000);
+    let requests = lab.session().lanes_now().tracks.requests().to_vec();
+    assert_eq!(requests.iter().map(|request| request.began.at_us).collect::<Vec<_>>(), [410_000]);
+    lab.run("#pin-2");
+    assert!(lab.text("why-question").starts_with("Why does the membership change take"));
+    lab.run("#pin-3");
+    assert_eq!(lab.text("why-question"), "Why does the cluster drop the membership change?");
+}
