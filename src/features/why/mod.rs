@@ -258,12 +258,12 @@ fn causes(question: &Question, answer: &Answer, page: &Page) -> Option<Element> 
             .title(t!("Go to this moment"))
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::GoTo(*at_us))));
         // Several causes need not hold at the same time, and a node that is down here can vote in the lines of an election.
-        let needs_time =
-            cause.has_own_time() && (answer.causes.len() > 1 || matches!(question, Question::Crown { .. }));
-        let time =
-            needs_time.then(|| span("dim small").child(" ").child(t!("at {at}", at = duration(*at_us))));
-        let words = span("grow").child(cause.words(page.session.names()));
-        el("li").child(go.child(words).child(time).child(Icon::Following.draw()))
+        // The time is not always that of the fault: a client can meet it later.
+        let needs_time = answer.causes.len() > 1 || matches!(question, Question::Crown { .. });
+        let time = needs_time
+            .then(|| span("dim small").child(" ").child(t!("Matters from {at}.", at = duration(*at_us))));
+        let words = span("grow").child(cause.words(page.session.names())).child(time);
+        el("li").child(go.child(words).child(Icon::Following.draw()))
     };
     let more = answer.causes.len().saturating_sub(CAUSES_MAX);
     Some(

@@ -104,23 +104,6 @@ pub enum Cause {
 }
 
 impl Cause {
-    /// Whether its time can stand beside its sentence. That of an event in the past, such as a step-down, cannot: the time says
-    /// when the cause began to hold the subject up, and would be read as that of the event.
-    #[must_use]
-    pub const fn has_own_time(&self) -> bool {
-        !matches!(
-            self,
-            Self::SteppedDown { .. }
-                | Self::LeaderRestarted { .. }
-                | Self::LostData(_)
-                | Self::Stopped
-                | Self::Abort(_)
-                | Self::Transfer { .. }
-                | Self::Split { .. }
-                | Self::Merge { .. }
-        )
-    }
-
     /// Whether it often only follows from a fault, as when a paused leader resumes and steps down.
     const fn is_sequel(&self) -> bool {
         matches!(self, Self::LeaderRestarted { .. } | Self::SteppedDown { .. } | Self::LaterTerm { .. })
@@ -233,13 +216,19 @@ impl Causes {
 
     /// The same for a subject that is still held up. What holds it up now comes before what is over.
     pub(super) fn list_while_open(&self) -> Vec<(u64, Cause)> {
-        let (now_us, present) = &self.latest;
+        let present = &self.latest.1;
         let is_over = |cause: &Cause| !present.iter().any(|own| own.covers(cause));
         let mut all = self.list();
-        for cause in present.iter().filter(|cause| !cause.is_sequel()) {
-            // Only some of the nodes or links of an earlier fault are left.
-            if !all.iter().any(|(_, known)| known.covers(cause) && !is_over(known)) {
-                all.push((*now_us, cause.clone()));
+        // Some of the nodes or links of an earlier fault can be left. They have mattered since then.
+        for cause in present
+            .iter()
+            .filter(|cause| matches!(cause, Cause::Down(_) | Cause::Paused(_) | Cause::CutLinks(_)))
+        {
+            let is_told = all.iter().any(|(_, known)| known.covers(cause) && !is_over(known));
+            if let Some(&(at_us, _)) = all.iter().find(|(_, known)| known.covers(cause))
+                && !is_told
+            {
+                all.push((at_us, cause.clone()));
             }
         }
         all.order_by_key(|(_, cause)| (cause.rank(), is_over(cause)));
@@ -259,8 +248,10 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
     let mut causes = leader.map_or_else(|| end_of_leader(cluster, world), |leader| of_leader(leader, world));
     match phase {
         Phase::Stuck => {
-            // A member that lacks the latest configuration needs the votes of an earlier one.
-            let own = world.nodes_in(cluster).filter(|node| members.contains(node.id()));
+            // A running member that lacks the latest configuration needs the votes of an earlier one.
+            let own = world
+                .active_nodes()
+                .filter(|node| node.cluster() == Some(cluster) && members.contains(node.id()));
             let needed = own.fold(members.clone(), |all, node| all.union(&node.election_quorum().voters()));
             causes.extend(faults_among(&needed, world));
             causes.extend(lost_data(&members, world));
@@ -276,6 +267,8 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
             }
             causes.push(Cause::Transfer { leader, to });
         }
+        // A leader that still sends heartbeats can keep any election from starting.
+        Phase::Stalled { leader } if !world.is_paused(leader) => {}
         Phase::Leaderless | Phase::Election { .. } | Phase::Stalled { .. } => {
             causes.extend(of_slow_votes(cluster, &members, world));
         }

@@ -11,8 +11,7 @@ impl Lab {
     /// The sentences of the causes, without their times.
     fn causes(&self) -> Vec<String> {
         let ids = (0..).map(|index| format!("why-cause-{index}"));
-        let sentence =
-            |text: String| text.split_inclusive(". at ").next().unwrap().trim_end_matches(" at ").to_owned();
+        let sentence = |text: String| text.split(" Matters from ").next().unwrap().to_owned();
         ids.take_while(|id| self.has(id)).map(|id| sentence(self.text(&id))).collect()
     }
 }
@@ -180,7 +179,10 @@ fn a_forced_recovery_is_a_cause_at_its_own_time() {
     lab.send(Msg::Act(Action::Select(Some(Selection::Node(NodeId(4))))));
     lab.send(Msg::ExplainCrown(NodeId(4)));
     lab.wait();
-    assert_eq!(lab.text("why-cause-0"), "A forced recovery leaves only n4 in the cluster. at 600 ms");
+    assert_eq!(
+        lab.text("why-cause-0"),
+        "A forced recovery leaves only n4 in the cluster. Matters from 600 ms."
+    );
 
     let rest = "at 1s crash n1 n2 n3\nforce members of c1 to n1 n2\nrestart n1 n2";
     let mut lab = Lab::at_ms(&with_seed(THREE, 71, rest), 2_000);
@@ -216,8 +218,11 @@ fn a_downtime_that_goes_on_begins_with_the_cause_that_still_holds() {
     let rest = "at 300ms crash n2 n3\nat 600ms partition n1 | n2 | n3\nrestart n2 n3\nat 1500ms";
     let mut lab = Lab::at_ms(&with_seed(THREE, 1, rest), 1_500);
     lab.open_item(LaneItem::Downtime(300_000));
-    assert_eq!(lab.text("why-cause-0"), "A partition separates these groups: {n1}, {n2} and {n3}. at 600 ms");
-    assert_eq!(lab.text("why-cause-1"), "n2 and n3 are down. at 300 ms");
+    assert_eq!(
+        lab.text("why-cause-0"),
+        "A partition separates these groups: {n1}, {n2} and {n3}. Matters from 600 ms."
+    );
+    assert_eq!(lab.text("why-cause-1"), "n2 and n3 are down. Matters from 300 ms.");
 }
 
 #[test]
@@ -233,22 +238,14 @@ fn a_downtime_that_goes_on_begins_with_the_nodes_that_are_still_down() {
     let mut lab = Lab::at_ms(&with_seed(FIVE, 1, "at 300ms crash n2 n3 n4 n5\nat 600ms restart n2"), 1_500);
     lab.open_item(LaneItem::Downtime(300_000));
     assert_eq!(lab.causes(), ["n3, n4 and n5 are down.", "n2, n3, n4 and n5 are down."]);
+    assert!(lab.text("why-cause-0").ends_with("Matters from 300 ms."));
 }
 
 #[test]
-fn a_step_down_does_not_get_the_time_at_which_a_client_meets_it() {
+fn the_cut_links_of_a_successor_that_cannot_win_are_a_cause() {
     let rest = "set transfer on, check quorum on, pre-vote on\nat 500ms cut n3 -> n2 n4 n5
         at 510ms transfer leadership of c1 to n3\nat 520ms k1 puts a = 1 at n1\nat 1200ms heal";
     let mut lab = Lab::at_ms(&with_seed(FIVE, 71, rest), 2_000);
-    lab.open_pin("write");
-    let texts: Vec<String> =
-        (0..lab.causes().len()).map(|index| lab.text(&format!("why-cause-{index}"))).collect();
-    assert!(
-        texts.len() > 1 && texts.contains(&"n1 stepped down, because n3 was in a later term.".into()),
-        "{texts:?}"
-    );
-
-    // The successor cannot win, so its links are a cause.
     lab.open_item(LaneItem::Downtime(510_000));
     assert_eq!(lab.causes()[0], "The links n3 → n2, n3 → n4 and n3 → n5 are cut.");
 }
@@ -282,4 +279,22 @@ fn a_slow_link_is_no_cause_of_a_lost_quorum_and_an_instant_gets_no_line() {
     let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 4"), 86, rest), 1_500);
     lab.open_item(LaneItem::Downtime(300_000));
     assert_eq!(lab.answer(), ["1100 ms No node of c1 has a quorum for new writes."]);
+}
+
+#[test]
+fn a_removed_node_is_no_cause_because_a_crashed_member_still_lists_it() {
+    let rest = "at 400ms crash n4\nat 500ms remove n4 from c1\nat 502ms crash n3\nat 900ms crash n2\nat 1300ms restart n3";
+    let mut lab = Lab::at_ms(&with_seed(&FIVE.replace("nodes 5", "nodes 4"), 83, rest), 2_000);
+    lab.open_item(LaneItem::Downtime(900_000));
+    assert_eq!(lab.causes(), ["n2 and n3 are down."]);
+}
+
+#[test]
+fn a_slow_disk_is_no_cause_while_heartbeats_prevent_any_election() {
+    let rest = "at 500ms remove n1 from c1\nat 510ms cut n3 -> n1\nat 520ms k1 puts a = 1\nat 800ms set n2 disk 200ms
+        at 1200ms heal";
+    let start = THREE.replace("at 0ms", "at 10ms");
+    let mut lab = Lab::at_ms(&with_seed(&start, 93, rest), 2_000);
+    lab.open_item(LaneItem::Downtime(510_000));
+    assert_eq!(lab.causes(), ["The link n3 → n1 is cut."]);
 }

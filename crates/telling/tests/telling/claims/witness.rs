@@ -98,7 +98,10 @@ impl Witness<'_> {
             return true;
         }
         let later = self.after_answers(leader, followers);
-        later.is_leader() && later.cluster() == leader.cluster() && later.commit_quorum().is_met_by(followers)
+        // A subcluster of one node commits N at once, but an N that was already there leads to no further entry of this cluster.
+        later.is_leader()
+            && !leader.configuration().is_leaving()
+            && later.commit_quorum().is_met_by(followers)
     }
 
     /// Whether a leader has a quorum, or has collected enough acknowledgements for this entry before it lost that.
