@@ -57,7 +57,11 @@ impl QueuedChange {
     /// `world` has just carried out the command. `None` if it is no reconfiguration, or if the leader has handled it at once.
     #[must_use]
     pub fn of(command: &Command, world: &World) -> Option<Self> {
-        let leader = world.cluster(*command.reconfigured_clusters().first()?)?.leader?;
+        let cluster = match command {
+            Command::Promote { cluster, .. } => *cluster,
+            _ => *command.reconfigured_clusters().first()?,
+        };
+        let leader = world.cluster(cluster)?.leader?;
         Some(Self { leader, request: (*world.queued_requests(leader).last()?).clone() })
     }
 
