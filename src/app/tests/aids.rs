@@ -102,7 +102,7 @@ fn a_crown_names_its_timer_and_votes_also_while_the_user_follows_its_lines() {
     lab.run(&format!("{} #why-crown #why-cause-0", new.0));
     assert_eq!(lab.session().world().now_us(), 1_000_000);
     assert_eq!(lab.text("why-question"), format!("Why does {new} become leader?"));
-    assert_eq!(lab.text("why-cause-0"), format!("{old}, the leader, is down. Matters from 1.00 s."));
+    assert_eq!(lab.text("why-cause-0"), format!("1.00 s {old}, the leader, is down."));
     let answer = lab.answer().join("\n");
     for part in ["runs out first".into(), format!("vote for {new}"), format!("{old}, which is down")] {
         assert!(answer.contains(&part), "{part} is not in {answer}");

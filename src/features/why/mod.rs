@@ -257,12 +257,13 @@ fn causes(question: &Question, answer: &Answer, page: &Page) -> Option<Element> 
             .id(format!("why-cause-{index}"))
             .title(t!("Go to this moment"))
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::GoTo(*at_us))));
-        // Several causes need not hold at the same time, and a node that is down here can vote in the lines of an election.
-        // The time is not always that of the fault: a client can meet it later.
-        let needs_time = answer.causes.len() > 1 || matches!(question, Question::Crown { .. });
-        let time = needs_time
-            .then(|| span("dim small").child(" ").child(t!("Matters from {at}.", at = duration(*at_us))));
-        let words = span("grow").child(cause.words(page.session.names())).child(time);
+        // The time is when the cause began to matter, which is not always that of the fault. Only an election needs it: a node that
+        // is down here can vote in the lines below.
+        let go = match question {
+            Question::Crown { .. } => go.child(el("time").child(duration(*at_us))).child(" "),
+            _ => go,
+        };
+        let words = span("grow").child(cause.words(page.session.names()));
         el("li").child(go.child(words).child(Icon::Following.draw()))
     };
     let more = answer.causes.len().saturating_sub(CAUSES_MAX);

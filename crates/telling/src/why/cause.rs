@@ -69,6 +69,11 @@ pub enum Cause {
         reason: Refusal,
     },
     Abort(AbortReason),
+    /// A leader refuses a reconfiguration that has waited for it.
+    Refused {
+        leader: NodeId,
+        reason: Refusal,
+    },
     /// The latest leader has crashed in office, and is up again.
     LeaderRestarted {
         leader: NodeId,
@@ -219,16 +224,14 @@ impl Causes {
         let present = &self.latest.1;
         let is_over = |cause: &Cause| !present.iter().any(|own| own.covers(cause));
         let mut all = self.list();
-        // Some of the nodes or links of an earlier fault can be left. They have mattered since then.
+        // Of the nodes or links of an earlier fault, only those that are left are named.
         for cause in present
             .iter()
             .filter(|cause| matches!(cause, Cause::Down(_) | Cause::Paused(_) | Cause::CutLinks(_)))
         {
-            let is_told = all.iter().any(|(_, known)| known.covers(cause) && !is_over(known));
-            if let Some(&(at_us, _)) = all.iter().find(|(_, known)| known.covers(cause))
-                && !is_told
+            if let Some((_, known)) = all.iter_mut().find(|(_, known)| known.covers(cause) && is_over(known))
             {
-                all.push((at_us, cause.clone()));
+                known.clone_from(cause);
             }
         }
         all.order_by_key(|(_, cause)| (cause.rank(), is_over(cause)));
@@ -254,16 +257,20 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
                 .filter(|node| node.cluster() == Some(cluster) && members.contains(node.id()));
             let needed = own.fold(members.clone(), |all, node| all.union(&node.election_quorum().voters()));
             causes.extend(faults_among(&needed, world));
-            causes.extend(lost_data(&members, world));
+            causes.extend(harmful_loss(&members, world));
         }
         Phase::Transfer { leader, to } => {
+            // A transfer waits for the log of the successor, and for no commit.
+            causes.clear();
             causes.extend(faults_among(&NodeSet::from_iter([leader, to]), world));
             let contacts: NodeSet = world.contacts(to).map(Node::id).collect();
             if contacts.contains(leader) && contacts.intersection(&members).len() < majority(members.len()) {
                 causes.extend(of_absent_voters(to, &members, &contacts, world));
             }
-            if has_slow_write(to, world) {
-                causes.push(Cause::SlowDisks(NodeSet::from_iter([to])));
+            let disks: NodeSet =
+                [leader, to].into_iter().filter(|&node| has_slow_write(node, world)).collect();
+            if !disks.is_empty() {
+                causes.push(Cause::SlowDisks(disks));
             }
             causes.push(Cause::Transfer { leader, to });
         }
@@ -529,6 +536,10 @@ fn is_down(node: NodeId, world: &World) -> bool {
     world.server(node).is_some_and(|server| !server.is_up())
 }
 
+fn running(nodes: &NodeSet, world: &World) -> NodeSet {
+    nodes.iter().filter(|&node| !is_down(node, world)).collect()
+}
+
 fn stopped_processes(nodes: &NodeSet, world: &World) -> Vec<Cause> {
     let stopped: NodeSet = nodes.iter().filter(|&node| world.manager().has_stopped(node)).collect();
     let down: NodeSet = nodes.without(&stopped).iter().filter(|&node| is_down(node, world)).collect();
@@ -556,7 +567,7 @@ fn awaits_order(node: NodeId, world: &World) -> bool {
 
 /// What cuts these nodes off from each other, as far as they are up. With a `hub`, only its own links count.
 pub(super) fn cuts(nodes: &NodeSet, hub: Option<NodeId>, world: &World) -> Vec<Cause> {
-    let up: NodeSet = nodes.iter().filter(|&node| !is_down(node, world)).collect();
+    let up = running(nodes, world);
     let mut causes = Vec::new();
     let groups = world.partition().unwrap_or_default();
     let mut sides: Vec<NodeSet> = groups.iter().map(|group| group.intersection(&up)).collect();
@@ -595,7 +606,7 @@ pub(super) fn of_delay(nodes: &NodeSet, world: &World) -> Vec<Cause> {
     if world.holds_anything() {
         causes.push(Cause::Held);
     }
-    causes.extend(lost_data(nodes, world));
+    causes.extend(harmful_loss(nodes, world));
     causes
 }
 
@@ -610,6 +621,12 @@ pub(super) fn of_slow_network(world: &World) -> Vec<Cause> {
         causes.push(Cause::OwnLinks);
     }
     causes
+}
+
+/// What a node has lost holds nothing up while it is down, unless committed entries are gone for good.
+fn harmful_loss(nodes: &NodeSet, world: &World) -> Option<Cause> {
+    let cause = lost_data(nodes, world)?;
+    if world.lost_entries().is_some() { Some(cause) } else { lost_data(&running(nodes, world), world) }
 }
 
 pub(super) fn lost_data(nodes: &NodeSet, world: &World) -> Option<Cause> {

@@ -44,24 +44,25 @@ impl Course {
         }
     }
 
-    /// Follows a request that waits for its leader. Returns whether the leader has refused it now.
-    fn is_refused(&mut self, what: &What) -> bool {
-        let Some((queued, ahead)) = &mut self.queued else { return false };
-        let What::Observed { node, observation } = what else { return false };
+    /// Follows a request that waits for its leader. Returns the refusal, if the leader gives one now.
+    fn refusal(&mut self, what: &What) -> Option<Cause> {
+        let (queued, ahead) = self.queued.as_mut()?;
+        let What::Observed { node, observation } = what else { return None };
         let (Observation::RequestAccepted { request, .. } | Observation::RequestRefused { request, .. }) =
             observation
         else {
-            return false;
+            return None;
         };
         if *node != queued.leader || *request != queued.request {
-            return false;
+            return None;
         }
         if *ahead > 0 {
             *ahead -= 1;
-            return false;
+            return None;
         }
         self.queued = None;
-        matches!(observation, Observation::RequestRefused { .. })
+        let Observation::RequestRefused { reason, .. } = observation else { return None };
+        Some(Cause::Refused { leader: *node, reason: reason.clone() })
     }
 
     fn note_merge(&mut self, what: &What, world: &World, causes: &mut Causes) {
@@ -130,7 +131,10 @@ impl Course {
 impl Observer for Course {
     fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         for what in events {
-            if self.is_refused(what) {
+            if let Some(refusal) = self.refusal(what) {
+                // What has kept the request waiting is no reason for the refusal.
+                *causes = Causes::default();
+                causes.add(world.now_us(), refusal);
                 return Some(Verdict::Dropped);
             }
             self.note_merge(what, world, causes);

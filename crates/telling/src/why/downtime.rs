@@ -41,8 +41,10 @@ impl Observer for UnwritableKey {
         self.phases.look_at_loss(events, world, causes);
         causes.note_recovery(cluster, events, world);
         let mut present = cause::of_cluster(cluster, world);
-        // A cluster without a quorum would be no faster on a better network.
-        if self.phases.is_overdue(world) && Phase::of(world, cluster) != Phase::Stuck {
+        // These two phases have their own causes, and can last long without any other fault.
+        if self.phases.is_overdue(world)
+            && !matches!(Phase::of(world, cluster), Phase::Stuck | Phase::Transfer { .. })
+        {
             present.extend(cause::of_delay(&cause::voters(cluster, world), world));
         }
         causes.note(world.now_us(), present);

@@ -1,5 +1,6 @@
 //! The sentence for each cause. Where the headline has one for the same fact, it is that sentence.
 
+use recraft_protocol::io::Refusal;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_words::{NodeNames, t, tn};
 
@@ -62,14 +63,13 @@ impl Cause {
                 t!("A cut separates {client} from {nodes}.", client, nodes = names.of(node))
             }
             Self::VotesNo { cluster, reason } => {
-                // After the semicolon comes advice for a request that you make now.
-                let reason = refusal(reason, names);
-                t!(
-                    "{cluster} votes no ({reason}).",
-                    cluster,
-                    reason = reason.split([';', '；']).next().unwrap_or_default()
-                )
+                t!("{cluster} votes no ({reason}).", cluster, reason = without_advice(reason, names))
             }
+            Self::Refused { leader, reason } => t!(
+                "{voter} refuses: {reason}.",
+                voter = names.of(leader),
+                reason = without_advice(reason, names)
+            ),
             Self::Abort(reason) => {
                 t!("The merge is aborted: {reason}.", reason = abort_reason(reason, names))
             }
@@ -95,6 +95,11 @@ impl Cause {
             Self::NoLeader { cluster, is_first: false } => t!("{cluster} has no leader.", cluster),
         }
     }
+}
+
+/// The reason of a refusal. After its semicolon comes advice for a request that you make now.
+fn without_advice(reason: &Refusal, names: &NodeNames) -> String {
+    refusal(reason, names).split([';', '；']).next().unwrap_or_default().to_owned()
 }
 
 fn cut_links(links: &[(NodeId, NodeId)], names: &NodeNames) -> String {

@@ -8,11 +8,9 @@ use crate::msg::{LaneItem, Msg};
 use crate::session::{Action, Selection};
 
 impl Lab {
-    /// The sentences of the causes, without their times.
     fn causes(&self) -> Vec<String> {
         let ids = (0..).map(|index| format!("why-cause-{index}"));
-        let sentence = |text: String| text.split(" Matters from ").next().unwrap().to_owned();
-        ids.take_while(|id| self.has(id)).map(|id| sentence(self.text(&id))).collect()
+        ids.take_while(|id| self.has(id)).map(|id| self.text(&id)).collect()
     }
 }
 
@@ -146,7 +144,7 @@ fn a_slow_link_that_deposes_a_leader_is_a_cause_of_the_next_election() {
     let mut lab = Lab::at_ms(&with_seed(THREE, 16, rest), 2_200);
     let election = lab.picture().steps().filter(|bar| bar.labels[0] == "Election").nth(1).unwrap().clone();
     lab.open_item(LaneItem::Step(election));
-    assert!(lab.causes()[0].starts_with("A message from n1 to n2 takes 2"), "{:?}", lab.causes());
+    assert!(lab.causes()[0].contains(" ms A message from n1 to n2 takes 2"), "{:?}", lab.causes());
 }
 
 #[test]
@@ -179,10 +177,7 @@ fn a_forced_recovery_is_a_cause_at_its_own_time() {
     lab.send(Msg::Act(Action::Select(Some(Selection::Node(NodeId(4))))));
     lab.send(Msg::ExplainCrown(NodeId(4)));
     lab.wait();
-    assert_eq!(
-        lab.text("why-cause-0"),
-        "A forced recovery leaves only n4 in the cluster. Matters from 600 ms."
-    );
+    assert_eq!(lab.text("why-cause-0"), "600 ms A forced recovery leaves only n4 in the cluster.");
 
     let rest = "at 1s crash n1 n2 n3\nforce members of c1 to n1 n2\nrestart n1 n2";
     let mut lab = Lab::at_ms(&with_seed(THREE, 71, rest), 2_000);
@@ -218,11 +213,8 @@ fn a_downtime_that_goes_on_begins_with_the_cause_that_still_holds() {
     let rest = "at 300ms crash n2 n3\nat 600ms partition n1 | n2 | n3\nrestart n2 n3\nat 1500ms";
     let mut lab = Lab::at_ms(&with_seed(THREE, 1, rest), 1_500);
     lab.open_item(LaneItem::Downtime(300_000));
-    assert_eq!(
-        lab.text("why-cause-0"),
-        "A partition separates these groups: {n1}, {n2} and {n3}. Matters from 600 ms."
-    );
-    assert_eq!(lab.text("why-cause-1"), "n2 and n3 are down. Matters from 300 ms.");
+    assert_eq!(lab.text("why-cause-0"), "A partition separates these groups: {n1}, {n2} and {n3}.");
+    assert_eq!(lab.text("why-cause-1"), "n2 and n3 are down.");
 }
 
 #[test]
@@ -237,8 +229,7 @@ fn nodes_that_are_down_are_a_cause_if_an_election_without_them_needs_a_slow_disk
 fn a_downtime_that_goes_on_begins_with_the_nodes_that_are_still_down() {
     let mut lab = Lab::at_ms(&with_seed(FIVE, 1, "at 300ms crash n2 n3 n4 n5\nat 600ms restart n2"), 1_500);
     lab.open_item(LaneItem::Downtime(300_000));
-    assert_eq!(lab.causes(), ["n3, n4 and n5 are down.", "n2, n3, n4 and n5 are down."]);
-    assert!(lab.text("why-cause-0").ends_with("Matters from 300 ms."));
+    assert_eq!(lab.causes(), ["n3, n4 and n5 are down."]);
 }
 
 #[test]
@@ -297,4 +288,21 @@ fn a_slow_disk_is_no_cause_while_heartbeats_prevent_any_election() {
     let mut lab = Lab::at_ms(&with_seed(&start, 93, rest), 2_000);
     lab.open_item(LaneItem::Downtime(510_000));
     assert_eq!(lab.causes(), ["The link n3 → n1 is cut."]);
+}
+
+#[test]
+fn a_transfer_does_not_wait_for_a_commit() {
+    let rest = "set transfer on\nat 500ms set n2 disk 300ms\nat 510ms k1 puts a = 1 at n1
+        at 560ms transfer leadership of c1 to n2\nat 700ms crash n3";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 810, rest), 800);
+    lab.open_item(LaneItem::Downtime(560_000));
+    assert_eq!(lab.causes(), ["n2 waits for a slow disk.", "n1 is transferring leadership to n2."]);
+}
+
+#[test]
+fn the_lost_entries_of_a_node_that_is_down_hold_nothing_up() {
+    let rest = "at 300ms crash n3\nat 400ms n2 loses its last entry\nat 1200ms restart n3";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 821, rest), 2_000);
+    lab.open_item(LaneItem::Downtime(400_000));
+    assert_eq!(lab.causes(), ["n2 and n3 are down."]);
 }

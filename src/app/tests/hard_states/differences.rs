@@ -186,4 +186,15 @@ fn of_two_equal_requests_to_a_paused_leader_only_the_first_finishes() {
     assert!(lab.text("why-question").starts_with("Why does the membership change take"));
     lab.run("#pin-3");
     assert_eq!(lab.text("why-question"), "Why does the cluster drop the membership change?");
+    assert_eq!(lab.text("why-cause-0"), "n1 refuses: P1: the configuration in entry 2 is not committed yet.");
+    assert!(!lab.has("why-cause-1"));
+}
+
+#[test]
+fn a_promotion_that_waits_for_a_paused_leader_counts_from_its_pin() {
+    let start = THREE.replace("nodes 3", "nodes 3\nspares n4\nset learners on");
+    let rest =
+        "at 300ms add learner n4 to c1\nat 720ms pause n1\nat 730ms promote n4 in c1\nat 780ms resume n1";
+    let lab = Lab::at_ms(&with_seed(&start, 818, rest), 1_500);
+    assert_eq!(lab.session().lanes_now().tracks.requests()[0].began.at_us, 730_000);
 }

@@ -55,6 +55,9 @@ impl Witness<'_> {
             Cause::VotesNo { reason, .. } => is_reported(&|report| {
                 matches!(report, Observation::MergeVoteRefused { reason: own, .. } if own == reason)
             }),
+            Cause::Refused { leader, reason } => self.has_reported(*leader, |report| {
+                matches!(report, Observation::RequestRefused { reason: own, .. } if own == reason)
+            }),
             Cause::Abort(reason) => is_reported(&|report| {
                 matches!(report, Observation::ConfigurationCommitted { entry: ConfigEntry::MergeAbort { reason: own, .. }, .. } if own == reason)
             }),

@@ -9,6 +9,7 @@ use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::event::What;
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::placement::Clients;
+use recraft_sim::progress::QueuedChange;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::steps::{News, Phase, Step, StepKind};
@@ -171,6 +172,7 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 9] {
         step_count = world.steps().count();
         if has_command {
             recent = playback.clone();
+            changes.extend(repeated_change(world).map(|cluster| case(&playback, cluster, Question::Request)));
             let record = world.lineage().live().last().unwrap();
             let key = record.ranges.ranges()[0].start.as_str();
             let mut write = case(&playback, record.cluster, Question::Request);
@@ -191,6 +193,13 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 9] {
         }
     }
     [crowns, entries, doomed, changes, writes, outages, lags, steps, downtimes]
+}
+
+/// The cluster of the last command, if that is a reconfiguration which waits behind an equal one.
+fn repeated_change(world: &World) -> Option<ClusterId> {
+    let What::Commanded { command } = &world.events().next_back()?.what else { return None };
+    let cluster = *command.reconfigured_clusters().first()?;
+    if QueuedChange::of(command, world)?.copies(world) > 1 { Some(cluster) } else { None }
 }
 
 /// Lets the client ask for a key of a cluster. In a partition, it can be placed on one side.
@@ -383,6 +392,12 @@ impl Evidence<'_> {
                     && is_over
             }
             Verdict::Aborted => self.end.statistics().merges_aborted > start.statistics().merges_aborted,
+            Verdict::Dropped if self.is_refused() => self.events(*end_us, *end_us).any(|what| {
+                matches!(what, What::Observed { observation: Observation::RequestRefused { .. }, .. })
+            }),
+            Verdict::Dropped if self.is_never_accepted() => {
+                witness.leader().is_some() || self.end.lineage().has_ended(witness.cluster)
+            }
             Verdict::Dropped => request_is_committed() == Some(false),
             Verdict::Unfinished if is_write => self.end.client(CLIENT).unwrap().answered == 0,
             Verdict::Unfinished => match lines.last().map(|last| &last.finding) {
@@ -418,10 +433,29 @@ impl Evidence<'_> {
         }
     }
 
+    /// Whether the request has waited for its leader, which has accepted nothing up to the end of the answer.
+    fn is_never_accepted(&self) -> bool {
+        let start = &self.case.start.world;
+        let Some(leader) = repeated_change(start).and_then(|cluster| start.cluster(cluster)?.leader) else {
+            return false;
+        };
+        !self.events(start.now_us(), self.answer.end_us).any(|what| {
+            matches!(what, What::Observed { node, observation: Observation::RequestAccepted { .. } } if *node == leader)
+        })
+    }
+
+    fn is_refused(&self) -> bool {
+        matches!(self.answer.causes[..], [(_, Cause::Refused { .. })])
+    }
+
     /// Before and Now take the ending of a reconfiguration from the tracks. It must be the one that has just been confirmed.
     fn agrees_with(&self, tracks: &Tracks) -> bool {
         let start = &self.case.start.world;
         if self.case.question != Question::Request || start.client(CLIENT).is_some() {
+            return true;
+        }
+        if self.is_never_accepted() {
+            // The tracks know only what a leader has accepted.
             return true;
         }
         let at_us = self.answer.end_us;
@@ -434,6 +468,9 @@ impl Evidence<'_> {
         };
         let mut changes =
             tracks.requests().iter().filter(|request| !matches!(request.goal, Goal::Response(..)));
+        if self.is_refused() {
+            return changes.all(|request| request.began.at_us != start.now_us());
+        }
         changes.any(|request| request.began.at_us == start.now_us() && request.ending(at_us + 1) == real)
     }
 

@@ -2,7 +2,7 @@
 
 use recraft_protocol::machine::Operation;
 use recraft_protocol::settings::Delay;
-use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::environment::{Change, LinkSetup, Site};
 use recraft_sim::presets::{Preset, figure_3_parts};
@@ -11,7 +11,8 @@ use recraft_sim::setup::Setup;
 use recraft_sim::stage::StagedEntry;
 
 /// What the explorer does not do: a run that starts with a leader and a committed entry, a forced recovery, a lost write, a
-/// quorum that needs a slow snapshot, a manager that crashes in the middle of its work, and a link that deposes a leader.
+/// quorum that needs a slow snapshot, a manager that crashes in the middle of its work, a link that deposes a leader, and a
+/// request that a paused leader gets twice.
 pub(super) fn staged() -> Vec<Run> {
     let mut run = Run::new(Setup::one_cluster(3, 1));
     for node in [1, 2, 3].map(NodeId) {
@@ -22,7 +23,15 @@ pub(super) fn staged() -> Vec<Run> {
         stage.vote = Some(NodeId(1));
         stage.leads = node == NodeId(1);
     }
-    vec![run, forced_recovery(), lost_write(), slow_snapshot(), crashed_manager(), slow_link()]
+    vec![
+        run,
+        forced_recovery(),
+        lost_write(),
+        slow_snapshot(),
+        crashed_manager(),
+        slow_link(),
+        repeated_request(),
+    ]
 }
 
 fn forced_recovery() -> Run {
@@ -94,6 +103,21 @@ fn slow_link() -> Run {
         LinkSetup { latency: Some(Delay { min_us: 400_000, max_us: 500_000 }), ..LinkSetup::default() };
     let change = Change::Link { from: Site::Node(n1), to: Site::Node(n2), both: false, setup };
     let commands = [(0, Command::Timeout { node: n1 }), (300, Command::SetEnvironment { change })];
+    run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
+    run
+}
+
+fn repeated_request() -> Run {
+    let n1 = NodeId(1);
+    let mut run = Run::new(Setup::one_cluster(5, 1));
+    let remove = Command::ChangeMembers { cluster: ClusterId(1), add: NodeSet::new(), remove: [5].into() };
+    let commands = [
+        (0, Command::Timeout { node: n1 }),
+        (400, Command::Pause { node: n1 }),
+        (410, remove.clone()),
+        (430, remove),
+        (470, Command::Resume { node: n1 }),
+    ];
     run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
     run
 }
