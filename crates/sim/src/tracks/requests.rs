@@ -107,7 +107,7 @@ impl Tracks {
             What::Commanded {
                 command: Command::Request { client, operation } | Command::RequestAt { client, operation, .. },
             } if *client < FIRST_LOAD_CLIENT => {
-                self.begin(Goal::Response(*client, operation.clone()), self.end, None)
+                self.begin(Goal::Response(*client, operation.clone()), self.end, None);
             }
             What::Commanded { command } => {
                 if let Some(change) = QueuedChange::of(command, world) {
