@@ -264,7 +264,7 @@ fn all_kinds() -> Vec<String> {
     let source = concat!(
         include_str!("../../../src/claims.rs"),
         include_str!("../../../src/why/findings.rs"),
-        include_str!("../../../src/why/cause.rs")
+        include_str!("../../../src/why/cause/mod.rs")
     );
     let kinds = variants(
         source,
