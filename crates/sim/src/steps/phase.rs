@@ -142,14 +142,13 @@ impl Phase {
             return None;
         }
         if !world.changes_commit_quorum() {
-            let followers = || world.contacts(leader).filter(|other| !is_in_later_term(other, node));
-            if !world.commits_with(node, &followers().map(Node::id).collect()) {
+            let followers = followers(node, world);
+            if !world.commits_with(node, &followers) {
                 return None;
             }
-            let collects = |other: &Node| other.cluster() == Some(cluster) && other.exchange().is_some();
-            if !world
-                .commits_with(node, &followers().filter(|other| !collects(other)).map(Node::id).collect())
-            {
+            let collects = |other: &&Node| other.cluster() == Some(cluster) && other.exchange().is_some();
+            let collecting: NodeSet = world.contacts(leader).filter(collects).map(Node::id).collect();
+            if !world.commits_with(node, &followers.without(&collecting)) {
                 return Some(Self::Exchange);
             }
         }
@@ -178,6 +177,12 @@ impl Phase {
         };
         Some(Self::Reconfiguring { leader, step, index })
     }
+}
+
+/// The nodes that are in contact with a leader and accept its term, including itself.
+#[must_use]
+pub fn followers(leader: &Node, world: &World) -> NodeSet {
+    world.contacts(leader.id()).filter(|node| !is_in_later_term(node, leader)).map(Node::id).collect()
 }
 
 /// Whether a node of the leader's cluster refuses its entries because of their term.

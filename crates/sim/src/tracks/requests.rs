@@ -30,7 +30,7 @@ pub struct Request {
 
 /// The time in which a reconfiguration waits until its leader handles it.
 #[derive(Clone, Debug)]
-pub(super) struct Wait {
+pub(super) struct QueueTime {
     change: QueuedChange,
     began: Moment,
     ended: Option<Moment>,
@@ -111,7 +111,7 @@ impl Tracks {
             }
             What::Commanded { command } => {
                 if let Some(change) = QueuedChange::of(command, world) {
-                    self.queue.push(Wait { change, began: self.end, ended: None });
+                    self.queue.push(QueueTime { change, began: self.end, ended: None });
                 }
             }
             What::ClientAnswered { client, operation, .. } if *client < FIRST_LOAD_CLIENT => {
@@ -133,7 +133,7 @@ impl Tracks {
 
     /// Ends the oldest wait of this request, and returns when it began. `None` if the request has not waited.
     fn end_wait(&mut self, leader: NodeId, request: &AdminRequest) -> Option<Moment> {
-        let is_its_wait = |wait: &&mut Wait| {
+        let is_its_wait = |wait: &&mut QueueTime| {
             wait.ended.is_none() && wait.change.leader == leader && wait.change.request == *request
         };
         let wait = self.queue.iter_mut().find(is_its_wait)?;

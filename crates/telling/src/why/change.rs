@@ -18,8 +18,10 @@ use super::{Line, Observer, Verdict};
 pub(super) struct Course {
     change: Change,
     began_us: u64,
-    /// While the request waits for its leader: the request, and how many like it are ahead of it.
-    queued: Option<(QueuedChange, usize)>,
+    /// The request, while it waits for its leader.
+    queued: Option<QueuedChange>,
+    /// How many requests like it the leader must handle first.
+    copies_ahead: usize,
     is_committed: bool,
     /// The refusals of the merge so far, each with its time and the node that gave it.
     refusals: Vec<(u64, NodeId, Refusal)>,
@@ -29,15 +31,13 @@ pub(super) struct Course {
 impl Course {
     /// `world` has just carried out the command for this change.
     pub(super) fn new(change: Change, command: &Command, world: &World) -> Self {
-        let queued = QueuedChange::of(command, world).map(|queued| {
-            let ahead = queued.copies(world) - 1;
-            (queued, ahead)
-        });
-        let began_us = world.now_us();
+        let queued = QueuedChange::of(command, world);
+        let copies_ahead = queued.as_ref().map_or(0, |queued| queued.copies(world) - 1);
         Self {
             change,
-            began_us,
+            began_us: world.now_us(),
             queued,
+            copies_ahead,
             is_committed: false,
             refusals: Vec::new(),
             phases: Phases::default(),
@@ -46,7 +46,7 @@ impl Course {
 
     /// Follows a request that waits for its leader. Returns the refusal, if the leader gives one now.
     fn refusal(&mut self, what: &What) -> Option<Cause> {
-        let (queued, ahead) = self.queued.as_mut()?;
+        let queued = self.queued.as_ref()?;
         let What::Observed { node, observation } = what else { return None };
         let (Observation::RequestAccepted { request, .. } | Observation::RequestRefused { request, .. }) =
             observation
@@ -56,8 +56,8 @@ impl Course {
         if *node != queued.leader || *request != queued.request {
             return None;
         }
-        if *ahead > 0 {
-            *ahead -= 1;
+        if self.copies_ahead > 0 {
+            self.copies_ahead -= 1;
             return None;
         }
         self.queued = None;
@@ -142,7 +142,8 @@ impl Observer for Course {
         if !self.is_committed {
             match self.change.progress(world) {
                 // As long as the request waits, only an earlier one with the same aim can have finished.
-                Progress::Finished => self.is_committed = self.queued.is_none(),
+                Progress::Finished if self.queued.is_some() => {}
+                Progress::Finished => self.is_committed = true,
                 Progress::Aborted => return Some(Verdict::Aborted),
                 Progress::Dropped => return Some(Verdict::Dropped),
                 Progress::Open => {}

@@ -17,10 +17,10 @@ mod request;
 mod step;
 
 use recraft_protocol::node::Node;
-use recraft_protocol::types::{ClusterId, Index, LogId, NodeId, NodeSet};
+use recraft_protocol::types::{ClusterId, Index, LogId, NodeId};
 use recraft_sim::event::What;
 use recraft_sim::progress::Pending;
-use recraft_sim::steps::phase::is_in_later_term;
+use recraft_sim::steps::phase::followers;
 use recraft_sim::tracks::StepName;
 use recraft_sim::world::World;
 
@@ -162,8 +162,4 @@ fn lacks_quorum_for(index: Index, leader: &Node, world: &World) -> bool {
     lacks_quorum(leader, world)
         && (world.is_paused(leader.id())
             || !world.commits_entry_with(leader, index, &followers(leader, world)))
-}
-
-fn followers(leader: &Node, world: &World) -> NodeSet {
-    world.contacts(leader.id()).filter(|node| !is_in_later_term(node, leader)).map(Node::id).collect()
 }

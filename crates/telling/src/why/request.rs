@@ -11,10 +11,11 @@ use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::event::What;
 use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
+use recraft_sim::steps::phase::followers;
 use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes};
-use super::{Finding, Line, Observer, Verdict, Wait, followers, lacks_quorum, lacks_quorum_for};
+use super::{Finding, Line, Observer, Verdict, Wait, lacks_quorum, lacks_quorum_for};
 
 pub(super) struct Attempts {
     client: ClientId,
