@@ -40,6 +40,8 @@ pub struct Comparison<'a> {
     pub end_us: u64,
     /// The time of a command that the user has removed. That its request no longer starts is no news.
     pub removed_us: Option<u64>,
+    /// Whether a request can have another time in the other run. If not, equal requests at different times are two requests.
+    pub may_have_moved: bool,
     pub names: &'a NodeNames,
 }
 
@@ -52,7 +54,7 @@ impl Comparison<'_> {
         found.push(self.downtime());
         found.extend(self.now.lineage().iter().filter_map(|record| self.leaders(record.cluster)));
         // The later request is closer to what the user is doing.
-        let mut pairs = pairs(self.before, self.now, self.end_us, self.removed_us);
+        let mut pairs = pairs(self);
         pairs.reverse();
         // A reconfiguration concerns all clients.
         pairs.order_by_key(|(old, new)| new.or(*old).is_some_and(is_of_client));
@@ -331,22 +333,19 @@ fn tenures(tracks: &Tracks, cluster: ClusterId, time: &Range<u64>) -> Vec<(NodeI
 /// Says whether two requests of different runs are the same one.
 type Rule = dyn Fn(&Request, &Request) -> bool;
 
-/// Finds each request in the other run: at the same time if possible, or else in order. A request that the user has removed at
-/// `removed_us` has not moved to another time.
-fn pairs<'a>(
-    before: &'a Tracks,
-    now: &'a Tracks,
-    end_us: u64,
-    removed_us: Option<u64>,
-) -> Vec<(Option<&'a Request>, Option<&'a Request>)> {
+/// Finds each request in the other run: at the same time if possible, or else in order.
+fn pairs<'a>(comparison: &Comparison<'a>) -> Vec<(Option<&'a Request>, Option<&'a Request>)> {
+    let Comparison { before, now, end_us, removed_us, may_have_moved, .. } = *comparison;
     let begun = |tracks: &'a Tracks| tracks.requests().iter().filter(|request| request.began.at_us < end_us);
     let mut unpaired: Vec<&Request> = begun(before).collect();
     let mut pairs: Vec<(Option<&Request>, &Request)> = begun(now).map(|new| (None, new)).collect();
     let has_same_time = |one: &Request, other: &Request| one.began.at_us == other.began.at_us;
     let rules: [&Rule; 3] = [
         &move |one, other| is_alike(&one.goal, &other.goal) && has_same_time(one, other),
-        &move |old, new| is_alike(&old.goal, &new.goal) && Some(old.began.at_us) != removed_us,
         &move |one, other| has_other_members(&one.goal, &other.goal) && has_same_time(one, other),
+        &move |old, new| {
+            may_have_moved && is_alike(&old.goal, &new.goal) && Some(old.began.at_us) != removed_us
+        },
     ];
     for rule in rules {
         for (old, new) in pairs.iter_mut().filter(|(old, _)| old.is_none()) {

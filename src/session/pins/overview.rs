@@ -5,6 +5,7 @@
 use recraft_history::edit::PREVIEW_US;
 use recraft_history::{Branch, BranchId, Forecast, Fork, History};
 use recraft_scene::lanes::{NamedPin, Source};
+use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::tracks::Tracks;
 use recraft_telling::difference::Comparison;
 
@@ -90,6 +91,9 @@ impl Session {
                 now: &now.forecast,
                 end_us,
                 removed_us,
+                may_have_moved: self
+                    .before_branch()
+                    .is_none_or(|before| may_have_moved_request(before, branch)),
                 names: self.names(),
             }
             .differences()
@@ -207,6 +211,21 @@ fn removed_us(before: &Branch, now: &Branch) -> Option<u64> {
     let mut gone =
         before.commands().filter(|old| old.command == *removed && now.commands().all(|new| new != *old));
     Some(gone.next()?.at_us)
+}
+
+/// Whether a request can have different times in two branches. It cannot if one edit of another pin lies between them, unless the
+/// manager sends requests, whose times depend on the run.
+fn may_have_moved_request(before: &Branch, now: &Branch) -> bool {
+    let Some(fork) = now.fork().filter(|fork| fork.parent == before.id()) else { return true };
+    let is_request = |command: &Command| {
+        command.client().is_some()
+            || !command.reconfigured_clusters().is_empty()
+            || matches!(command, Command::Promote { .. })
+    };
+    let is_managed = |timed: &TimedCommand| {
+        matches!(timed.command, Command::ManagedSplit { .. } | Command::ManagedMerge { .. })
+    };
+    (fork.with.is_some() && fork.without.as_ref().is_some_and(is_request)) || now.commands().any(is_managed)
 }
 
 /// Two runs are compared as far as the user has seen one of them, up to a whole second.
