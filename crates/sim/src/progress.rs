@@ -1,12 +1,14 @@
 //! Whether a request has ended. This reads only the state, so it also works in a world without a record.
 
 use recraft_protocol::config::Stage;
-use recraft_protocol::io::AdminRequest;
+use recraft_protocol::io::{AdminRequest, Refusal};
 use recraft_protocol::node::Node;
+use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, TxId};
 
 use crate::client::Outstanding;
 use crate::command::Command;
+use crate::event::What;
 use crate::world::World;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,11 +44,12 @@ enum Aim {
     /// With one of the new clusters.
     Split(ClusterId),
     Merge(ClusterId, TxId),
-    /// Configurations before this index are older than the request.
-    Members(NodeSet, Index),
+    /// With the first entry of the change. While the request waits for its leader, it is the last entry of that leader.
+    Members(NodeSet, LogId),
 }
 
-/// A reconfiguration that waits for a leader which is paused, or writes to its disk. The leader can still refuse it.
+/// A reconfiguration that waits for a leader which is paused, or writes to its disk. The leader can still refuse it, or lose it
+/// in a crash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueuedChange {
     pub leader: NodeId,
@@ -63,6 +66,18 @@ impl QueuedChange {
         };
         let leader = world.cluster(cluster)?.leader?;
         Some(Self { leader, request: (*world.queued_requests(leader).last()?).clone() })
+    }
+
+    /// The leader's answer to a request like this one, if the event is one: its entry, or why it is refused.
+    #[must_use]
+    pub fn answer_in<'a>(&self, what: &'a What) -> Option<Result<LogId, &'a Refusal>> {
+        let What::Observed { node, observation } = what else { return None };
+        let (request, answer) = match observation {
+            Observation::RequestAccepted { request, id } => (request, Ok(*id)),
+            Observation::RequestRefused { request, reason } => (request, Err(reason)),
+            _ => return None,
+        };
+        if *node == self.leader && *request == self.request { Some(answer) } else { None }
     }
 
     /// How many requests like this one wait for the leader. It handles the oldest first.
@@ -87,7 +102,7 @@ impl Pending {
             Command::Merge { .. } => Aim::Merge(newest, TxId(world.next_transaction().0 - 1)),
             Command::ChangeMembers { add, remove, .. } => {
                 let members = leader?.configuration().members.union(add).without(remove);
-                Aim::Members(members, leader?.configurations().last()?.0)
+                Aim::Members(members, leader?.log().last())
             }
             _ => Aim::Split(newest),
         };
@@ -125,11 +140,18 @@ impl Change {
                 Aim::Merge(*into, *txid)
             }
             AdminRequest::ChangeMembers { add, remove } => {
-                Aim::Members(members.union(add).without(remove), id.index)
+                Aim::Members(members.union(add).without(remove), id)
             }
             _ => return None,
         };
         Some(Self { clusters, at: id.at, aim })
+    }
+
+    /// The leader has taken the change from its queue, and has appended this entry for it.
+    pub const fn note_acceptance(&mut self, id: LogId) {
+        if let Aim::Members(_, first) = &mut self.aim {
+            *first = id;
+        }
     }
 
     #[must_use]
@@ -158,9 +180,11 @@ impl Change {
                 return if have_ended { Progress::Finished } else { Progress::Open };
             }
             Aim::Members(members, first) => {
-                let since_request = *first..=world.committed_up_to(cluster);
+                let since_request = first.index..=world.committed_up_to(cluster);
                 let has_them = |node: &Node| {
                     node.configuration().members == *members
+                        // Another leader can have made the same change in place of this one.
+                        && node.log().id(first.index).is_none_or(|id| id == *first)
                         && stable_index(node).is_some_and(|index| {
                             since_request.contains(&index) && has_committed_entry(node, index, world)
                         })
@@ -171,13 +195,20 @@ impl Change {
             }
             Aim::Split(_) | Aim::Merge(..) => {}
         }
+        self.progress_while_queued(world)
+    }
+
+    /// A change that still waits for its leader cannot finish, but the cluster can go on without it.
+    #[must_use]
+    pub fn progress_while_queued(&self, world: &World) -> Progress {
+        let cluster = self.clusters[0];
         let leads_without_it = |node: &Node| {
             node.is_leader()
                 && node.at() > self.at
                 && node.has_committed_in_term()
                 && stable_index(node).is_some_and(|index| index <= node.commit())
         };
-        if lineage.has_ended(cluster) || world.nodes_in(cluster).any(leads_without_it) {
+        if world.lineage().has_ended(cluster) || world.nodes_in(cluster).any(leads_without_it) {
             Progress::Dropped
         } else {
             Progress::Open

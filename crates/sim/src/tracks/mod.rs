@@ -91,7 +91,6 @@ pub struct Tracks {
     requests: Vec<Request>,
     /// The indexes of the reconfigurations among them that have not ended.
     open_changes: Vec<usize>,
-    queue: Vec<requests::QueueTime>,
 }
 
 impl Tracks {

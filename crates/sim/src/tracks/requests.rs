@@ -13,27 +13,21 @@ use crate::progress::{Change, Progress, QueuedChange};
 use crate::run::Moment;
 use crate::world::World;
 
-/// A request of one of the user's clients, or a reconfiguration that a leader has accepted.
+/// A request of one of the user's clients, or a reconfiguration that a leader has accepted or has had in its queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
     pub goal: Goal,
     /// When it was commanded.
     pub began: Moment,
-    /// When it was noted. A leader that is paused or waits for its disk accepts a reconfiguration only later.
-    noted: Moment,
     /// When the client got its response, or when the reconfiguration was committed and all its keys could be written again.
     pub finished: Option<Moment>,
     change: Option<Change>,
+    /// The reconfiguration, if its leader could not handle it at once.
+    queued: Option<QueuedChange>,
+    /// When it left the leader's queue.
+    dequeued: Option<Moment>,
     /// When the reconfiguration was committed, aborted or dropped.
     decided: Option<(Moment, Progress)>,
-}
-
-/// The time in which a reconfiguration waits until its leader handles it.
-#[derive(Clone, Debug)]
-pub(super) struct QueueTime {
-    change: QueuedChange,
-    began: Moment,
-    ended: Option<Moment>,
 }
 
 /// What has become of a request up to some time.
@@ -83,17 +77,45 @@ impl Request {
         }
     }
 
+    /// The reconfiguration, while it waits for its leader.
+    fn waiting(&self) -> Option<&QueuedChange> {
+        if self.dequeued.is_some() { None } else { self.queued.as_ref() }
+    }
+
+    /// A dropped change can still wait for a deposed leader. Its answer must not pass for that to another request.
     fn is_open_change(&self) -> bool {
-        self.change.is_some() && matches!(self.ending(u64::MAX), Ending::Open | Ending::Unwritable)
+        let is_running = matches!(self.ending(u64::MAX), Ending::Open | Ending::Unwritable);
+        self.change.is_some() && (is_running || self.waiting().is_some())
+    }
+
+    fn accept_from_queue(&mut self, id: LogId, now: Moment) {
+        self.dequeued = Some(now);
+        if let Some(change) = &mut self.change {
+            change.note_acceptance(id);
+        }
+    }
+
+    /// The leader has refused the waiting reconfiguration, or has lost it.
+    fn drop_from_queue(&mut self, now: Moment) {
+        self.dequeued = Some(now);
+        self.decided.get_or_insert((now, Progress::Dropped));
     }
 
     fn follow_change(&mut self, world: &World, now: Moment) {
+        if self.waiting().is_some_and(|queued| queued.copies(world) == 0) {
+            self.drop_from_queue(now);
+        }
         let Some(change) = &self.change else { return };
         if self.decided.is_none() {
-            match change.progress(world) {
-                Progress::Open => return,
-                progress => self.decided = Some((now, progress)),
+            let progress = if self.waiting().is_some() {
+                change.progress_while_queued(world)
+            } else {
+                change.progress(world)
+            };
+            if progress == Progress::Open {
+                return;
             }
+            self.decided = Some((now, progress));
         }
         if self.ending(u64::MAX) == Ending::Unwritable && change.cluster_without_writes(world).is_none() {
             self.finished = Some(now);
@@ -103,15 +125,20 @@ impl Request {
 
 impl Tracks {
     pub(super) fn note_request(&mut self, what: &What, world: &World) {
+        if self.note_answer_to_queued(what) {
+            return;
+        }
         match what {
             What::Commanded {
                 command: Command::Request { client, operation } | Command::RequestAt { client, operation, .. },
             } if *client < FIRST_LOAD_CLIENT => {
-                self.begin(Goal::Response(*client, operation.clone()), self.end, None);
+                self.begin(Goal::Response(*client, operation.clone()), None, None);
             }
             What::Commanded { command } => {
-                if let Some(change) = QueuedChange::of(command, world) {
-                    self.queue.push(QueueTime { change, began: self.end, ended: None });
+                if let Some(queued) = QueuedChange::of(command, world)
+                    && let Some((goal, change)) = aim_of_queued(&queued, world)
+                {
+                    self.begin(goal, Some(change), Some(queued));
                 }
             }
             What::ClientAnswered { client, operation, .. } if *client < FIRST_LOAD_CLIENT => {
@@ -121,33 +148,29 @@ impl Tracks {
                 }
             }
             What::Observed { node, observation: Observation::RequestAccepted { request, id } } => {
-                if let Some((goal, change)) = accepted(request, *id, *node, world) {
-                    self.open_changes.push(self.requests.len());
-                    let began = self.end_wait(*node, request).unwrap_or(self.end);
-                    self.begin(goal, began, Some(change));
+                if let Some((goal, change)) = aim_of(request, *id, *node, world) {
+                    self.begin(goal, Some(change), None);
                 }
             }
             _ => {}
         }
     }
 
-    /// Ends the oldest wait of this request, and returns when it began. `None` if the request has not waited.
-    fn end_wait(&mut self, leader: NodeId, request: &AdminRequest) -> Option<Moment> {
-        let is_its_wait = |wait: &&mut QueueTime| {
-            wait.ended.is_none() && wait.change.leader == leader && wait.change.request == *request
-        };
-        let wait = self.queue.iter_mut().find(is_its_wait)?;
-        wait.ended = Some(self.end);
-        Some(wait.began)
+    /// Returns whether the event is the answer to a waiting reconfiguration. Of equal ones, the leader answers the oldest.
+    fn note_answer_to_queued(&mut self, what: &What) -> bool {
+        for &index in &self.open_changes {
+            let request = &mut self.requests[index];
+            match request.waiting().and_then(|queued| queued.answer_in(what)) {
+                Some(Ok(id)) => request.accept_from_queue(id, self.end),
+                Some(Err(_)) => request.drop_from_queue(self.end),
+                None => continue,
+            }
+            return true;
+        }
+        false
     }
 
     pub(super) fn follow_changes(&mut self, world: &World) {
-        // These were refused, or lost in a crash.
-        for wait in
-            self.queue.iter_mut().filter(|wait| wait.ended.is_none() && wait.change.copies(world) == 0)
-        {
-            wait.ended = Some(self.end);
-        }
         self.open_changes.retain(|&index| {
             self.requests[index].follow_change(world, self.end);
             self.requests[index].is_open_change()
@@ -157,14 +180,11 @@ impl Tracks {
     /// Forgets what has happened to the requests after the end of the tracks.
     pub(super) fn rewind_requests(&mut self) {
         let end = self.end;
-        self.requests.retain(|request| request.noted <= end);
-        self.queue.retain(|wait| wait.began <= end);
-        for wait in &mut self.queue {
-            wait.ended.take_if(|ended| *ended > end);
-        }
+        self.requests.retain(|request| request.began <= end);
         self.open_changes.clear();
         for (index, request) in self.requests.iter_mut().enumerate() {
             request.finished.take_if(|finished| *finished > end);
+            request.dequeued.take_if(|dequeued| *dequeued > end);
             request.decided.take_if(|(decided, _)| *decided > end);
             if request.is_open_change() {
                 self.open_changes.push(index);
@@ -172,12 +192,30 @@ impl Tracks {
         }
     }
 
-    fn begin(&mut self, goal: Goal, began: Moment, change: Option<Change>) {
-        self.requests.push(Request { goal, began, noted: self.end, finished: None, change, decided: None });
+    fn begin(&mut self, goal: Goal, change: Option<Change>, queued: Option<QueuedChange>) {
+        if change.is_some() {
+            self.open_changes.push(self.requests.len());
+        }
+        let began = self.end;
+        self.requests.push(Request {
+            goal,
+            began,
+            finished: None,
+            change,
+            queued,
+            dequeued: None,
+            decided: None,
+        });
     }
 }
 
-fn accepted(request: &AdminRequest, id: LogId, leader: NodeId, world: &World) -> Option<(Goal, Change)> {
+/// This is read at the command. A leader that resumes can be deposed in the step in which it accepts the request.
+fn aim_of_queued(queued: &QueuedChange, world: &World) -> Option<(Goal, Change)> {
+    let last = world.server(queued.leader)?.node_or_disk().log().last();
+    aim_of(&queued.request, last, queued.leader, world)
+}
+
+fn aim_of(request: &AdminRequest, id: LogId, leader: NodeId, world: &World) -> Option<(Goal, Change)> {
     let node = world.server(leader)?.node_or_disk();
     let members = &node.configuration().members;
     let goal = match request {

@@ -44,25 +44,27 @@ impl Course {
         }
     }
 
-    /// Follows a request that waits for its leader. Returns the refusal, if the leader gives one now.
-    fn refusal(&mut self, what: &What) -> Option<Cause> {
+    /// Follows a request that waits for its leader. If the leader refuses or loses it now, this returns the causes.
+    fn follow_queue(&mut self, events: &[&What], world: &World) -> Option<Vec<Cause>> {
         let queued = self.queued.as_ref()?;
-        let What::Observed { node, observation } = what else { return None };
-        let (Observation::RequestAccepted { request, .. } | Observation::RequestRefused { request, .. }) =
-            observation
-        else {
-            return None;
-        };
-        if *node != queued.leader || *request != queued.request {
+        for answer in events.iter().filter_map(|what| queued.answer_in(what)) {
+            if self.copies_ahead > 0 {
+                self.copies_ahead -= 1;
+                continue;
+            }
+            match answer {
+                Ok(id) => self.change.note_acceptance(id),
+                Err(reason) => {
+                    return Some(vec![Cause::Refused { leader: queued.leader, reason: reason.clone() }]);
+                }
+            }
+            self.queued = None;
             return None;
         }
-        if self.copies_ahead > 0 {
-            self.copies_ahead -= 1;
+        if queued.copies(world) > 0 {
             return None;
         }
-        self.queued = None;
-        let Observation::RequestRefused { reason, .. } = observation else { return None };
-        Some(Cause::Refused { leader: *node, reason: reason.clone() })
+        Some(cause::faults_among(&NodeSet::from_iter([queued.leader]), world))
     }
 
     fn note_merge(&mut self, what: &What, world: &World, causes: &mut Causes) {
@@ -130,19 +132,22 @@ impl Course {
 
 impl Observer for Course {
     fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
+        if let Some(reasons) = self.follow_queue(events, world) {
+            // What has kept the request waiting is no reason to drop it.
+            *causes = Causes::default();
+            causes.note(world.now_us(), reasons);
+            return Some(Verdict::Dropped);
+        }
         for what in events {
-            if let Some(refusal) = self.refusal(what) {
-                // What has kept the request waiting is no reason for the refusal.
-                *causes = Causes::default();
-                causes.add(world.now_us(), refusal);
-                return Some(Verdict::Dropped);
-            }
             self.note_merge(what, world, causes);
         }
         if !self.is_committed {
-            match self.change.progress(world) {
-                // As long as the request waits, only an earlier one with the same aim can have finished.
-                Progress::Finished if self.queued.is_some() => {}
+            let progress = if self.queued.is_some() {
+                self.change.progress_while_queued(world)
+            } else {
+                self.change.progress(world)
+            };
+            match progress {
                 Progress::Finished => self.is_committed = true,
                 Progress::Aborted => return Some(Verdict::Aborted),
                 Progress::Dropped => return Some(Verdict::Dropped),

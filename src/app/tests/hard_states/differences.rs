@@ -1,6 +1,7 @@
 //! What Before and Now says after an edit.
 
 use recraft_protocol::types::NodeId;
+use recraft_sim::tracks::Ending;
 
 use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
 use crate::app::tests::lab::Lab;
@@ -181,7 +182,8 @@ fn of_two_equal_requests_to_a_paused_leader_only_the_first_finishes() {
         "at 400ms pause n1\nat 410ms remove n5 from c1\nat 430ms remove n5 from c1\nat 470ms resume n1";
     let mut lab = Lab::at_ms(&with_seed(FIVE, 98, rest), 1_000);
     let requests = lab.session().lanes_now().tracks.requests().to_vec();
-    assert_eq!(requests.iter().map(|request| request.began.at_us).collect::<Vec<_>>(), [410_000]);
+    assert!(matches!(requests[0].ending(1_000_000), Ending::Took { .. }));
+    assert_eq!(requests[1].ending(1_000_000), Ending::Dropped { at_us: 470_000 });
     lab.run("#pin-2");
     assert!(lab.text("why-question").starts_with("Why does the membership change take"));
     lab.run("#pin-3");
@@ -197,4 +199,80 @@ fn a_promotion_that_waits_for_a_paused_leader_counts_from_its_pin() {
         "at 300ms add learner n4 to c1\nat 720ms pause n1\nat 730ms promote n4 in c1\nat 780ms resume n1";
     let lab = Lab::at_ms(&with_seed(&start, 818, rest), 1_500);
     assert_eq!(lab.session().lanes_now().tracks.requests()[0].began.at_us, 730_000);
+}
+
+/// All that Before and Now says after a pin is switched off.
+fn differences_without(start: &str, rest: &str, pin: u32) -> Vec<String> {
+    let mut lab = Lab::at_ms(&with_seed(start, 7, rest), 2_500);
+    lab.run(&format!("#pin-{pin} #pin-switch"));
+    lab.session().differences().to_vec()
+}
+
+#[test]
+fn a_change_that_waits_for_a_deposed_leader_keeps_its_own_aim_and_ending() {
+    let rest = "at 500ms pause n1\nat 510ms remove n5 from c1\nat 1200ms remove n4 from c1\nat 2s resume n1";
+    assert_eq!(
+        differences_without(FIVE, rest, 1)[0],
+        "The change to 4 members at 510 ms takes 35 ms. Before, it was dropped at 763 ms."
+    );
+    assert_eq!(differences_without(FIVE, rest, 2)[1], "The change to 4 members at 510 ms no longer starts.");
+    // The commit of an equal request is not its own.
+    assert_eq!(
+        differences_without(FIVE, &rest.replace("n4", "n5"), 3)[2],
+        "The change to 4 members at 510 ms is dropped at 763 ms. That was so before, too."
+    );
+}
+
+#[test]
+fn equal_requests_at_different_times_are_compared_only_after_a_move() {
+    let start = FIVE.replace("nodes 5", "nodes 5\nspares n6\nset learners on");
+    let rest = "at 505ms add learner n6 to c1\nat 510ms try remove n5 from c1\nat 1200ms remove n5 from c1";
+    assert_eq!(
+        differences_without(&start, rest, 1)[..2],
+        [
+            "The change to 4 members at 1.20 s no longer starts.",
+            "The change to 4 members at 510 ms takes 35 ms."
+        ]
+    );
+
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 7, "at 500ms remove n5 from c1"), 1_000);
+    lab.run("#pin-1 #pin-later");
+    assert_eq!(
+        lab.session().differences()[0],
+        "The change to 4 members at 600 ms takes 31 ms instead of 35 ms."
+    );
+}
+
+#[test]
+fn a_change_that_is_no_longer_refused_comes_before_the_downtime() {
+    let rest = "at 500ms pause n1\nat 510ms split c1 into n1 n2 n3 with keys up to m | n4 n5 with keys from m
+        at 520ms remove n5 from c1\nat 580ms resume n1";
+    assert_eq!(
+        differences_without(FIVE, rest, 2)[0],
+        "The change to 4 members at 520 ms takes 93 ms. Before, it was dropped at 580 ms."
+    );
+}
+
+#[test]
+fn a_crash_drops_the_change_that_waits_for_the_leader() {
+    let rest = "at 500ms pause n1\nat 510ms remove n3 from c1\nat 520ms crash n2\nat 600ms crash n1";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 7, rest), 1_000);
+    assert_eq!(
+        lab.session().lanes_now().tracks.requests()[0].ending(1_000_000),
+        Ending::Dropped { at_us: 600_000 }
+    );
+    lab.run("#pin-2");
+    assert_eq!(lab.text("why-question"), "Why does the cluster drop the membership change?");
+    assert_eq!(lab.text("why-cause-0"), "n1 is down.");
+    assert!(!lab.has("why-cause-1"));
+}
+
+#[test]
+fn a_deposed_leader_gets_no_credit_for_the_same_change_of_its_successor() {
+    let rest = "at 300ms cut off n1\nat 310ms n2 times out\nat 600ms remove n5 from c1\nat 900ms crash n2
+        at 910ms remove n5 from c1";
+    let lab = Lab::at_ms(&with_seed(FIVE, 7, rest), 2_000);
+    let requests = lab.session().lanes_now().tracks.requests().to_vec();
+    assert!(matches!(requests[0].ending(2_000_000), Ending::Took { .. }));
+    assert_eq!(requests[1].ending(2_000_000), Ending::Open);
 }

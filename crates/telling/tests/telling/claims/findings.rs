@@ -172,7 +172,7 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 9] {
         step_count = world.steps().count();
         if has_command {
             recent = playback.clone();
-            changes.extend(repeated_change(world).map(|cluster| case(&playback, cluster, Question::Request)));
+            changes.extend(queued_change(world).map(|cluster| case(&playback, cluster, Question::Request)));
             let record = world.lineage().live().last().unwrap();
             let key = record.ranges.ranges()[0].start.as_str();
             let mut write = case(&playback, record.cluster, Question::Request);
@@ -195,11 +195,11 @@ fn cases<'a>(run: &'a Run, rng: &mut Rng) -> [Vec<Case<'a>>; 9] {
     [crowns, entries, doomed, changes, writes, outages, lags, steps, downtimes]
 }
 
-/// The cluster of the last command, if that is a reconfiguration which waits behind an equal one.
-fn repeated_change(world: &World) -> Option<ClusterId> {
+/// The cluster of the last command, if that is a reconfiguration which waits for its leader.
+fn queued_change(world: &World) -> Option<ClusterId> {
     let What::Commanded { command } = &world.events().next_back()?.what else { return None };
-    let cluster = *command.reconfigured_clusters().first()?;
-    if QueuedChange::of(command, world)?.copies(world) > 1 { Some(cluster) } else { None }
+    QueuedChange::of(command, world)?;
+    command.reconfigured_clusters().first().copied()
 }
 
 /// Lets the client ask for a key of a cluster. In a partition, it can be placed on one side.
@@ -354,12 +354,15 @@ impl Evidence<'_> {
             )
         };
         let request_is_committed = || {
-            start.events().rev().find_map(|event| match event.what {
-                What::Observed { observation: Observation::RequestAccepted { id, .. }, .. } => {
-                    Some(witness.is_committed(id))
-                }
+            let entry = |what: &What| match what {
+                What::Observed { observation: Observation::RequestAccepted { id, .. }, .. } => Some(*id),
                 _ => None,
-            })
+            };
+            let id = match self.queued() {
+                Some(queued) => self.acceptances(&queued).get(queued.copies(start) - 1).copied(),
+                None => start.events().rev().find_map(|event| entry(&event.what)),
+            };
+            id.map(|id| witness.is_committed_by_any_node(id))
         };
         if !lines.is_sorted_by_key(|line| line.at_us) {
             return false;
@@ -385,6 +388,7 @@ impl Evidence<'_> {
                     let heirs = self.end.lineage().descendants(witness.cluster);
                     let mut live = self.end.lineage().live().filter(|record| heirs.contains(&record.cluster));
                     self.events(start.now_us(), *end_us).any(ends_change)
+                        && request_is_committed() == Some(true)
                         && live.all(|record| witness.about(record.cluster).takes_writes())
                 };
                 start.now_us() + us == *end_us
@@ -395,6 +399,7 @@ impl Evidence<'_> {
             Verdict::Dropped if self.is_refused() => self.events(*end_us, *end_us).any(|what| {
                 matches!(what, What::Observed { observation: Observation::RequestRefused { .. }, .. })
             }),
+            Verdict::Dropped if self.is_lost_in_crash() => true,
             Verdict::Dropped if self.is_never_accepted() => {
                 witness.leader().is_some() || self.end.lineage().has_ended(witness.cluster)
             }
@@ -433,15 +438,36 @@ impl Evidence<'_> {
         }
     }
 
-    /// Whether the request has waited for its leader, which has accepted nothing up to the end of the answer.
-    fn is_never_accepted(&self) -> bool {
+    /// The leader for which the request has waited, and the request.
+    fn queued(&self) -> Option<QueuedChange> {
         let start = &self.case.start.world;
-        let Some(leader) = repeated_change(start).and_then(|cluster| start.cluster(cluster)?.leader) else {
-            return false;
-        };
-        !self.events(start.now_us(), self.answer.end_us).any(|what| {
-            matches!(what, What::Observed { node, observation: Observation::RequestAccepted { .. } } if *node == leader)
-        })
+        let What::Commanded { command } = &start.events().next_back()?.what else { return None };
+        QueuedChange::of(command, start)
+    }
+
+    /// Whether the request has waited for its leader, which has accepted at most the equal requests ahead of it.
+    fn is_never_accepted(&self) -> bool {
+        self.queued()
+            .is_some_and(|queued| self.acceptances(&queued).len() < queued.copies(&self.case.start.world))
+    }
+
+    /// The entries that the leader has appended for such requests since the command.
+    fn acceptances(&self, queued: &QueuedChange) -> Vec<LogId> {
+        let events = self.end.events_since(self.case.start.world.last_seq());
+        let entries = events.filter_map(|event| match &event.what {
+            What::Observed { node, observation: Observation::RequestAccepted { request, id } }
+                if *node == queued.leader && *request == queued.request =>
+            {
+                Some(*id)
+            }
+            _ => None,
+        });
+        entries.collect()
+    }
+
+    fn is_lost_in_crash(&self) -> bool {
+        let is_down = |queued: QueuedChange| !self.end.server(queued.leader).unwrap().is_up();
+        self.is_never_accepted() && self.queued().is_some_and(is_down)
     }
 
     fn is_refused(&self) -> bool {
@@ -454,10 +480,6 @@ impl Evidence<'_> {
         if self.case.question != Question::Request || start.client(CLIENT).is_some() {
             return true;
         }
-        if self.is_never_accepted() {
-            // The tracks know only what a leader has accepted.
-            return true;
-        }
         let at_us = self.answer.end_us;
         let real = match self.answer.verdict {
             Verdict::Took { us } => Ending::Took { us },
@@ -468,9 +490,6 @@ impl Evidence<'_> {
         };
         let mut changes =
             tracks.requests().iter().filter(|request| !matches!(request.goal, Goal::Response(..)));
-        if self.is_refused() {
-            return changes.all(|request| request.began.at_us != start.now_us());
-        }
         changes.any(|request| request.began.at_us == start.now_us() && request.ending(at_us + 1) == real)
     }
 
