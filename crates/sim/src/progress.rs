@@ -1,6 +1,6 @@
 //! Whether a request has ended. This reads only the state, so it also works in a world without a record.
 
-use recraft_protocol::config::Stage;
+use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::io::{AdminRequest, Refusal};
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
@@ -9,6 +9,7 @@ use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, Node
 use crate::client::Outstanding;
 use crate::command::Command;
 use crate::event::What;
+use crate::server::Server;
 use crate::world::World;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,7 +102,7 @@ impl Pending {
         let aim = match command {
             Command::Merge { .. } => Aim::Merge(newest, TxId(world.next_transaction().0 - 1)),
             Command::ChangeMembers { add, remove, .. } => {
-                let members = leader?.configuration().members.union(add).without(remove);
+                let members = final_members(leader?.configuration()).union(add).without(remove);
                 Aim::Members(members, leader?.log().last())
             }
             _ => Aim::Split(newest),
@@ -147,11 +148,22 @@ impl Change {
         Some(Self { clusters, at: id.at, aim })
     }
 
-    /// The leader has taken the change from its queue, and has appended this entry for it.
-    pub const fn note_acceptance(&mut self, id: LogId) {
-        if let Aim::Members(_, first) = &mut self.aim {
-            *first = id;
+    /// The leader has taken the change from its queue, and has appended this entry for it. The requests ahead of it can have
+    /// changed the members.
+    pub fn note_acceptance(&mut self, id: LogId, leader: NodeId, world: &World) {
+        let Aim::Members(members, first) = &mut self.aim else { return };
+        *first = id;
+        if let Some(node) = world.server(leader).and_then(Server::node)
+            && node.log().holds(id)
+            && let Some((_, config)) = node.configurations().iter().find(|(index, _)| *index == id.index)
+        {
+            members.clone_from(final_members(config));
         }
+    }
+
+    /// The members at the end of a membership change.
+    pub(crate) const fn members(&self) -> Option<&NodeSet> {
+        if let Aim::Members(members, _) = &self.aim { Some(members) } else { None }
     }
 
     #[must_use]
@@ -182,12 +194,16 @@ impl Change {
             Aim::Members(members, first) => {
                 let since_request = first.index..=world.committed_up_to(cluster);
                 let has_them = |node: &Node| {
-                    node.configuration().members == *members
-                        // Another leader can have made the same change in place of this one.
-                        && node.log().id(first.index).is_none_or(|id| id == *first)
-                        && stable_index(node).is_some_and(|index| {
-                            since_request.contains(&index) && has_committed_entry(node, index, world)
-                        })
+                    // A node that is a quorum by itself can begin its next change in the same step.
+                    let is_end = |(index, config): &(Index, Configuration)| {
+                        config.stage == Stage::Stable
+                            && config.members == *members
+                            && since_request.contains(index)
+                            && has_committed_entry(node, *index, world)
+                    };
+                    // Another leader can have made the same change in place of this one.
+                    let is_own = node.log().id(first.index).is_none_or(|id| id == *first);
+                    is_own && node.configurations().iter().any(is_end)
                 };
                 if world.nodes_in(cluster).any(has_them) {
                     return Progress::Finished;
@@ -213,6 +229,14 @@ impl Change {
         } else {
             Progress::Open
         }
+    }
+}
+
+/// The members that a configuration has once its membership change is over.
+pub(crate) const fn final_members(config: &Configuration) -> &NodeSet {
+    match &config.stage {
+        Stage::Changing { target } | Stage::Joint { new: target, .. } => target,
+        _ => &config.members,
     }
 }
 

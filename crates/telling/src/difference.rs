@@ -246,7 +246,8 @@ impl Comparison<'_> {
         let request = new.or(old)?;
         let what = subject(request);
         let is_edit = Some(request.began.at_us) == self.removed_us;
-        let rank_of_single = if is_edit { Rank::Background } else { Rank::Ending };
+        let was_dropped = old.is_some_and(|old| matches!(old.ending(self.end_us), Ending::Dropped { .. }));
+        let rank_of_single = if is_edit || was_dropped { Rank::Background } else { Rank::Ending };
         let Some(new) = new else { return Some((rank_of_single, t!("{what} no longer starts.", what))) };
         let now = new.ending(self.end_us);
         let present = self.present(&what, now);

@@ -7,6 +7,7 @@ use recraft_protocol::types::{ClusterId, Index, LogId, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::downtime::{pieces, stretches_of};
 use recraft_sim::event::What;
+use recraft_sim::run::Moment;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{Phase, Reconfiguration, StepKind};
 use recraft_sim::tracks::{Bid, Span, Status, StepName, Tracks};
@@ -199,10 +200,14 @@ impl KnownRun<'_> {
             // A change of the learners is no request, and must not get the answer of an earlier one.
             Reconfiguration::Members => None,
             Reconfiguration::Membership(_) | Reconfiguration::Joint => {
-                let changes_members = |pin: &&Pin| matches!(pin.command, Command::ChangeMembers { cluster: own, .. } | Command::Promote { cluster: own, .. } if own == cluster);
-                let earlier = self.editor.pins().iter().filter(|pin| pin.works() && pin.at_us <= us);
-                let latest = earlier.rev().find(changes_members)?.id;
-                self.request(|pin| pin.id == latest)
+                let began = self.start_of_membership_change(cluster, index, us)?;
+                let pin =
+                    self.editor.pins().iter().filter(|pin| pin.is_in_run).nth(began.given.checked_sub(1)?)?;
+                // The manager's changes have no pin.
+                if pin.at_us != began.at_us || !matches!(pin.command, Command::ChangeMembers { .. }) {
+                    return None;
+                }
+                self.request(|other| other.id == pin.id)
             }
             _ => {
                 let rerun = self.played_to(us);
@@ -210,6 +215,19 @@ impl KnownRun<'_> {
                 self.request(|pin| pin.has_planned(entry))
             }
         }
+    }
+
+    /// When the change with the entry at `index` was commanded. It is the last one that begins in the leader's log up to there.
+    fn start_of_membership_change(&self, cluster: ClusterId, index: Index, us: u64) -> Option<Moment> {
+        let rerun = self.played_to(us);
+        let log = latest_leader(rerun.world(), cluster)?.log();
+        let is_in_log =
+            |first: &LogId| first.index <= index && log.id(first.index).is_none_or(|id| id == *first);
+        let changes =
+            self.tracks.requests().iter().filter_map(|request| {
+                Some((request.first_entry_in(cluster).filter(is_in_log)?, request.began))
+            });
+        Some(changes.max()?.1)
     }
 
     /// Of the keys that cannot be written at this time, it follows one that has stopped last, and of those the one that waits longest.

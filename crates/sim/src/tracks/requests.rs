@@ -9,7 +9,7 @@ use super::Tracks;
 use crate::client::FIRST_LOAD_CLIENT;
 use crate::command::Command;
 use crate::event::What;
-use crate::progress::{Change, Progress, QueuedChange};
+use crate::progress::{Change, Progress, QueuedChange, final_members};
 use crate::run::Moment;
 use crate::world::World;
 
@@ -22,6 +22,8 @@ pub struct Request {
     /// When the client got its response, or when the reconfiguration was committed and all its keys could be written again.
     pub finished: Option<Moment>,
     change: Option<Change>,
+    /// The first entry of the reconfiguration, once its leader has accepted it.
+    entry: Option<LogId>,
     /// The reconfiguration, if its leader could not handle it at once.
     queued: Option<QueuedChange>,
     /// When it left the leader's queue.
@@ -58,6 +60,19 @@ pub enum Goal {
 }
 
 impl Request {
+    const fn new(goal: Goal, began: Moment) -> Self {
+        Self {
+            goal,
+            began,
+            finished: None,
+            change: None,
+            entry: None,
+            queued: None,
+            dequeued: None,
+            decided: None,
+        }
+    }
+
     /// What has become of it before `end_us`.
     #[must_use]
     pub fn ending(&self, end_us: u64) -> Ending {
@@ -77,6 +92,12 @@ impl Request {
         }
     }
 
+    /// The first entry of a reconfiguration of this cluster. `None` unless a leader has accepted it.
+    #[must_use]
+    pub fn first_entry_in(&self, cluster: ClusterId) -> Option<LogId> {
+        if self.change.as_ref()?.clusters[0] == cluster { self.entry } else { None }
+    }
+
     /// The reconfiguration, while it waits for its leader.
     fn waiting(&self) -> Option<&QueuedChange> {
         if self.dequeued.is_some() { None } else { self.queued.as_ref() }
@@ -88,11 +109,14 @@ impl Request {
         self.change.is_some() && (is_running || self.waiting().is_some())
     }
 
-    fn accept_from_queue(&mut self, id: LogId, now: Moment) {
-        self.dequeued = Some(now);
-        if let Some(change) = &mut self.change {
-            change.note_acceptance(id);
+    fn accept_from_queue(&mut self, id: LogId, world: &World, now: Moment) {
+        let (Some(change), Some(queued)) = (&mut self.change, &self.queued) else { return };
+        change.note_acceptance(id, queued.leader, world);
+        if let Some(members) = change.members() {
+            self.goal = Goal::Members(members.clone());
         }
+        self.entry = Some(id);
+        self.dequeued = Some(now);
     }
 
     /// The leader has refused the waiting reconfiguration, or has lost it.
@@ -125,20 +149,24 @@ impl Request {
 
 impl Tracks {
     pub(super) fn note_request(&mut self, what: &What, world: &World) {
-        if self.note_answer_to_queued(what) {
+        if self.note_answer_to_queued(what, world) {
             return;
         }
         match what {
             What::Commanded {
                 command: Command::Request { client, operation } | Command::RequestAt { client, operation, .. },
             } if *client < FIRST_LOAD_CLIENT => {
-                self.begin(Goal::Response(*client, operation.clone()), None, None);
+                self.requests.push(Request::new(Goal::Response(*client, operation.clone()), self.end));
             }
             What::Commanded { command } => {
                 if let Some(queued) = QueuedChange::of(command, world)
                     && let Some((goal, change)) = aim_of_queued(&queued, world)
                 {
-                    self.begin(goal, Some(change), Some(queued));
+                    self.begin_change(Request {
+                        change: Some(change),
+                        queued: Some(queued),
+                        ..Request::new(goal, self.end)
+                    });
                 }
             }
             What::ClientAnswered { client, operation, .. } if *client < FIRST_LOAD_CLIENT => {
@@ -149,7 +177,11 @@ impl Tracks {
             }
             What::Observed { node, observation: Observation::RequestAccepted { request, id } } => {
                 if let Some((goal, change)) = aim_of(request, *id, *node, world) {
-                    self.begin(goal, Some(change), None);
+                    self.begin_change(Request {
+                        change: Some(change),
+                        entry: Some(*id),
+                        ..Request::new(goal, self.end)
+                    });
                 }
             }
             _ => {}
@@ -157,11 +189,11 @@ impl Tracks {
     }
 
     /// Returns whether the event is the answer to a waiting reconfiguration. Of equal ones, the leader answers the oldest.
-    fn note_answer_to_queued(&mut self, what: &What) -> bool {
+    fn note_answer_to_queued(&mut self, what: &What, world: &World) -> bool {
         for &index in &self.open_changes {
             let request = &mut self.requests[index];
             match request.waiting().and_then(|queued| queued.answer_in(what)) {
-                Some(Ok(id)) => request.accept_from_queue(id, self.end),
+                Some(Ok(id)) => request.accept_from_queue(id, world, self.end),
                 Some(Err(_)) => request.drop_from_queue(self.end),
                 None => continue,
             }
@@ -184,7 +216,9 @@ impl Tracks {
         self.open_changes.clear();
         for (index, request) in self.requests.iter_mut().enumerate() {
             request.finished.take_if(|finished| *finished > end);
-            request.dequeued.take_if(|dequeued| *dequeued > end);
+            if request.dequeued.take_if(|dequeued| *dequeued > end).is_some() {
+                request.entry = None;
+            }
             request.decided.take_if(|(decided, _)| *decided > end);
             if request.is_open_change() {
                 self.open_changes.push(index);
@@ -192,20 +226,9 @@ impl Tracks {
         }
     }
 
-    fn begin(&mut self, goal: Goal, change: Option<Change>, queued: Option<QueuedChange>) {
-        if change.is_some() {
-            self.open_changes.push(self.requests.len());
-        }
-        let began = self.end;
-        self.requests.push(Request {
-            goal,
-            began,
-            finished: None,
-            change,
-            queued,
-            dequeued: None,
-            decided: None,
-        });
+    fn begin_change(&mut self, request: Request) {
+        self.open_changes.push(self.requests.len());
+        self.requests.push(request);
     }
 }
 
@@ -217,7 +240,7 @@ fn aim_of_queued(queued: &QueuedChange, world: &World) -> Option<(Goal, Change)>
 
 fn aim_of(request: &AdminRequest, id: LogId, leader: NodeId, world: &World) -> Option<(Goal, Change)> {
     let node = world.server(leader)?.node_or_disk();
-    let members = &node.configuration().members;
+    let members = final_members(node.configuration());
     let goal = match request {
         AdminRequest::Split { subs } => Goal::Split(subs.first()?.cluster, members.clone()),
         AdminRequest::Merge { into, .. } => Goal::Merge(*into, members.clone()),

@@ -53,7 +53,7 @@ impl Course {
                 continue;
             }
             match answer {
-                Ok(id) => self.change.note_acceptance(id),
+                Ok(id) => self.change.note_acceptance(id, queued.leader, world),
                 Err(reason) => {
                     return Some(vec![Cause::Refused { leader: queued.leader, reason: reason.clone() }]);
                 }
@@ -133,9 +133,11 @@ impl Course {
 impl Observer for Course {
     fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         if let Some(reasons) = self.follow_queue(events, world) {
-            // What has kept the request waiting is no reason to drop it.
-            *causes = Causes::default();
-            causes.note(world.now_us(), reasons);
+            // Without a refusal or a crash, the wait itself is the cause: its nodes have joined another cluster meanwhile.
+            if !reasons.is_empty() {
+                *causes = Causes::default();
+                causes.note(world.now_us(), reasons);
+            }
             return Some(Verdict::Dropped);
         }
         for what in events {

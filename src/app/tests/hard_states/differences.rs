@@ -1,7 +1,7 @@
 //! What Before and Now says after an edit.
 
 use recraft_protocol::types::NodeId;
-use recraft_sim::tracks::Ending;
+use recraft_sim::tracks::{Ending, Goal};
 
 use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
 use crate::app::tests::lab::Lab;
@@ -275,4 +275,27 @@ fn a_deposed_leader_gets_no_credit_for_the_same_change_of_its_successor() {
     let requests = lab.session().lanes_now().tracks.requests().to_vec();
     assert!(matches!(requests[0].ending(2_000_000), Ending::Took { .. }));
     assert_eq!(requests[1].ending(2_000_000), Ending::Open);
+}
+
+#[test]
+fn two_changes_that_a_leader_handles_in_one_step_keep_their_own_ends() {
+    let start = THREE.replace("nodes 3", "nodes 2\nspares n3");
+    let rest = "at 500ms pause n1\nat 520ms remove n2 from c1\nat 540ms add n3 to c1\nat 580ms resume n1";
+    let mut lab = Lab::at_ms(&with_seed(&start, 11, rest), 1_000);
+    let requests = lab.session().lanes_now().tracks.requests().to_vec();
+    assert_eq!(requests[1].goal, Goal::Members([NodeId(1), NodeId(3)].into_iter().collect()));
+    assert_eq!(requests[0].ending(1_000_000), Ending::Took { us: 60_000 });
+    assert!(matches!(requests[1].ending(1_000_000), Ending::Took { .. }));
+    lab.run("#pin-2");
+    assert_eq!(lab.text("why-question"), "Why does the membership change take 60 ms?");
+    lab.run("#pin-3");
+    assert_eq!(lab.text("why-question"), "Why does the membership change take 128 ms?");
+}
+
+#[test]
+fn a_step_does_not_get_the_card_of_a_change_that_was_refused_meanwhile() {
+    let start = THREE.replace("nodes 3", "nodes 3\nspares n4 n5 n6");
+    let rest = "at 500ms add n4 n5 to c1\nat 505ms pause n1\nat 520ms add n6 to c1\nat 560ms resume n1";
+    let card = Lab::at_ms(&with_seed(&start, 11, rest), 1_000).ask_about("Resize quorum");
+    assert!(card.starts_with("Why does the membership change take 147 ms?"), "{card}");
 }

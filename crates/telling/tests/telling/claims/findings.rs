@@ -401,7 +401,9 @@ impl Evidence<'_> {
             }),
             Verdict::Dropped if self.is_lost_in_crash() => true,
             Verdict::Dropped if self.is_never_accepted() => {
-                witness.leader().is_some() || self.end.lineage().has_ended(witness.cluster)
+                let is_too_late =
+                    self.events(*end_us, *end_us).any(|what| matches!(what, What::CommandFailed { .. }));
+                is_too_late || witness.leader().is_some() || self.end.lineage().has_ended(witness.cluster)
             }
             Verdict::Dropped => request_is_committed() == Some(false),
             Verdict::Unfinished if is_write => self.end.client(CLIENT).unwrap().answered == 0,
