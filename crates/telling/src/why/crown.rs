@@ -63,7 +63,7 @@ impl Election {
 
     /// Only what has kept the cluster from working since its last leader can have led to this election.
     fn look_at_causes(&mut self, events: &[&What], world: &World, causes: &mut Causes) {
-        let Some(cluster) = cluster_of(self.winner, world) else { return };
+        let Some(cluster) = live_cluster_of(self.winner, world) else { return };
         if self.cluster.replace(cluster) != Some(cluster) {
             *causes = Causes::default();
         }
@@ -256,4 +256,14 @@ impl Observer for NextLeader {
     fn verdict_at_end(&self, _: &World) -> Verdict {
         Verdict::NoLeader
     }
+}
+
+/// The cluster of a node. If that has ended without the node's knowledge, it is the new cluster that waits for the node.
+fn live_cluster_of(node: NodeId, world: &World) -> Option<ClusterId> {
+    let own = cluster_of(node, world)?;
+    if !world.lineage().has_ended(own) {
+        return Some(own);
+    }
+    let mut heirs = world.lineage().live().filter(|record| record.parents.contains(&own));
+    Some(heirs.find(|record| record.members.contains(node)).map_or(own, |record| record.cluster))
 }

@@ -1,6 +1,6 @@
 //! Which faults a card names as its causes, and which it leaves out.
 
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{ClusterId, NodeId};
 
 use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
 use crate::app::tests::lab::Lab;
@@ -305,4 +305,20 @@ fn the_lost_entries_of_a_node_that_is_down_hold_nothing_up() {
     let mut lab = Lab::at_ms(&with_seed(THREE, 821, rest), 2_000);
     lab.open_item(LaneItem::Downtime(400_000));
     assert_eq!(lab.causes(), ["n2 and n3 are down."]);
+}
+
+#[test]
+fn an_election_has_the_causes_from_before_its_winner_entered_the_new_cluster() {
+    let rest = "at 500ms split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m
+        at 545ms partition n1 n2 n3 n4 | n5 n6\nat 600ms crash n4\nat 1400ms heal";
+    let start = FIVE.replace("nodes 5", "nodes 6").replace("at 0ms", "at 1ms");
+    let mut lab = Lab::at_ms(&with_seed(&start, 11, rest), 2_500);
+    let winner = lab.session().world().cluster(ClusterId(3)).unwrap().leader.unwrap();
+    lab.send(Msg::Act(Action::Select(Some(Selection::Node(winner)))));
+    lab.send(Msg::ExplainCrown(winner));
+    lab.wait();
+    assert_eq!(
+        lab.causes()[..2],
+        ["579 ms A partition separates n1, n2, n3 and n4 from n5 and n6.", "600 ms n4 is down."]
+    );
 }
