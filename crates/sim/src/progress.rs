@@ -45,7 +45,7 @@ enum Aim {
     /// With one of the new clusters.
     Split(ClusterId),
     Merge(ClusterId, TxId),
-    /// With the first entry of the change. While the request waits for its leader, it is the last entry of that leader.
+    /// With the first entry of the change. While the request waits for its leader, this only marks the end of its log.
     Members(NodeSet, LogId),
 }
 

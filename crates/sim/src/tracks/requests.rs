@@ -234,8 +234,10 @@ impl Tracks {
 
 /// This is read at the command. A leader that resumes can be deposed in the step in which it accepts the request.
 fn aim_of_queued(queued: &QueuedChange, world: &World) -> Option<(Goal, Change)> {
-    let last = world.server(queued.leader)?.node_or_disk().log().last();
-    aim_of(&queued.request, last, queued.leader, world)
+    let node = world.server(queued.leader)?.node_or_disk();
+    // The real index is known only at the acceptance.
+    let next = LogId { at: node.at(), index: node.log().last().index + 1 };
+    aim_of(&queued.request, next, queued.leader, world)
 }
 
 fn aim_of(request: &AdminRequest, id: LogId, leader: NodeId, world: &World) -> Option<(Goal, Change)> {

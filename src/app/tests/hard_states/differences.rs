@@ -299,3 +299,20 @@ fn a_step_does_not_get_the_card_of_a_change_that_was_refused_meanwhile() {
     let card = Lab::at_ms(&with_seed(&start, 11, rest), 1_000).ask_about("Resize quorum");
     assert!(card.starts_with("Why does the membership change take 147 ms?"), "{card}");
 }
+
+#[test]
+fn a_pin_is_one_request_even_if_it_leads_to_quite_other_members() {
+    let rest = "at 500ms remove n3 from c1\nat 505ms try remove n2 from c1\nat 1200ms remove n1 from c1";
+    let differences = differences_without(THREE, rest, 1).concat();
+    assert!(differences.contains("The change to 1 member at 1.20 s takes"), "{differences}");
+    assert!(!differences.contains("1.20 s no longer starts"), "{differences}");
+}
+
+#[test]
+fn the_first_commit_of_its_own_leader_does_not_drop_a_waiting_change() {
+    let text = "recraft scenario 1\ntitle \"x\"\nseed 11\nchance keyed\nnodes 1\nspares n2\nn1 starts as leader, with term 2, log 1
+        set n1 disk 50ms\nat 500ms k1 puts x = 1 at n1\nat 540ms add n2 to c1";
+    let lab = Lab::at_ms(text, 1_000);
+    let ending = lab.session().lanes_now().tracks.requests()[1].ending(1_000_000);
+    assert!(matches!(ending, Ending::Took { .. }), "{ending:?}");
+}
