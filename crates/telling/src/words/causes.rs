@@ -88,7 +88,7 @@ impl Cause {
                 cluster
             ),
             Self::Merge { clusters } => t!(
-                "The merge of {clusters} stops writes from N on, until the new cluster has the data and a leader.",
+                "The merge of {clusters} stops writes from N on, until the new cluster has a leader and a quorum has the data.",
                 clusters = all_of(clusters)
             ),
             Self::NoLeader { cluster, is_first: true } => t!("{cluster} has not had a leader yet.", cluster),
