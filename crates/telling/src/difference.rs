@@ -343,7 +343,7 @@ fn pairs<'a>(comparison: &Comparison<'a>) -> Vec<(Option<&'a Request>, Option<&'
     let has_same_time = |one: &Request, other: &Request| one.began.at_us == other.began.at_us;
     let rules: [&Rule; 3] = [
         &move |one, other| is_alike(&one.goal, &other.goal) && has_same_time(one, other),
-        &move |one, other| is_same_kind_of_change(one, other) && has_same_time(one, other),
+        &move |one, other| has_same_command(one, other) && has_same_time(one, other),
         &move |old, new| {
             may_have_moved && is_alike(&old.goal, &new.goal) && Some(old.began.at_us) != removed_us
         },
@@ -367,9 +367,11 @@ fn is_alike(one: &Goal, other: &Goal) -> bool {
     }
 }
 
-/// Whether both are the same kind of reconfiguration. An earlier edit can have changed all the members that one pin leads to.
-fn is_same_kind_of_change(one: &Request, other: &Request) -> bool {
-    !is_of_client(one) && discriminant(&one.goal) == discriminant(&other.goal)
+/// Whether both reconfigurations come from the same command. An earlier edit can have changed the members that it leads to.
+fn has_same_command(one: &Request, other: &Request) -> bool {
+    !is_of_client(one)
+        && discriminant(&one.goal) == discriminant(&other.goal)
+        && one.changed_members == other.changed_members
 }
 
 fn subject(request: &Request) -> String {

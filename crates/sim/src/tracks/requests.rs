@@ -17,6 +17,8 @@ use crate::world::World;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
     pub goal: Goal,
+    /// The nodes that a membership change adds or removes. Unlike its goal, they are the same in every run with its command.
+    pub changed_members: NodeSet,
     /// When it was commanded.
     pub began: Moment,
     /// When the client got its response, or when the reconfiguration was committed and all its keys could be written again.
@@ -63,6 +65,7 @@ impl Request {
     const fn new(goal: Goal, began: Moment) -> Self {
         Self {
             goal,
+            changed_members: NodeSet::new(),
             began,
             finished: None,
             change: None,
@@ -71,6 +74,39 @@ impl Request {
             dequeued: None,
             decided: None,
         }
+    }
+
+    /// A reconfiguration whose first entry is `id`. `None` for other requests of an administrator.
+    fn of_change(
+        request: &AdminRequest,
+        id: LogId,
+        leader: NodeId,
+        world: &World,
+        now: Moment,
+    ) -> Option<Self> {
+        let node = world.server(leader)?.node_or_disk();
+        let members = final_members(node.configuration());
+        let mut changed_members = NodeSet::new();
+        let goal = match request {
+            AdminRequest::Split { subs } => Goal::Split(subs.first()?.cluster, members.clone()),
+            AdminRequest::Merge { into, .. } => Goal::Merge(*into, members.clone()),
+            AdminRequest::ChangeMembers { add, remove } => {
+                changed_members = add.union(remove);
+                Goal::Members(members.union(add).without(remove))
+            }
+            _ => return None,
+        };
+        let change = Change::accepted(request, id, node.cluster()?, members)?;
+        Some(Self { changed_members, change: Some(change), ..Self::new(goal, now) })
+    }
+
+    /// The aim is read at the command, because a leader that resumes can be deposed in the step in which it accepts the request.
+    fn of_queued(queued: QueuedChange, world: &World, now: Moment) -> Option<Self> {
+        let node = world.server(queued.leader)?.node_or_disk();
+        // The real index is known only at the acceptance.
+        let next = LogId { at: node.at(), index: node.log().last().index + 1 };
+        let request = Self::of_change(&queued.request, next, queued.leader, world, now)?;
+        Some(Self { queued: Some(queued), ..request })
     }
 
     /// What has become of it before `end_us`.
@@ -160,13 +196,9 @@ impl Tracks {
             }
             What::Commanded { command } => {
                 if let Some(queued) = QueuedChange::of(command, world)
-                    && let Some((goal, change)) = aim_of_queued(&queued, world)
+                    && let Some(request) = Request::of_queued(queued, world, self.end)
                 {
-                    self.begin_change(Request {
-                        change: Some(change),
-                        queued: Some(queued),
-                        ..Request::new(goal, self.end)
-                    });
+                    self.begin_change(request);
                 }
             }
             What::ClientAnswered { client, operation, .. } if *client < FIRST_LOAD_CLIENT => {
@@ -176,12 +208,8 @@ impl Tracks {
                 }
             }
             What::Observed { node, observation: Observation::RequestAccepted { request, id } } => {
-                if let Some((goal, change)) = aim_of(request, *id, *node, world) {
-                    self.begin_change(Request {
-                        change: Some(change),
-                        entry: Some(*id),
-                        ..Request::new(goal, self.end)
-                    });
+                if let Some(request) = Request::of_change(request, *id, *node, world, self.end) {
+                    self.begin_change(Request { entry: Some(*id), ..request });
                 }
             }
             _ => {}
@@ -230,24 +258,4 @@ impl Tracks {
         self.open_changes.push(self.requests.len());
         self.requests.push(request);
     }
-}
-
-/// This is read at the command. A leader that resumes can be deposed in the step in which it accepts the request.
-fn aim_of_queued(queued: &QueuedChange, world: &World) -> Option<(Goal, Change)> {
-    let node = world.server(queued.leader)?.node_or_disk();
-    // The real index is known only at the acceptance.
-    let next = LogId { at: node.at(), index: node.log().last().index + 1 };
-    aim_of(&queued.request, next, queued.leader, world)
-}
-
-fn aim_of(request: &AdminRequest, id: LogId, leader: NodeId, world: &World) -> Option<(Goal, Change)> {
-    let node = world.server(leader)?.node_or_disk();
-    let members = final_members(node.configuration());
-    let goal = match request {
-        AdminRequest::Split { subs } => Goal::Split(subs.first()?.cluster, members.clone()),
-        AdminRequest::Merge { into, .. } => Goal::Merge(*into, members.clone()),
-        AdminRequest::ChangeMembers { add, remove } => Goal::Members(members.union(add).without(remove)),
-        _ => return None,
-    };
-    Some((goal, Change::accepted(request, id, node.cluster()?, members)?))
 }

@@ -316,3 +316,11 @@ fn the_first_commit_of_its_own_leader_does_not_drop_a_waiting_change() {
     let ending = lab.session().lanes_now().tracks.requests()[1].ending(1_000_000);
     assert!(matches!(ending, Ending::Took { .. }), "{ending:?}");
 }
+
+#[test]
+fn two_changes_with_the_same_time_are_not_compared_with_each_other() {
+    let start = THREE.replace("nodes 3", "nodes 3\nspares n4 n5");
+    let differences = differences_without(&start, "at 450ms add n4 to c1\ntry add n4 n5 to c1", 1);
+    assert!(differences[0].starts_with("The change to 5 members at 450 ms takes"), "{differences:?}");
+    assert!(!differences[0].contains("instead of"), "{differences:?}");
+}
