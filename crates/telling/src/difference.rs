@@ -341,12 +341,12 @@ fn pairs<'a>(comparison: &Comparison<'a>) -> Vec<(Option<&'a Request>, Option<&'
     let mut unpaired: Vec<&Request> = begun(before).collect();
     let mut pairs: Vec<(Option<&Request>, &Request)> = begun(now).map(|new| (None, new)).collect();
     let has_same_time = |one: &Request, other: &Request| one.began.at_us == other.began.at_us;
-    let rules: [&Rule; 3] = [
-        &move |one, other| is_alike(&one.goal, &other.goal) && has_same_time(one, other),
-        &move |one, other| has_same_command(one, other) && has_same_time(one, other),
-        &move |old, new| {
-            may_have_moved && is_alike(&old.goal, &new.goal) && Some(old.began.at_us) != removed_us
-        },
+    let is_movable = move |old: &Request| may_have_moved && Some(old.began.at_us) != removed_us;
+    let rules: [&Rule; 4] = [
+        &move |old, new| is_alike(&old.goal, &new.goal) && has_same_time(old, new),
+        &move |old, new| has_same_command(old, new) && has_same_time(old, new),
+        &move |old, new| is_alike(&old.goal, &new.goal) && is_movable(old),
+        &move |old, new| has_same_command(old, new) && is_movable(old),
     ];
     for rule in rules {
         for (old, new) in pairs.iter_mut().filter(|(old, _)| old.is_none()) {
@@ -369,9 +369,13 @@ fn is_alike(one: &Goal, other: &Goal) -> bool {
 
 /// Whether both reconfigurations come from the same command. An earlier edit can have changed the members that it leads to.
 fn has_same_command(one: &Request, other: &Request) -> bool {
-    !is_of_client(one)
-        && discriminant(&one.goal) == discriminant(&other.goal)
-        && one.changed_members == other.changed_members
+    match (&one.goal, &other.goal) {
+        (Goal::Split(_, one), Goal::Split(_, other)) | (Goal::Merge(_, one), Goal::Merge(_, other)) => {
+            !one.intersection(other).is_empty()
+        }
+        (Goal::Members(_), Goal::Members(_)) => one.changed_members == other.changed_members,
+        _ => false,
+    }
 }
 
 fn subject(request: &Request) -> String {

@@ -225,7 +225,8 @@ fn may_have_moved_request(before: &Branch, now: &Branch) -> bool {
     let is_managed = |timed: &TimedCommand| {
         matches!(timed.command, Command::ManagedSplit { .. } | Command::ManagedMerge { .. })
     };
-    (fork.with.is_some() && fork.without.as_ref().is_some_and(is_request)) || now.commands().any(is_managed)
+    // `without` says nothing here: in a series of moves, the pin can have been hollow on its way.
+    fork.with.as_ref().is_some_and(is_request) || now.commands().any(is_managed)
 }
 
 /// Two runs are compared as far as the user has seen one of them, up to a whole second.

@@ -324,3 +324,22 @@ fn two_changes_with_the_same_time_are_not_compared_with_each_other() {
     assert!(differences[0].starts_with("The change to 5 members at 450 ms takes"), "{differences:?}");
     assert!(!differences[0].contains("instead of"), "{differences:?}");
 }
+
+#[test]
+fn a_request_that_moves_past_a_membership_change_still_starts() {
+    let mut lab =
+        Lab::at_ms(&with_seed(FIVE, 7, "at 400ms remove n5 from c1\nat 480ms remove n4 from c1"), 1_000);
+    lab.run("#pin-1 #pin-later #pin-later #pin-later");
+    let differences = lab.session().differences().concat();
+    assert!(
+        differences.contains("The change to 3 members at") && !differences.contains("no longer starts"),
+        "{differences}"
+    );
+
+    let rest = "at 400ms remove n3 from c1\nat 480ms merge c1 with c2";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 7, rest), 1_000);
+    lab.run("#pin-3 #pin-earlier #pin-earlier #pin-earlier");
+    let differences = lab.session().differences().concat();
+    assert!(differences.contains("The merge at 300 ms takes"), "{differences}");
+    assert!(!differences.contains("The merge at 480 ms"), "{differences}");
+}
