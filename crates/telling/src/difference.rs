@@ -367,7 +367,7 @@ fn is_alike(one: &Goal, other: &Goal) -> bool {
     }
 }
 
-/// Whether both reconfigurations come from the same command. An earlier edit can have changed the members that it leads to.
+/// Whether both reconfigurations can come from one command. An earlier edit can have changed the members that it leads to.
 fn has_same_command(one: &Request, other: &Request) -> bool {
     match (&one.goal, &other.goal) {
         (Goal::Split(_, one), Goal::Split(_, other)) | (Goal::Merge(_, one), Goal::Merge(_, other)) => {

@@ -221,13 +221,15 @@ impl KnownRun<'_> {
     fn start_of_membership_change(&self, cluster: ClusterId, index: Index, us: u64) -> Option<Moment> {
         let rerun = self.played_to(us);
         let log = latest_leader(rerun.world(), cluster)?.log();
-        let is_in_log =
-            |first: &LogId| first.index <= index && log.id(first.index).is_none_or(|id| id == *first);
-        let changes =
-            self.tracks.requests().iter().filter_map(|request| {
-                Some((request.first_entry_in(cluster).filter(is_in_log)?, request.began))
-            });
-        Some(changes.max()?.1)
+        let mut changes = Vec::new();
+        for request in self.tracks.requests() {
+            let Some(first) = request.first_entry_in(cluster) else { continue };
+            if first.index <= index && log.id(first.index).is_none_or(|id| id == first) {
+                changes.push((first, request.began));
+            }
+        }
+        let (_, began) = changes.into_iter().max()?;
+        Some(began)
     }
 
     /// Of the keys that cannot be written at this time, it follows one that has stopped last, and of those the one that waits longest.

@@ -216,7 +216,10 @@ fn removed_us(before: &Branch, now: &Branch) -> Option<u64> {
 /// Whether a request can have different times in two branches. It cannot if one edit of another pin lies between them, unless the
 /// manager sends requests, whose times depend on the run.
 fn may_have_moved_request(before: &Branch, now: &Branch) -> bool {
-    let Some(fork) = now.fork().filter(|fork| fork.parent == before.id()) else { return true };
+    let Some(fork) = now.fork() else { return true };
+    if fork.parent != before.id() {
+        return true;
+    }
     let is_request = |command: &Command| {
         command.client().is_some()
             || !command.reconfigured_clusters().is_empty()

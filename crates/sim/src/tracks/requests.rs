@@ -139,7 +139,7 @@ impl Request {
         if self.dequeued.is_some() { None } else { self.queued.as_ref() }
     }
 
-    /// A dropped change can still wait for a deposed leader. Its answer must not pass for that to another request.
+    /// A dropped change can still wait for a deposed leader. It stays open, or its late acceptance would count as a new request.
     fn is_open_change(&self) -> bool {
         let is_running = matches!(self.ending(u64::MAX), Ending::Open | Ending::Unwritable);
         self.change.is_some() && (is_running || self.waiting().is_some())
