@@ -426,12 +426,33 @@ impl Command {
     #[must_use]
     pub fn reconfigured_clusters(&self) -> Vec<ClusterId> {
         match self {
-            Self::Split { cluster, .. } | Self::ChangeMembers { cluster, .. } => vec![*cluster],
+            Self::Split { cluster, .. }
+            | Self::ChangeMembers { cluster, .. }
+            | Self::Promote { cluster, .. } => vec![*cluster],
             Self::Merge { coordinator, others, .. } => {
                 std::iter::once(coordinator).chain(others).copied().collect()
             }
             _ => Vec::new(),
         }
+    }
+
+    /// Whether it is a split, a merge or a membership change, by the protocol or by the manager.
+    #[must_use]
+    pub const fn is_reconfiguration(&self) -> bool {
+        self.changes_members()
+            || matches!(
+                self,
+                Self::Split { .. }
+                    | Self::Merge { .. }
+                    | Self::ManagedSplit { .. }
+                    | Self::ManagedMerge { .. }
+            )
+    }
+
+    /// Whether it is a membership change. A promotion is one, too.
+    #[must_use]
+    pub const fn changes_members(&self) -> bool {
+        matches!(self, Self::ChangeMembers { .. } | Self::Promote { .. })
     }
 
     /// The single client that the command places, if it places one.

@@ -6,6 +6,7 @@ use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, TxId};
 
+use crate::baseline::{JobId, Phase};
 use crate::client::Outstanding;
 use crate::command::Command;
 use crate::event::What;
@@ -17,7 +18,7 @@ pub enum Progress {
     Open,
     /// The client has its response, or the last entry of the reconfiguration is committed.
     Finished,
-    /// The abort of the merge is committed.
+    /// The abort of the merge is committed, or the manager has given up.
     Aborted,
     /// The cluster has continued without the reconfiguration.
     Dropped,
@@ -35,7 +36,7 @@ pub enum Pending {
 pub struct Change {
     /// The clusters that take part. The leader of the first one has got the request.
     pub clusters: Vec<ClusterId>,
-    /// The term of that leader.
+    /// The term of that leader. The jobs of the manager need no leader.
     at: EpochTerm,
     aim: Aim,
 }
@@ -47,6 +48,8 @@ enum Aim {
     Merge(ClusterId, TxId),
     /// With the first entry of the change. While the request waits for its leader, this only marks the end of its log.
     Members(NodeSet, LogId),
+    /// A split or a merge of the manager, with one of the new clusters.
+    Job(JobId, ClusterId),
 }
 
 /// A reconfiguration that waits for a leader which is paused, or writes to its disk. The leader can still refuse it, or lose it
@@ -61,10 +64,7 @@ impl QueuedChange {
     /// `world` has just carried out the command. `None` if it is no reconfiguration, or if the leader has handled it at once.
     #[must_use]
     pub fn of(command: &Command, world: &World) -> Option<Self> {
-        let cluster = match command {
-            Command::Promote { cluster, .. } => *cluster,
-            _ => *command.reconfigured_clusters().first()?,
-        };
+        let cluster = *command.reconfigured_clusters().first()?;
         let leader = world.cluster(cluster)?.leader?;
         Some(Self { leader, request: (*world.queued_requests(leader).last()?).clone() })
     }
@@ -104,6 +104,9 @@ impl Pending {
             Command::ChangeMembers { add, remove, .. } => {
                 let members = final_members(leader?.configuration()).union(add).without(remove);
                 Aim::Members(members, leader?.log().last())
+            }
+            Command::Promote { learners, .. } => {
+                Aim::Members(final_members(leader?.configuration()).union(learners), leader?.log().last())
             }
             _ => Aim::Split(newest),
         };
@@ -146,6 +149,13 @@ impl Change {
             _ => return None,
         };
         Some(Self { clusters, at: id.at, aim })
+    }
+
+    /// The split or merge that the manager has just begun.
+    pub(crate) fn of_manager(world: &World) -> Option<Self> {
+        let job = world.manager().jobs.last()?;
+        let clusters = job.olds.iter().map(|old| old.cluster).collect();
+        Some(Self { clusters, at: EpochTerm::default(), aim: Aim::Job(job.id, job.into.first()?.cluster) })
     }
 
     /// The leader has taken the change from its queue, and has appended this entry for it. The requests ahead of it can have
@@ -209,14 +219,20 @@ impl Change {
                     return Progress::Finished;
                 }
             }
+            Aim::Job(_, new) if lineage.get(*new).is_some() => return Progress::Finished,
+            Aim::Job(id, _) => {
+                let is_at_work =
+                    world.manager().jobs.iter().any(|job| job.id == *id && job.phase() != Phase::Resuming);
+                return if is_at_work { Progress::Open } else { Progress::Aborted };
+            }
             Aim::Split(_) | Aim::Merge(..) => {}
         }
-        self.progress_while_queued(world)
+        self.progress_without_commit(world)
     }
 
-    /// A change that still waits for its leader cannot finish, but the cluster can go on without it.
+    /// The progress of a change that is not committed, or still waits for its leader: the cluster can go on without it.
     #[must_use]
-    pub fn progress_while_queued(&self, world: &World) -> Progress {
+    pub fn progress_without_commit(&self, world: &World) -> Progress {
         let cluster = self.clusters[0];
         let leads_without_it = |node: &Node| {
             node.is_leader()

@@ -21,8 +21,10 @@ use crate::words::lists::duration;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     Safety,
-    /// A request ends in another way.
+    /// A request ends in another way, or starts only now.
     Ending,
+    /// Often only because an equal request now works, so this comes after that one.
+    NoStart,
     Downtime,
     Leader,
     /// A request takes another time. The largest difference comes first.
@@ -38,11 +40,18 @@ pub struct Comparison<'a> {
     pub before: &'a Tracks,
     pub now: &'a Tracks,
     pub end_us: u64,
-    /// The time of a command that the user has removed. That its request no longer starts is no news.
-    pub removed_us: Option<u64>,
-    /// Whether a request can have another time in the other run. If not, equal requests at different times are two requests.
-    pub may_have_moved: bool,
+    /// Of two that are equally important, the later one in this list is reported first.
+    pub requests: Vec<RequestPair<'a>>,
     pub names: &'a NodeNames,
+}
+
+/// One request in both runs. It is `None` where it does not start.
+#[derive(Clone, Copy)]
+pub struct RequestPair<'a> {
+    pub before: Option<&'a Request>,
+    pub now: Option<&'a Request>,
+    /// Whether only one run was given its command. Then it is no news that the request starts only there.
+    pub is_edit: bool,
 }
 
 impl Comparison<'_> {
@@ -54,11 +63,11 @@ impl Comparison<'_> {
         found.push(self.downtime());
         found.extend(self.now.lineage().iter().filter_map(|record| self.leaders(record.cluster)));
         // The later request is closer to what the user is doing.
-        let mut pairs = pairs(self);
+        let mut pairs = self.requests.clone();
         pairs.reverse();
         // A reconfiguration concerns all clients.
-        pairs.order_by_key(|(old, new)| new.or(*old).is_some_and(is_of_client));
-        found.extend(pairs.into_iter().filter_map(|(old, new)| self.request(old, new)));
+        pairs.order_by_key(|pair| pair.now.or(pair.before).is_some_and(is_of_client));
+        found.extend(pairs.into_iter().filter_map(|pair| self.request(pair)));
         found.order_by_key(|(rank, _)| *rank);
         found.into_iter().map(|(_, sentence)| sentence).collect()
     }
@@ -242,16 +251,20 @@ impl Comparison<'_> {
         Some((Rank::Leader, sentence))
     }
 
-    fn request(&self, old: Option<&Request>, new: Option<&Request>) -> Option<Sentence> {
-        let request = new.or(old)?;
-        let what = subject(request);
-        let is_edit = Some(request.began.at_us) == self.removed_us;
+    fn request(&self, pair: RequestPair<'_>) -> Option<Sentence> {
+        let RequestPair { before: old, now: new, is_edit } = pair;
+        let what = subject(new.or(old)?);
         let was_dropped = old.is_some_and(|old| matches!(old.ending(self.end_us), Ending::Dropped { .. }));
-        let rank_of_single = if is_edit || was_dropped { Rank::Background } else { Rank::Ending };
+        let rank_of_single = if is_edit || was_dropped { Rank::Background } else { Rank::NoStart };
         let Some(new) = new else { return Some((rank_of_single, t!("{what} no longer starts.", what))) };
         let now = new.ending(self.end_us);
         let present = self.present(&what, now);
         let Some(old) = old else {
+            if !is_edit {
+                let rank =
+                    if matches!(now, Ending::Dropped { .. }) { Rank::Background } else { Rank::Ending };
+                return Some((rank, two_sentences(present, t!("Before, it did not start."))));
+            }
             let rank =
                 if matches!(now, Ending::Took { .. }) { Rank::Duration(Reverse(0)) } else { Rank::Ending };
             return Some((rank, present));
@@ -331,60 +344,13 @@ fn tenures(tracks: &Tracks, cluster: ClusterId, time: &Range<u64>) -> Vec<(NodeI
     tenures
 }
 
-/// Says whether two requests of different runs are the same one.
-type Rule = dyn Fn(&Request, &Request) -> bool;
-
-/// Finds each request in the other run: at the same time if possible, or else in order.
-fn pairs<'a>(comparison: &Comparison<'a>) -> Vec<(Option<&'a Request>, Option<&'a Request>)> {
-    let Comparison { before, now, end_us, removed_us, may_have_moved, .. } = *comparison;
-    let begun = |tracks: &'a Tracks| tracks.requests().iter().filter(|request| request.began.at_us < end_us);
-    let mut unpaired: Vec<&Request> = begun(before).collect();
-    let mut pairs: Vec<(Option<&Request>, &Request)> = begun(now).map(|new| (None, new)).collect();
-    let has_same_time = |one: &Request, other: &Request| one.began.at_us == other.began.at_us;
-    let is_movable = move |old: &Request| may_have_moved && Some(old.began.at_us) != removed_us;
-    let rules: [&Rule; 4] = [
-        &move |old, new| is_alike(&old.goal, &new.goal) && has_same_time(old, new),
-        &move |old, new| has_same_command(old, new) && has_same_time(old, new),
-        &move |old, new| is_alike(&old.goal, &new.goal) && is_movable(old),
-        &move |old, new| has_same_command(old, new) && is_movable(old),
-    ];
-    for rule in rules {
-        for (old, new) in pairs.iter_mut().filter(|(old, _)| old.is_none()) {
-            *old = unpaired.iter().position(|other| rule(other, new)).map(|index| unpaired.remove(index));
-        }
-    }
-    let missing = unpaired.into_iter().map(|old| (Some(old), None));
-    pairs.into_iter().map(|(old, new)| (old, Some(new))).chain(missing).collect()
-}
-
-/// New clusters can have other numbers in the other run.
-fn is_alike(one: &Goal, other: &Goal) -> bool {
-    match (one, other) {
-        (Goal::Split(_, one), Goal::Split(_, other)) | (Goal::Merge(_, one), Goal::Merge(_, other)) => {
-            one == other
-        }
-        _ => one == other,
-    }
-}
-
-/// Whether both reconfigurations can come from one command. An earlier edit can have changed the members that it leads to.
-fn has_same_command(one: &Request, other: &Request) -> bool {
-    match (&one.goal, &other.goal) {
-        (Goal::Split(_, one), Goal::Split(_, other)) | (Goal::Merge(_, one), Goal::Merge(_, other)) => {
-            !one.intersection(other).is_empty()
-        }
-        (Goal::Members(_), Goal::Members(_)) => one.changed_members == other.changed_members,
-        _ => false,
-    }
-}
-
 fn subject(request: &Request) -> String {
     let at = duration(request.began.at_us);
     match &request.goal {
         Goal::Response(_, Operation::Get { .. }) => t!("The read at {at}", at),
         Goal::Response(..) => t!("The write at {at}", at),
-        Goal::Split(..) => t!("The split at {at}", at),
-        Goal::Merge(..) => t!("The merge at {at}", at),
+        Goal::Split => t!("The split at {at}", at),
+        Goal::Merge => t!("The merge at {at}", at),
         Goal::Members(members) => tn!(
             members.len(),
             "The change to {count} member at {at}",

@@ -86,7 +86,9 @@ fn the_card_of_the_overwrite_in_figure_8_gives_the_term_rule() {
         "n1 has no quorum",
         "Entry 3 is from term 1, so n1 can commit it only together with an entry of term 3.",
         "n1, n2, n3 and n4 have the entry",
-        "n5 overwrites the entry on n2, n3 and n4",
+        "765 ms n5 overwrites the entry on n4.",
+        "770 ms Still to come: n5 overwrites the entry on n2.",
+        "770 ms n5 overwrites the entry on n3.",
     ] {
         assert!(answer.contains(part), "{part} is not in {answer}");
     }

@@ -53,8 +53,8 @@ pub fn why(page: &Page) -> Option<Element> {
         return Some(frame.child(heading.child(t!("Replaying the run…"))).child(fragment()));
     };
     let request = why.request().and_then(|id| session.pin(id)).map(|named| &named.pin);
-    let has_method = request.is_some_and(|pin| matches!(pin.command, Command::ChangeMembers { .. }))
-        && !changes_method_later(session);
+    let has_method =
+        request.is_some_and(|pin| pin.command.changes_members()) && !changes_method_later(session);
     let is_pre_vote = matches!(why.question(), Question::Step { step: StepName::RefusedPreVote, .. });
     let question = question(why.question(), answer, request, session)?;
     Some(
@@ -169,9 +169,9 @@ pub fn explain_crown(node: NodeId, page: &mut Page) {
 
 pub fn request_name(request: &Pin) -> &'static str {
     match &request.command {
-        Command::Split { .. } => t!("the split"),
-        Command::Merge { .. } => t!("the merge"),
-        Command::ChangeMembers { .. } => t!("the membership change"),
+        Command::Split { .. } | Command::ManagedSplit { .. } => t!("the split"),
+        Command::Merge { .. } | Command::ManagedMerge { .. } => t!("the merge"),
+        Command::ChangeMembers { .. } | Command::Promote { .. } => t!("the membership change"),
         Command::Request { operation: Operation::Get { .. }, .. }
         | Command::RequestAt { operation: Operation::Get { .. }, .. } => t!("the read"),
         _ => t!("the write"),

@@ -10,13 +10,13 @@ use recraft_telling::words::lists::{all_of, duration};
 use recraft_words::punctuation::with_brackets;
 use recraft_words::{NodeNames, t, tn};
 
-use super::answered;
+use super::{answered, request_name};
 use crate::features::inspector::view::parts::folded;
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
-use crate::session::PinAction;
 use crate::session::aids::{Judgement, Variant, Why};
 use crate::session::pins::words::group_words;
+use crate::session::{PinAction, Session};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::press::press;
 
@@ -29,13 +29,13 @@ pub fn variants(page: &Page) -> Option<Element> {
 pub(super) fn variant_list(page: &Page) -> Option<Element> {
     let why = answered(&page.session)?;
     why.variants.first()?;
-    let names = page.session.names();
     let own = why.own.as_ref()?;
-    let usual = result(own, why, names);
+    let usual = result(own, why, &page.session);
     let mut changed = Vec::new();
     let mut unchanged = Vec::new();
     for variant in &why.variants {
-        let result = variant.judgement.as_ref().map_or_else(|| "…".into(), |other| result(other, why, names));
+        let result =
+            variant.judgement.as_ref().map_or_else(|| "…".into(), |other| result(other, why, &page.session));
         let rows = if result == usual { &mut unchanged } else { &mut changed };
         rows.extend(row(variant, result, page));
     }
@@ -77,7 +77,7 @@ fn row(variant: &Variant, result: String, page: &Page) -> Option<Element> {
 }
 
 /// Such as "takes 59 ms · downtime 210 ms". Lost data or a failed check comes first.
-fn result(judgement: &Judgement, why: &Why, names: &NodeNames) -> String {
+fn result(judgement: &Judgement, why: &Why, session: &Session) -> String {
     let mut parts = Vec::new();
     let own = why.own.as_ref();
     if judgement.loses_data {
@@ -91,7 +91,16 @@ fn result(judgement: &Judgement, why: &Why, names: &NodeNames) -> String {
     } else if own.is_some_and(|own| own.is_unsafe) {
         parts.push(t!("no check fails").into());
     }
-    parts.extend(judgement.answer.as_ref().map(|answer| verdict(answer, why.question(), names)));
+    parts.extend(judgement.answer.as_ref().map(|answer| verdict(answer, why.question(), session.names())));
+    for named in judgement.flipped.iter().filter_map(|&id| session.pin(id)) {
+        let request = request_name(&named.pin);
+        let at = duration(named.pin.at_us);
+        if named.pin.works() {
+            parts.push(t!("{request} at {at} does not start", request, at));
+        } else {
+            parts.push(t!("{request} at {at} starts", request, at));
+        }
+    }
     parts.push(t!("downtime {time}", time = downtime(judgement)));
     parts.join(" · ")
 }

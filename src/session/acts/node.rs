@@ -52,7 +52,7 @@ pub(super) const ACTS: [Entry<NodeId>; 14] = [
         Some(act.named(t!("Compact log")).rare().unless(log_is_empty.then_some(why_not)))
     }),
     entry("lose-disk", None, |session, node| {
-        let about = t!("It loses its log, its term and its vote. It still counts as a member.");
+        let about = t!("It loses its log, its term and its vote. If it is a member, it still counts as one.");
         let lose = Action::Do(Command::LoseDisk { node });
         Some(
             Act::new(t!("Delete the disk of {node}", node = session.names().of(node)), about, lose)
@@ -167,7 +167,7 @@ pub fn crash(session: &Session, node: NodeId) -> Act {
         } else if Facts::of(world).lost_entries().is_some() {
             t!("It restarts with what is on its disk. This does not bring the lost entries back.").into()
         } else {
-            t!("It restarts with what is on its disk, and catches up with the others.").into()
+            t!("It restarts with what is on its disk. A member catches up once a leader reaches it.").into()
         };
         return Act::new(
             t!("Restart {node}", node = names.of(node)),
@@ -189,9 +189,7 @@ pub fn crash(session: &Session, node: NodeId) -> Act {
         }
         Some(_) => t!("Crash {node}, the leader", node = names.of(node)),
     };
-    let about = t!(
-        "The others stop hearing from it, and one of them wins the next election. The event list shows why."
-    );
+    let about = t!("The others stop hearing from it. If they still have a quorum, they elect a new leader.");
     Act::new(title, about, crash).named(t!("Crash"))
 }
 
@@ -205,7 +203,7 @@ pub fn cut_off(session: &Session, node: NodeId) -> Act {
     }
     let about = if running(session, node).is_some_and(Node::is_leader) {
         t!(
-            "It still believes that it is the leader, but it cannot commit anything. The others elect a new leader."
+            "It still believes that it is the leader, but reaches no other node. If the others have a quorum, they elect a new leader."
         )
     } else {
         t!("A partition separates this node from all others.")
@@ -235,7 +233,7 @@ fn end_timer(session: &Session, node: NodeId) -> Act {
         return Act::new(t!("Let {node} send heartbeats", node = names.of(node)), about, fire)
             .named(t!("Heartbeat"));
     }
-    let about = t!("It starts an election in the next term. A leader of an earlier term then steps down.");
+    let about = t!("It tries to become leader in the next term. This can make the present leader step down.");
     let act = Act::new(
         t!("Force a timeout on {node}", node = names.of(node)),
         about,

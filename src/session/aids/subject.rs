@@ -7,10 +7,9 @@ use recraft_protocol::types::{ClusterId, Index, LogId, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::downtime::{pieces, stretches_of};
 use recraft_sim::event::What;
-use recraft_sim::run::Moment;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{Phase, Reconfiguration, StepKind};
-use recraft_sim::tracks::{Bid, Span, Status, StepName, Tracks};
+use recraft_sim::tracks::{Bid, Request, Span, Status, StepName, Tracks};
 use recraft_sim::world::World;
 use recraft_telling::why::Question;
 
@@ -200,14 +199,10 @@ impl KnownRun<'_> {
             // A change of the learners is no request, and must not get the answer of an earlier one.
             Reconfiguration::Members => None,
             Reconfiguration::Membership(_) | Reconfiguration::Joint => {
-                let began = self.start_of_membership_change(cluster, index, us)?;
-                let pin =
-                    self.editor.pins().iter().filter(|pin| pin.is_in_run).nth(began.given.checked_sub(1)?)?;
-                // The manager's changes have no pin.
-                if pin.at_us != began.at_us || !matches!(pin.command, Command::ChangeMembers { .. }) {
-                    return None;
-                }
-                self.request(|other| other.id == pin.id)
+                let command = self.membership_change(cluster, index, us)?.command_index()?;
+                let pin = self.editor.pins().iter().filter(|pin| pin.is_in_run).nth(command)?;
+                // The latest request can also be a split or a merge, whose card would not explain this step.
+                self.request(|other| other.id == pin.id && other.command.changes_members())
             }
             _ => {
                 let rerun = self.played_to(us);
@@ -217,19 +212,19 @@ impl KnownRun<'_> {
         }
     }
 
-    /// When the change with the entry at `index` was commanded. It is the last one that begins in the leader's log up to there.
-    fn start_of_membership_change(&self, cluster: ClusterId, index: Index, us: u64) -> Option<Moment> {
+    /// The change with the entry at `index`. It is the last one that begins in the leader's log up to there.
+    fn membership_change(&self, cluster: ClusterId, index: Index, us: u64) -> Option<&Request> {
         let rerun = self.played_to(us);
         let log = latest_leader(rerun.world(), cluster)?.log();
         let mut changes = Vec::new();
         for request in self.tracks.requests() {
             let Some(first) = request.first_entry_in(cluster) else { continue };
             if first.index <= index && log.id(first.index).is_none_or(|id| id == first) {
-                changes.push((first, request.began));
+                changes.push((first, request));
             }
         }
-        let (_, began) = changes.into_iter().max()?;
-        Some(began)
+        let (_, request) = changes.into_iter().max_by_key(|(first, _)| *first)?;
+        Some(request)
     }
 
     /// Of the keys that cannot be written at this time, it follows one that has stopped last, and of those the one that waits longest.

@@ -1,10 +1,11 @@
 //! Asks one question in the run, and then in the same run without each of the recent pins.
 
+use recraft_checks::lineage::ClusterRecord;
 use recraft_history::edit::{Editor, PinId, Played, Rerun};
 use recraft_protocol::keys::KeyRanges;
 use recraft_sim::command::{Command, CommandKind};
 use recraft_sim::downtime::{Total, totals_by_keys};
-use recraft_sim::tracks::Tracks;
+use recraft_sim::tracks::{Ending, Request, Tracks};
 use recraft_telling::why::{Answer, Inquiry, Question, Verdict};
 use recraft_telling::words::downtime::downtime_words;
 
@@ -79,6 +80,8 @@ pub struct Judgement {
     /// A loss is neither proven nor ruled out.
     pub may_lose_data: bool,
     pub is_unsafe: bool,
+    /// The other reconfigurations that start only here, or only in the run itself. They explain a downtime that comes or goes.
+    pub flipped: Vec<PinId>,
 }
 
 /// One replay with its inquiry.
@@ -132,12 +135,16 @@ impl Why {
     /// Plays one step, if any work is left.
     pub(super) fn advance(&mut self) {
         let until_us = self.own.as_ref().map_or(self.until_us, |own| own.end_us);
-        let Some(Probe { answer, tracks, .. }) = self.probe.take_if(|probe| !probe.advance(until_us)) else {
+        let Some(Probe { answer, tracks, rerun, .. }) = self.probe.take_if(|probe| !probe.advance(until_us))
+        else {
             return;
         };
         match tracks {
             None => self.note_answer(answer),
-            Some(tracks) => self.note_variant(self.judge(answer, &tracks, until_us)),
+            Some(tracks) => {
+                let flipped = self.flipped_pins(&rerun, &tracks, until_us);
+                self.note_variant(Judgement { flipped, ..self.judge(answer, &tracks, until_us) });
+            }
         }
         let next = self.variants.iter().find(|variant| variant.judgement.is_none());
         self.probe = next.map(|variant| self.probe_without(&variant.without));
@@ -171,8 +178,15 @@ impl Why {
                 let cluster = self.tracks.states(node, &(at_us..at_us + 1)).first()?.value.cluster?;
                 (vec![cluster], at_us.saturating_sub(1)..at_us)
             }
-            Question::Downtime { .. } => {
-                (self.tracks.lineage().iter().map(|record| record.cluster).collect(), began_us..answer.end_us)
+            // The keys of other clusters have other causes.
+            Question::Downtime { ref key, .. } => {
+                let is_owner = |record: &&ClusterRecord| {
+                    record.ranges.contains(key)
+                        && record.born_us <= answer.end_us
+                        && record.ended_us.is_none_or(|ended_us| ended_us >= began_us)
+                };
+                let owners = self.tracks.lineage().iter().filter(is_owner);
+                (owners.map(|record| record.cluster).collect(), began_us..answer.end_us)
             }
             _ => return None,
         };
@@ -192,6 +206,7 @@ impl Why {
             loses_data: tracks.first_loss_us(end_us + 1).is_some(),
             may_lose_data: tracks.may_have_lost_data(end_us + 1),
             is_unsafe: !tracks.violations(&(0..end_us + 1)).is_empty(),
+            flipped: Vec::new(),
         }
     }
 
@@ -209,6 +224,28 @@ impl Why {
         if let Some(variant) = self.variants.iter_mut().find(|variant| variant.judgement.is_none()) {
             variant.judgement = Some(judgement);
         }
+    }
+
+    /// See [`Judgement::flipped`]. A reconfiguration that starts only to be dropped takes effect in neither run.
+    fn flipped_pins(&self, rerun: &Rerun, tracks: &Tracks, end_us: u64) -> Vec<PinId> {
+        let Some(variant) = self.variants.iter().find(|variant| variant.judgement.is_none()) else {
+            return Vec::new();
+        };
+        let mut flipped = Vec::new();
+        for pin in
+            self.editor.pins().iter().filter(|pin| pin.at_us <= end_us && pin.command.is_reconfiguration())
+        {
+            let is_other = Some(pin.id) != self.request() && !variant.without.contains(&pin.id);
+            if !is_other || rerun.command_of(pin.id).is_some() == pin.works() {
+                continue;
+            }
+            let requests = if pin.works() { self.tracks.requests() } else { tracks.requests() };
+            let is_dropped = |request: &Request| matches!(request.ending(end_us), Ending::Dropped { .. });
+            if requests.iter().any(|request| request.began.at_us == pin.at_us && !is_dropped(request)) {
+                flipped.push(pin.id);
+            }
+        }
+        flipped
     }
 
     fn probe_without(&self, without: &[PinId]) -> Probe {

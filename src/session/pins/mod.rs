@@ -4,6 +4,7 @@ pub(super) mod companions;
 mod drag;
 pub(super) mod editing;
 mod overview;
+mod pairs;
 mod reading;
 pub mod words;
 

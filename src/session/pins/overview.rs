@@ -3,12 +3,12 @@
 //! All this takes replays. So it is made again when the commands change, and not while time passes.
 
 use recraft_history::edit::PREVIEW_US;
-use recraft_history::{Branch, BranchId, Forecast, Fork, History};
+use recraft_history::{Branch, BranchId, Forecast, History};
 use recraft_scene::lanes::{NamedPin, Source};
-use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::tracks::Tracks;
 use recraft_telling::difference::Comparison;
 
+use super::pairs::{Side, pair_requests};
 use super::reading::Attempt;
 use super::words::named;
 use crate::session::Session;
@@ -83,21 +83,20 @@ impl Session {
         };
         let now = overview_of(branch);
         let before = before.map(overview_of);
-        let differences = before.as_ref().map_or_else(Vec::new, |before| {
-            let end_us = before.forecast.end_us().min(now.forecast.end_us());
-            let removed_us = self.before_branch().and_then(|before| removed_us(before, branch));
-            Comparison {
-                before: &before.forecast,
+        let mut differences = Vec::new();
+        if let Some((old_branch, old)) = self.before_branch().zip(before.as_ref()) {
+            let end_us = old.forecast.end_us().min(now.forecast.end_us());
+            let requests =
+                pair_requests(&Side::of(old_branch, &old.forecast), &Side::of(branch, &now.forecast), end_us);
+            differences = Comparison {
+                before: &old.forecast,
                 now: &now.forecast,
                 end_us,
-                removed_us,
-                may_have_moved: self
-                    .before_branch()
-                    .is_none_or(|before| may_have_moved_request(before, branch)),
+                requests,
                 names: self.names(),
             }
-            .differences()
-        });
+            .differences();
+        }
         self.record.pins.overview = Some(Overview { key, until_us, now, before, differences });
         self.add_pins_to_overview();
     }
@@ -203,33 +202,6 @@ impl Session {
         let end_us = tracks.end_us().min(self.hidden_from_us().unwrap_or(u64::MAX));
         Source { tracks, pins, names: self.names(), played_us, end_us }
     }
-}
-
-/// The time of the command whose removal has started a branch.
-fn removed_us(before: &Branch, now: &Branch) -> Option<u64> {
-    let Fork { with: None, without: Some(removed), .. } = now.fork()? else { return None };
-    let mut gone =
-        before.commands().filter(|old| old.command == *removed && now.commands().all(|new| new != *old));
-    Some(gone.next()?.at_us)
-}
-
-/// Whether a request can have different times in two branches. It cannot if one edit of another pin lies between them, unless the
-/// manager sends requests, whose times depend on the run.
-fn may_have_moved_request(before: &Branch, now: &Branch) -> bool {
-    let Some(fork) = now.fork() else { return true };
-    if fork.parent != before.id() {
-        return true;
-    }
-    let is_request = |command: &Command| {
-        command.client().is_some()
-            || !command.reconfigured_clusters().is_empty()
-            || matches!(command, Command::Promote { .. })
-    };
-    let is_managed = |timed: &TimedCommand| {
-        matches!(timed.command, Command::ManagedSplit { .. } | Command::ManagedMerge { .. })
-    };
-    // `without` says nothing here: in a series of moves, the pin can have been hollow on its way.
-    fork.with.as_ref().is_some_and(is_request) || now.commands().any(is_managed)
 }
 
 /// Two runs are compared as far as the user has seen one of them, up to a whole second.

@@ -60,7 +60,7 @@ mod undo;
 pub use change::{Edit, EditError};
 pub use editor::{Editor, Outlook, PREVIEW_US, Preview};
 pub(crate) use pin::commands_of;
-pub use pin::{Misfit, Pin, PinId};
+pub use pin::{Misfit, Pin, PinId, PinOutline};
 pub use read::PinReader;
 pub use rerun::{Played, Rerun};
 pub(crate) use saved::{SavedPin, SavedPins};

@@ -29,6 +29,16 @@ pub struct Pin {
     pub(super) made: Made,
 }
 
+/// What is known of a pin without a replay. It is enough to find the pin in another branch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PinOutline {
+    pub id: PinId,
+    pub at_us: u64,
+    /// The command with the numbers that it had when it was given.
+    pub command: Command,
+    pub is_in_run: bool,
+}
+
 /// The numbers that a split or a merge has taken in this run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Made {

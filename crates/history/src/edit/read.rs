@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use recraft_sim::command::TimedCommand;
 
 use super::change::EditError;
-use super::pin::{Pin, PinId};
+use super::pin::{Pin, PinId, PinOutline};
 use super::replay::Replay;
 use super::saved::SavedPin;
 use crate::{Branch, Moment};
@@ -33,6 +33,27 @@ pub(super) fn pins_of(branch: &Branch, steps_max: u64) -> Result<(Vec<Pin>, PinI
     }
     let (all, next_id) = untried_pins(branch);
     Ok((branch.known_pins.borrow()[..all.len()].to_vec(), next_id))
+}
+
+impl Branch {
+    /// The pins that are on, in order of time. Unlike an editor, this needs no replay.
+    #[must_use]
+    pub fn pin_outlines(&self) -> Vec<PinOutline> {
+        let mut outlines = Vec::new();
+        for untried in untried_pins(self).0 {
+            match untried {
+                Untried::New(id, TimedCommand { at_us, command }) => {
+                    outlines.push(PinOutline { id, at_us, command, is_in_run: true });
+                }
+                Untried::Saved(pin) if pin.is_on => {
+                    let Pin { id, at_us, is_in_run, intent, .. } = *pin;
+                    outlines.push(PinOutline { id, at_us, command: intent.command, is_in_run });
+                }
+                Untried::Saved(_) => {}
+            }
+        }
+        outlines
+    }
 }
 
 impl PinReader {

@@ -25,11 +25,11 @@ pub enum Outcome {
     /// The cluster continues without the reconfiguration.
     Dropped,
     Aborted,
-    /// The key of the write is stuck, and the client has no response.
-    Unanswered,
     /// The key can be written, but the client is on another side than the leader, and has no response.
     ClientCutOff,
     SomeKeysStop,
+    /// The key of the write is stuck, and the client has no response.
+    Unanswered,
     AllKeysStop,
     /// The client has its confirmation, but the leader does not have the write.
     Lost,

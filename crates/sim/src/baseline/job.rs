@@ -229,7 +229,7 @@ impl Job {
     }
 
     /// The nodes whose response the present phase needs.
-    fn awaited(&self) -> Vec<NodeId> {
+    pub(crate) fn awaited(&self) -> Vec<NodeId> {
         match self.phase {
             Phase::Stopping => {
                 self.everyone().iter().filter(|node| !self.stopped.contains_key(node)).collect()

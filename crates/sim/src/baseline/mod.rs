@@ -52,7 +52,7 @@ use std::sync::Arc;
 use recraft_protocol::config::SubCluster;
 use recraft_protocol::machine::Machine;
 use recraft_protocol::table::Table;
-use recraft_protocol::types::{ClusterId, LogId, NodeId};
+use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::queue::Ticket;
@@ -227,6 +227,14 @@ impl Manager {
     #[must_use]
     pub fn unfinished(&self) -> Option<(JobId, Phase)> {
         self.jobs.first().map(|job| (job.id, job.phase()))
+    }
+
+    /// The nodes whose responses the manager needs before it can end this cluster. They can belong to other clusters of a merge.
+    #[must_use]
+    pub fn awaited_to_end(&self, cluster: ClusterId) -> NodeSet {
+        let is_stopping_it =
+            |job: &&Job| job.phase() == Phase::Stopping && job.olds.iter().any(|old| old.cluster == cluster);
+        self.jobs.iter().filter(is_stopping_it).flat_map(Job::awaited).collect()
     }
 
     #[must_use]

@@ -13,12 +13,11 @@ use crate::progress::{Change, Progress, QueuedChange, final_members};
 use crate::run::Moment;
 use crate::world::World;
 
-/// A request of one of the user's clients, or a reconfiguration that a leader has accepted or has had in its queue.
+/// A request of one of the user's clients, a reconfiguration that a leader has accepted or has had in its queue, or a job of the
+/// manager. It always begins with its command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
     pub goal: Goal,
-    /// The nodes that a membership change adds or removes. Unlike its goal, they are the same in every run with its command.
-    pub changed_members: NodeSet,
     /// When it was commanded.
     pub began: Moment,
     /// When the client got its response, or when the reconfiguration was committed and all its keys could be written again.
@@ -54,10 +53,8 @@ pub enum Ending {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Goal {
     Response(ClientId, Operation),
-    /// With one of the new clusters, and the members of the old one.
-    Split(ClusterId, NodeSet),
-    /// With the new cluster, and the members of the coordinator.
-    Merge(ClusterId, NodeSet),
+    Split,
+    Merge,
     Members(NodeSet),
 }
 
@@ -65,7 +62,6 @@ impl Request {
     const fn new(goal: Goal, began: Moment) -> Self {
         Self {
             goal,
-            changed_members: NodeSet::new(),
             began,
             finished: None,
             change: None,
@@ -86,18 +82,14 @@ impl Request {
     ) -> Option<Self> {
         let node = world.server(leader)?.node_or_disk();
         let members = final_members(node.configuration());
-        let mut changed_members = NodeSet::new();
         let goal = match request {
-            AdminRequest::Split { subs } => Goal::Split(subs.first()?.cluster, members.clone()),
-            AdminRequest::Merge { into, .. } => Goal::Merge(*into, members.clone()),
-            AdminRequest::ChangeMembers { add, remove } => {
-                changed_members = add.union(remove);
-                Goal::Members(members.union(add).without(remove))
-            }
+            AdminRequest::Split { .. } => Goal::Split,
+            AdminRequest::Merge { .. } => Goal::Merge,
+            AdminRequest::ChangeMembers { add, remove } => Goal::Members(members.union(add).without(remove)),
             _ => return None,
         };
         let change = Change::accepted(request, id, node.cluster()?, members)?;
-        Some(Self { changed_members, change: Some(change), ..Self::new(goal, now) })
+        Some(Self { change: Some(change), ..Self::new(goal, now) })
     }
 
     /// The aim is read at the command, because a leader that resumes can be deposed in the step in which it accepts the request.
@@ -107,6 +99,12 @@ impl Request {
         let next = LogId { at: node.at(), index: node.log().last().index + 1 };
         let request = Self::of_change(&queued.request, next, queued.leader, world, now)?;
         Some(Self { queued: Some(queued), ..request })
+    }
+
+    /// The index of its command among those of the run.
+    #[must_use]
+    pub const fn command_index(&self) -> Option<usize> {
+        self.began.given.checked_sub(1)
     }
 
     /// What has become of it before `end_us`.
@@ -168,7 +166,7 @@ impl Request {
         let Some(change) = &self.change else { return };
         if self.decided.is_none() {
             let progress = if self.waiting().is_some() {
-                change.progress_while_queued(world)
+                change.progress_without_commit(world)
             } else {
                 change.progress(world)
             };
@@ -194,6 +192,8 @@ impl Tracks {
             } if *client < FIRST_LOAD_CLIENT => {
                 self.requests.push(Request::new(Goal::Response(*client, operation.clone()), self.end));
             }
+            What::Commanded { command: Command::ManagedSplit { .. } } => self.begin_job(Goal::Split, world),
+            What::Commanded { command: Command::ManagedMerge { .. } } => self.begin_job(Goal::Merge, world),
             What::Commanded { command } => {
                 if let Some(queued) = QueuedChange::of(command, world)
                     && let Some(request) = Request::of_queued(queued, world, self.end)
@@ -252,6 +252,10 @@ impl Tracks {
                 self.open_changes.push(index);
             }
         }
+    }
+
+    fn begin_job(&mut self, goal: Goal, world: &World) {
+        self.begin_change(Request { change: Change::of_manager(world), ..Request::new(goal, self.end) });
     }
 
     fn begin_change(&mut self, request: Request) {

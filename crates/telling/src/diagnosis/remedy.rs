@@ -32,6 +32,14 @@ impl Remedy {
     pub(super) fn search(world: &World, cluster: ClusterId) -> Self {
         let all = Fault::all(world);
         let safe = safe_to_repair(world, cluster, all.clone());
+        // The lab warns against restarting a node that has lost data, so it advises that only if nothing else helps.
+        let mut intact = safe.clone();
+        intact.retain(|fault| !matches!(fault, Fault::Down(node) if world.has_lost_data(*node)));
+        if intact != safe
+            && let remedy @ Self::Repair(_) = Self::among(world, cluster, intact).with_risk(world, cluster)
+        {
+            return remedy;
+        }
         if safe != all
             && let remedy @ Self::Repair(_) = Self::among(world, cluster, safe)
         {

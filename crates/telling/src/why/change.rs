@@ -44,27 +44,35 @@ impl Course {
         }
     }
 
-    /// Follows a request that waits for its leader. If the leader refuses or loses it now, this returns the causes.
-    fn follow_queue(&mut self, events: &[&What], world: &World) -> Option<Vec<Cause>> {
-        let queued = self.queued.as_ref()?;
+    /// Follows a request that waits for its leader. Returns whether the leader refuses or loses it now.
+    fn follow_queue(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> bool {
+        let Some(queued) = &self.queued else { return false };
+        let leader = queued.leader;
         for answer in events.iter().filter_map(|what| queued.answer_in(what)) {
             if self.copies_ahead > 0 {
                 self.copies_ahead -= 1;
                 continue;
             }
             match answer {
-                Ok(id) => self.change.note_acceptance(id, queued.leader, world),
+                Ok(id) => self.change.note_acceptance(id, leader, world),
                 Err(reason) => {
-                    return Some(vec![Cause::Refused { leader: queued.leader, reason: reason.clone() }]);
+                    *causes = Causes::default();
+                    causes.add(world.now_us(), Cause::Refused { leader, reason: reason.clone() });
+                    return true;
                 }
             }
             self.queued = None;
-            return None;
+            return false;
         }
         if queued.copies(world) > 0 {
-            return None;
+            return false;
         }
-        Some(cause::faults_among(&NodeSet::from_iter([queued.leader]), world))
+        // If the leader is up, the wait alone is the cause: the nodes have joined another cluster meanwhile.
+        if cause::is_down(leader, world) {
+            causes.retain(|_, cause| *cause == Cause::LeaderPaused { leader });
+            causes.add(world.now_us(), Cause::RequestLost { leader });
+        }
+        true
     }
 
     fn note_merge(&mut self, what: &What, world: &World, causes: &mut Causes) {
@@ -80,7 +88,7 @@ impl Course {
                 let (at_us, cause) =
                     self.vote(*reason, world).unwrap_or((world.now_us(), Cause::Abort(*reason)));
                 // What comes after the vote or the cancellation has not led to it.
-                causes.forget_after(at_us);
+                causes.retain(|own_us, _| own_us <= at_us);
                 causes.add(at_us, cause);
             }
             _ => {}
@@ -132,12 +140,7 @@ impl Course {
 
 impl Observer for Course {
     fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
-        if let Some(reasons) = self.follow_queue(events, world) {
-            // Without a refusal or a crash, the wait itself is the cause: its nodes have joined another cluster meanwhile.
-            if !reasons.is_empty() {
-                *causes = Causes::default();
-                causes.note(world.now_us(), reasons);
-            }
+        if self.follow_queue(events, world, causes) {
             return Some(Verdict::Dropped);
         }
         for what in events {
@@ -145,7 +148,7 @@ impl Observer for Course {
         }
         if !self.is_committed {
             let progress = if self.queued.is_some() {
-                self.change.progress_while_queued(world)
+                self.change.progress_without_commit(world)
             } else {
                 self.change.progress(world)
             };

@@ -157,8 +157,10 @@ impl Life {
             _ => None,
         });
         let mut nodes = NodeSet::from_iter([node]);
-        if let Some(Line { finding: Finding::Overwritten { nodes: earlier, leader: same }, .. }) =
+        // Each time gets its own line, because the card tells the past from what is still to come.
+        if let Some(Line { at_us, finding: Finding::Overwritten { nodes: earlier, leader: same } }) =
             self.lines.last()
+            && *at_us == world.now_us()
             && *same == leader
         {
             nodes = nodes.union(earlier);

@@ -70,11 +70,14 @@ impl Cause {
                 voter = names.of(leader),
                 reason = without_advice(reason, names)
             ),
+            Self::RequestLost { leader } => {
+                t!("{leader} goes down before it handles the request.", leader = names.of(leader))
+            }
             Self::Abort(reason) => {
                 t!("The merge is aborted: {reason}.", reason = abort_reason(reason, names))
             }
             Self::LeaderRestarted { leader } => {
-                t!("{leader} has crashed and restarted, so it no longer leads.", leader = names.of(leader))
+                t!("{leader} has restarted, so it no longer leads.", leader = names.of(leader))
             }
             Self::SteppedDown { leader, reason } => stepped_down(&names.of(leader), *reason, names),
             Self::LaterTerm { leader, nodes } => {

@@ -1,6 +1,7 @@
 //! Which faults a card names as its causes, and which it leaves out.
 
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_search::fault_map::Outcome;
 
 use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
 use crate::app::tests::lab::Lab;
@@ -321,4 +322,66 @@ fn an_election_has_the_causes_from_before_its_winner_entered_the_new_cluster() {
         lab.causes()[..2],
         ["579 ms A partition separates n1, n2, n3 and n4 from n5 and n6.", "600 ms n4 is down."]
     );
+}
+
+#[test]
+fn a_stopped_cluster_names_the_nodes_that_the_manager_waits_for() {
+    let rest = "at 300ms crash n4 n5\nat 400ms stop and merge c1 and c2";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 142, rest), 2_500);
+    lab.open_item(LaneItem::Downtime(1_000_000));
+    assert_eq!(lab.text("why-cause-0"), "n4 and n5 are down.");
+    assert!(lab.text("why-cause-1").starts_with("The manager has stopped nodes"));
+}
+
+#[test]
+fn a_leader_that_the_manager_has_stopped_has_not_crashed() {
+    let start = TWO_CLUSTERS.replace("at 0ms", "spares n7\nat 0ms");
+    let rest = "at 400ms stop and merge c1 and c2\nat 402ms add n7 to c1\nat 420ms k1 puts z = 1";
+    let mut lab = Lab::at_ms(&with_seed(&start, 11, rest), 2_500);
+    lab.open_pin("write");
+    assert_eq!(lab.text("why-cause-0"), "n4 has restarted, so it no longer leads.");
+}
+
+#[test]
+fn the_manager_does_not_wait_for_a_paused_node() {
+    let rest = "at 390ms pause n4\nat 400ms stop and merge c1 and c2";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 11, rest), 2_500);
+    lab.open_item(LaneItem::Downtime(450_000));
+    assert!(
+        lab.text("why-cause-0").starts_with("The manager has stopped nodes"),
+        "{}",
+        lab.text("why-cause-0")
+    );
+}
+
+#[test]
+fn an_overwrite_that_has_happened_is_not_still_to_come() {
+    let rest =
+        "at 300ms partition n1 n2 | n3 n4 n5\nat 310ms k1 puts x = 1 at n1\nat 500ms crash n2\nat 1s heal
+        at 1600ms restart n2";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 11, rest), 1_300);
+    let card = lab.ask_about("Overwrite");
+    assert!(card.contains("overwrites the entry on n1."), "{card}");
+    assert!(!card.contains("on n1 and n2"), "{card}");
+}
+
+#[test]
+fn the_advice_avoids_a_node_that_has_lost_its_disk_if_the_others_are_enough() {
+    let rest =
+        "at 100ms k1 puts x = 1 at n1\nat 300ms crash n3\nat 400ms n2 loses its disk\nat 600ms crash n1";
+    let mut lab = Lab::at_ms(&with_seed(THREE, 11, rest), 2_500);
+    let card = lab.ask_about("Stuck");
+    assert!(card.contains("Restart n1 and n3."), "{card}");
+}
+
+#[test]
+fn stopped_keys_are_worse_if_the_write_gets_no_response() {
+    let start = FIVE.replace("nodes 5", "nodes 6");
+    let rest =
+        "at 350ms cut off n6\nat 400ms split c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m
+        at 700ms k1 puts z = 1\nat 900ms crash n4";
+    let mut lab = Lab::at_ms(&with_seed(&start, 11, rest), 1_000);
+    lab.open_pin("crash");
+    let (_, worst) = lab.session().fault_map().unwrap().worst.clone().unwrap();
+    assert_eq!(worst.outcome, Outcome::Unanswered);
 }

@@ -5,7 +5,7 @@ use recraft_sim::tracks::{Ending, Goal};
 
 use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
 use crate::app::tests::lab::Lab;
-use crate::msg::Msg;
+use crate::msg::{LaneItem, Msg};
 use crate::session::{Action, PinAction};
 
 impl Lab {
@@ -155,7 +155,8 @@ fn a_request_that_is_switched_off_is_not_compared_with_a_later_one() {
     lab.run("#pin-2 #pin-switch");
     let differences = lab.session().differences();
     assert!(
-        differences.contains(&"The merge at 900 ms has not finished by 3.00 s.".into()),
+        differences
+            .contains(&"The merge at 900 ms has not finished by 3.00 s. Before, it did not start.".into()),
         "{differences:?}"
     );
 }
@@ -197,8 +198,11 @@ fn a_promotion_that_waits_for_a_paused_leader_counts_from_its_pin() {
     let start = THREE.replace("nodes 3", "nodes 3\nspares n4\nset learners on");
     let rest =
         "at 300ms add learner n4 to c1\nat 720ms pause n1\nat 730ms promote n4 in c1\nat 780ms resume n1";
-    let lab = Lab::at_ms(&with_seed(&start, 818, rest), 1_500);
+    let mut lab = Lab::at_ms(&with_seed(&start, 818, rest), 1_500);
     assert_eq!(lab.session().lanes_now().tracks.requests()[0].began.at_us, 730_000);
+    lab.run("#pin-3");
+    assert_eq!(lab.text("why-question"), "Why does the membership change take 78 ms?");
+    assert_eq!(lab.text("why-cause-0"), "n1, the leader, is paused.");
 }
 
 /// All that Before and Now says after a pin is switched off.
@@ -230,8 +234,8 @@ fn equal_requests_at_different_times_are_compared_only_after_a_move() {
     assert_eq!(
         differences_without(&start, rest, 1)[..2],
         [
-            "The change to 4 members at 1.20 s no longer starts.",
-            "The change to 4 members at 510 ms takes 35 ms."
+            "The change to 4 members at 510 ms takes 35 ms. Before, it did not start.",
+            "The change to 4 members at 1.20 s no longer starts."
         ]
     );
 
@@ -263,8 +267,9 @@ fn a_crash_drops_the_change_that_waits_for_the_leader() {
     );
     lab.run("#pin-2");
     assert_eq!(lab.text("why-question"), "Why does the cluster drop the membership change?");
-    assert_eq!(lab.text("why-cause-0"), "n1 is down.");
-    assert!(!lab.has("why-cause-1"));
+    assert_eq!(lab.text("why-cause-0"), "n1 goes down before it handles the request.");
+    assert_eq!(lab.text("why-cause-1"), "n1, the leader, is paused.");
+    assert!(!lab.has("why-cause-2"));
 }
 
 #[test]
@@ -342,4 +347,87 @@ fn a_request_that_moves_past_a_membership_change_still_starts() {
     let differences = lab.session().differences().concat();
     assert!(differences.contains("The merge at 300 ms takes"), "{differences}");
     assert!(!differences.contains("The merge at 480 ms"), "{differences}");
+}
+
+#[test]
+fn a_request_that_takes_the_place_of_an_equal_one_has_not_moved() {
+    let mut lab =
+        Lab::at_ms(&with_seed(FIVE, 7, "at 500ms remove n5 from c1\nat 1200ms try remove n5 from c1"), 2_500);
+    lab.run("#pin-1 #pin-switch");
+    assert_eq!(
+        lab.session().differences()[0],
+        "The change to 4 members at 1.20 s takes 31 ms. Before, it did not start."
+    );
+    lab.run("#pin-switch");
+    assert_eq!(
+        lab.session().differences()[..2],
+        [
+            "The change to 4 members at 1.20 s no longer starts.",
+            "The change to 4 members at 500 ms takes 35 ms."
+        ]
+    );
+}
+
+#[test]
+fn a_change_that_was_dropped_anyway_is_no_news_when_it_no_longer_starts() {
+    let rest = "at 500ms pause n1\nat 520ms add n2 to c1\nat 580ms resume n1";
+    assert_eq!(
+        differences_without(FIVE, rest, 1),
+        ["The downtime is 0 ms instead of 80 ms.", "The change to 5 members at 520 ms no longer starts."]
+    );
+}
+
+#[test]
+fn a_job_of_the_manager_is_compared_like_any_other_split_or_merge() {
+    let rest = "at 400ms stop and merge c1 and c2\nat 420ms crash the manager\nat 900ms restart the manager";
+    assert_eq!(
+        differences_without(TWO_CLUSTERS, rest, 3),
+        ["The downtime is 342 ms instead of 839 ms.", "The merge at 400 ms takes 359 ms instead of 857 ms."]
+    );
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 7, rest), 2_500);
+    lab.run("#pin-2 #pin-later #pin-later #pin-later #pin-later");
+    assert_eq!(lab.session().differences()[0], "The merge at 400 ms no longer starts.");
+}
+
+#[test]
+fn a_job_that_the_manager_gives_up_is_aborted() {
+    let rest = "at 400ms stop and merge c1 and c2\nremove n3 from c1";
+    assert_eq!(
+        differences_without(TWO_CLUSTERS, rest, 3)[0],
+        "The merge at 400 ms takes 359 ms. Before, it was aborted at 433 ms."
+    );
+}
+
+#[test]
+fn a_row_says_which_reconfiguration_is_missing_from_its_downtime() {
+    let rest = "at 300ms remove n5 from c1\nat 500ms stop and split c1 into n1 n2 with keys up to m | n3 n4 with keys from m";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 7, rest), 2_500);
+    lab.open_item(LaneItem::Downtime(600_000));
+    assert!(
+        lab.row_without("change c1: remove n5")
+            .ends_with("the split at 500 ms does not start · downtime 0 ms")
+    );
+
+    let rest = "at 300ms remove n5 from c1\nat 310ms try remove n4 from c1\nat 500ms crash n1";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 7, rest), 2_500);
+    lab.open_item(LaneItem::Downtime(600_000));
+    assert!(
+        lab.row_without("change c1: remove n5").contains("the membership change at 310 ms starts · downtime")
+    );
+}
+
+#[test]
+fn the_card_of_a_downtime_leaves_out_other_clusters() {
+    let rest = "at 400ms pause n1\nat 420ms pause n4\nat 470ms resume n1";
+    let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 7, rest), 2_500);
+    lab.open_item(LaneItem::Downtime(410_000));
+    assert_eq!(lab.text("why-downtime"), "Downtime of keys before m: 70 ms.");
+}
+
+#[test]
+fn a_row_leaves_out_a_reconfiguration_that_takes_effect_in_neither_run() {
+    let rest = "at 500ms pause n1\nat 520ms add n2 to c1\nat 580ms resume n1";
+    let mut lab = Lab::at_ms(&with_seed(FIVE, 7, rest), 2_500);
+    lab.open_item(LaneItem::Downtime(550_000));
+    assert_eq!(lab.row_without("pause n1"), "pause n1 at 500 ms downtime 0 ms");
 }

@@ -48,9 +48,10 @@ impl Causes {
         }
     }
 
-    pub(in crate::why) fn forget_after(&mut self, at_us: u64) {
+    /// Keeps only the causes so far that meet a condition, which also gets their time.
+    pub(in crate::why) fn retain(&mut self, is_kept: impl Fn(u64, &Cause) -> bool) {
         self.met = self.with_latest();
-        self.met.retain(|(own_us, _)| *own_us <= at_us);
+        self.met.retain(|(at_us, cause)| is_kept(*at_us, cause));
         self.latest.1.clear();
     }
 

@@ -78,7 +78,11 @@ pub enum Cause {
         leader: NodeId,
         reason: Refusal,
     },
-    /// The latest leader has crashed in office, and is up again.
+    /// A leader has just gone down with a reconfiguration that was waiting for it.
+    RequestLost {
+        leader: NodeId,
+    },
+    /// The latest leader has crashed in office or was stopped by the manager, and is up again.
     LeaderRestarted {
         leader: NodeId,
     },
@@ -118,10 +122,11 @@ impl Cause {
         matches!(self, Self::LeaderRestarted { .. } | Self::SteppedDown { .. } | Self::LaterTerm { .. })
     }
 
-    /// The vote against a merge comes first, then the faults, and last what would also happen without any fault.
+    /// What ends a request comes first, such as the vote against a merge. Then come the faults, and last what would also
+    /// happen without any fault.
     const fn rank(&self) -> u8 {
         match self {
-            Self::VotesNo { .. } | Self::Abort(_) => 0,
+            Self::VotesNo { .. } | Self::Abort(_) | Self::RequestLost { .. } => 0,
             Self::Stopped
             | Self::Transfer { .. }
             | Self::Split { .. }
@@ -174,6 +179,9 @@ pub(super) fn of_cluster(cluster: ClusterId, world: &World) -> Vec<Cause> {
                 .filter(|node| node.cluster() == Some(cluster) && members.contains(node.id()));
             let needed = own.fold(members.clone(), |all, node| all.union(&node.election_quorum().voters()));
             causes.extend(faults_among(&needed, world));
+            // The manager can stop a paused node at once.
+            let awaited = world.manager().awaited_to_end(cluster).without(&needed);
+            causes.extend(stopped_processes(&awaited.without(&running(&awaited, world)), world));
             causes.extend(harmful_loss(&members, world));
         }
         Phase::Transfer { leader, to } => {
@@ -449,7 +457,7 @@ pub(super) fn faults_among(nodes: &NodeSet, world: &World) -> Vec<Cause> {
     causes
 }
 
-fn is_down(node: NodeId, world: &World) -> bool {
+pub(super) fn is_down(node: NodeId, world: &World) -> bool {
     world.server(node).is_some_and(|server| !server.is_up())
 }
 

@@ -24,7 +24,7 @@ impl Witness<'_> {
             world.everyone().iter().any(|id| self.reports(id).any(is_meant))
         };
         match cause {
-            Cause::LeaderDown { leader } => !self.is_up(*leader) && has_led(*leader),
+            Cause::LeaderDown { leader } | Cause::RequestLost { leader } => !self.is_up(*leader) && has_led(*leader),
             Cause::LeaderPaused { leader } => world.is_paused(*leader) && self.node(*leader).is_leader(),
             Cause::Down(nodes) => self.all(nodes, |node| !self.is_up(node.id()) && !world.manager().has_stopped(node.id())),
             Cause::Paused(nodes) => self.all(nodes, |node| world.is_paused(node.id())),

@@ -3,6 +3,7 @@
 //! A [`Witness`] recounts from the nodes, looks the past up in the events, and plays copies of the world for everything about
 //! the future. Short detours from each run add what the explorer does not do, such as held messages or a lost disk.
 
+mod cases;
 mod causes;
 mod detours;
 mod fate_runs;

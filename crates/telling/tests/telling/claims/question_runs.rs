@@ -11,8 +11,8 @@ use recraft_sim::setup::Setup;
 use recraft_sim::stage::StagedEntry;
 
 /// What the explorer does not do: a run that starts with a leader and a committed entry, a forced recovery, a lost write, a
-/// quorum that needs a slow snapshot, a manager that crashes in the middle of its work, a link that deposes a leader, and a
-/// request that a paused leader gets twice.
+/// quorum that needs a slow snapshot, a manager that crashes in the middle of its work, a link that deposes a leader, a
+/// request that a paused leader gets twice, and promotions, of which one is lost in a crash.
 pub(super) fn staged() -> Vec<Run> {
     let mut run = Run::new(Setup::one_cluster(3, 1));
     for node in [1, 2, 3].map(NodeId) {
@@ -31,6 +31,7 @@ pub(super) fn staged() -> Vec<Run> {
         crashed_manager(),
         slow_link(),
         repeated_request(),
+        promotions(),
     ]
 }
 
@@ -117,6 +118,27 @@ fn repeated_request() -> Run {
         (410, remove.clone()),
         (430, remove),
         (470, Command::Resume { node: n1 }),
+    ];
+    run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
+    run
+}
+
+fn promotions() -> Run {
+    let [n1, n4, n5] = [1, 4, 5].map(NodeId);
+    let cluster = ClusterId(1);
+    let mut run = Run::new(Setup::one_cluster(5, 1));
+    run.setup.settings.extensions.learners = true;
+    let both = NodeSet::from_iter([n4, n5]);
+    let promote =
+        |node| Command::Promote { cluster, learners: NodeSet::from_iter([node]), if_caught_up: false };
+    let commands = [
+        (0, Command::Timeout { node: n1 }),
+        (200, Command::ChangeMembers { cluster, add: NodeSet::new(), remove: both.clone() }),
+        (400, Command::ChangeLearners { cluster, add: both, remove: NodeSet::new() }),
+        (600, promote(n4)),
+        (800, Command::Pause { node: n1 }),
+        (810, promote(n5)),
+        (850, Command::Crash { node: n1 }),
     ];
     run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
     run

@@ -12,7 +12,8 @@ use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, Loss};
 use recraft_sim::world::World;
 use recraft_telling::why::Wait;
 
-use super::findings::{CLIENT, Evidence};
+use super::cases::CLIENT;
+use super::findings::Evidence;
 
 impl Evidence<'_> {
     /// A line about nodes that are down, paused or without a quorum includes the way to them. For the rest, one of them must be so.
