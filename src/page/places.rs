@@ -1,8 +1,8 @@
 //! Which parts of the page are open, and where the keyboard focus goes.
 
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
+use recraft_protocol::table::SmallSet;
 use recraft_scene::lanes::Detail;
 use yew::AttrValue;
 
@@ -31,7 +31,7 @@ pub struct Places {
     other_is_kept_open: bool,
     /// Whether the column is open. It takes room from the stage and the lanes, so it does not open while a pointer is down.
     pub has_column: bool,
-    open_sections: BTreeSet<Section>,
+    open_sections: SmallSet<Section>,
     /// What is open instead of the lanes of the nodes.
     pub level: Option<Level>,
     /// How far the lanes are unfolded. With `None`, they open at the first fault.

@@ -246,10 +246,7 @@ impl Session {
             unfinished: self.unfinished(),
             has_drawn_cut: self.requests.has_drawn_cut,
             attempted_rule: self.origin.attempted_rule.map(|rule| rule.name().to_owned()),
-            postponed: home
-                .or(player)
-                .map(|player| Vec::from_iter(player.postponed.clone()))
-                .unwrap_or_default(),
+            postponed: home.or(player).map(|player| player.postponed.clone().into_vec()).unwrap_or_default(),
         }
     }
 

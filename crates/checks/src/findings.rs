@@ -1,5 +1,6 @@
 //! The results of the checks: violations with their evidence, and how often each property was checked.
 
+use std::collections::BinaryHeap;
 use std::sync::Arc;
 
 use recraft_protocol::types::{NodeId, NodeSet};
@@ -97,7 +98,8 @@ impl Findings {
         if recovery == Some(RecoveryBlame::Certain) {
             events.extend(&self.causes.recoveries);
         }
-        events.sort_unstable();
+        // A heap sorts with much less code than a slice does, and the page must load that code.
+        let mut events = BinaryHeap::from(events).into_sorted_vec();
         events.dedup();
         let nodes = nodes.iter().collect();
         let violation =

@@ -4,6 +4,7 @@
 //! cluster owns several ranges. They are always sorted, separate, and as few as possible, so that equal sets
 //! of keys are equal values.
 
+use alloc::collections::BinaryHeap;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -79,8 +80,9 @@ impl KeyRanges {
     /// Creates the set of all keys in `ranges`, which can overlap.
     #[must_use]
     pub fn of(ranges: impl IntoIterator<Item = KeyRange>) -> Self {
-        let mut ranges: Vec<KeyRange> = ranges.into_iter().filter(|range| !range.is_empty()).collect();
-        ranges.sort_unstable();
+        // A heap sorts with much less code than a slice does, and the page must load that code.
+        let ranges: BinaryHeap<KeyRange> = ranges.into_iter().filter(|range| !range.is_empty()).collect();
+        let ranges = ranges.into_sorted_vec();
         let mut joined: Vec<KeyRange> = Vec::with_capacity(ranges.len());
         for range in ranges {
             match joined.last_mut() {

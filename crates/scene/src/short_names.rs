@@ -1,11 +1,11 @@
 //! The names of a scenario's nodes in small places. Like those of a log, they keep the part in which they differ.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use recraft_protocol::table::Table;
 use recraft_protocol::types::NodeId;
-use recraft_trace::short;
+use recraft_trace::{all_differ, short};
 use recraft_words::NodeNames;
 use recraft_words::safe_name::safe_name;
 use recraft_words::wide::columns;
@@ -37,8 +37,7 @@ impl ShortNames {
     fn without_ellipses(self) -> Self {
         let bare: Table<NodeId, String> =
             self.0.iter().map(|(node, name)| (*node, name.replace('…', ""))).collect();
-        let different: BTreeSet<&String> = bare.values().collect();
-        if different.len() == bare.len() { Self(bare) } else { self }
+        if all_differ(bare.values()) { Self(bare) } else { self }
     }
 
     fn of_length(length_max: usize, names: &NodeNames) -> Self {
@@ -74,8 +73,7 @@ impl ShortNames {
         let whole: Vec<Arc<str>> = nodes.iter().map(|node| node.name.as_str().into()).collect();
         for length in (SHORTEST..=LONGEST).rev() {
             let forms = short(&whole, length);
-            let differ = forms.iter().collect::<BTreeSet<_>>().len() == forms.len();
-            if differ && forms.iter().all(|name| width(name, size) <= room) {
+            if all_differ(&forms) && forms.iter().all(|name| width(name, size) <= room) {
                 return Self(nodes.iter().map(|node| node.id).zip(forms).collect());
             }
         }
@@ -108,6 +106,8 @@ fn initials(names: &[Arc<str>], length_max: usize) -> Option<Vec<String>> {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     #[test]

@@ -1,6 +1,6 @@
 //! What a log shows about the cluster at each time without a leader. With these facts, a simulator can play the same fault.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 
 use recraft_words::t;
@@ -129,10 +129,13 @@ impl Unplayable {
 /// One incident for each gap, in the order of their beginnings.
 #[must_use]
 pub fn incidents(trace: &Trace) -> Vec<Incident> {
-    let won_at: BTreeMap<usize, &Election> =
-        trace.elections().iter().filter_map(|election| Some((election.leader?.1, election))).collect();
-    let mut gaps = trace.gaps().to_vec();
-    gaps.sort_by_key(|gap| gap.until);
+    let mut won_at = BTreeMap::new();
+    for election in trace.elections() {
+        if let Some((_, event)) = election.leader {
+            won_at.insert(event, election);
+        }
+    }
+    let gaps = sorted(trace.gaps().to_vec(), |gap| gap.until);
     let mut known = Known::default();
     let mut incidents = Vec::new();
     for gap in gaps {
@@ -147,8 +150,14 @@ pub fn incidents(trace: &Trace) -> Vec<Incident> {
         let likely_least_us = likely_least_us(trace, &gap);
         incidents.push(Incident { gap, is_during_setup, likely_least_us, failover });
     }
-    incidents.sort_by_key(|incident| incident.gap.from);
-    incidents
+    sorted(incidents, |incident| Some(incident.gap.from))
+}
+
+/// Sorts by an event, and keeps the order of equal items. A heap needs much less code than a slice, and the page must load that code.
+fn sorted<T>(items: Vec<T>, event: fn(&T) -> Option<usize>) -> Vec<T> {
+    let order: BinaryHeap<(Option<usize>, usize)> = items.iter().map(event).zip(0..).collect();
+    let mut items: Vec<Option<T>> = items.into_iter().map(Some).collect();
+    order.into_sorted_vec().into_iter().filter_map(|(_, index)| items[index].take()).collect()
 }
 
 /// The place of the incident that a reader most likely looks for: the longest one of a cluster that was in service. Only
@@ -315,7 +324,8 @@ impl Known {
         if winner == onset.leader {
             return Err(Unplayable::SameLeader);
         }
-        let mut members = BTreeSet::from([onset.leader, winner]);
+        let mut members = BTreeSet::new();
+        members.extend([onset.leader, winner]);
         let has_header = self.has_header(trace, gap);
         let has_all_members = config.is_some() || has_header;
         match config {
@@ -338,12 +348,14 @@ impl Known {
         };
         let has_returned = |node: &Node| self.returned.get(node) >= Some(&gap.from);
         let has_stopped = |node: &Node| *node != onset.leader && self.down.get(node) >= Some(&gap.from);
+        let mut down = members.clone();
+        down.retain(was_down);
         Ok(Failover {
             has_more_events: members.iter().any(|node| has_returned(node) || has_stopped(node)),
             onset,
             winner,
             length,
-            down: members.iter().copied().filter(was_down).collect(),
+            down,
             members,
             missed_for_us: self.missed_for_us(trace, gap),
             has_all_members,

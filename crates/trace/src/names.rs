@@ -67,8 +67,13 @@ pub fn short(names: &[Arc<str>], length_max: usize) -> Vec<String> {
     let middles =
         (1..MIDDLE_MAX).map(|from| joined.iter().map(|name| middle(name, from, length_max)).collect());
     let mut forms = ends.chain(middles);
-    let differ = |names: &Vec<String>| names.iter().collect::<BTreeSet<_>>().len() == names.len();
-    forms.find(differ).unwrap_or_else(|| cut_all(0))
+    forms.find(|names: &Vec<String>| all_differ(names)).unwrap_or_else(|| cut_all(0))
+}
+
+/// Whether no two of these names are equal.
+pub fn all_differ<'a>(names: impl IntoIterator<Item = &'a String>) -> bool {
+    let mut seen = BTreeSet::new();
+    names.into_iter().all(|name| seen.insert(name))
 }
 
 /// A name with an ellipsis after its first `head` characters, if it is too long.

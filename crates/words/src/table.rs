@@ -13,6 +13,7 @@
 //! A table is loaded once and stays in memory. So texts are references, not copies.
 
 use std::cell::Cell;
+use std::collections::BinaryHeap;
 
 /// Shown for a message that is missing in the table. It is easy to see, so that you notice if you forgot
 /// `cargo xtask words`.
@@ -243,9 +244,9 @@ fn messages(text: &str) -> Read<'_> {
 /// Reads the lines after the first in a table without keys. Computes the keys, and sorts the messages by key.
 #[expect(clippy::unnecessary_wraps, reason = "its sister, which reads keys, can fail")]
 fn plain_messages(text: &str) -> Read<'_> {
-    let mut messages: Vec<(u32, &str)> = text.lines().skip(1).map(plain_message).collect();
-    messages.sort_unstable_by_key(|(key, _)| *key);
-    Ok(messages)
+    // A heap sorts with much less code than a slice does, and the page must load that code.
+    let messages: BinaryHeap<(u32, &str)> = text.lines().skip(1).map(plain_message).collect();
+    Ok(messages.into_sorted_vec())
 }
 
 fn plain_message(line: &str) -> (u32, &str) {

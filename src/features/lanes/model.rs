@@ -5,6 +5,7 @@ use std::ops::Range;
 use recraft_history::MarkKind;
 use recraft_scene::kin::hue_of_first;
 use recraft_scene::lanes::{Axis, Bar, Detail, Fill, Lane, Picture, Row, Sign, Source, Space, Window};
+use recraft_sim::order::Order as _;
 use recraft_words::t;
 
 use super::map;
@@ -168,7 +169,7 @@ pub fn of_log(shown: &LogSession, space: Space) -> Picture {
         .filter(|(kind, _)| *kind == MarkKind::Violation)
         .map(|&(_, event)| at_us(event))
         .collect();
-    violations.sort_unstable();
+    violations.order_by(Ord::cmp);
     row.signs = violations.into_iter().map(|us| (us, Sign::Violation)).collect();
     let time = 0..shown.end_us().max(EVENT_US);
     let mut picture = Picture::new(vec![row], &time, space, Window::default());

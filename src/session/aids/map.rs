@@ -290,7 +290,7 @@ fn faults(kind: FaultKind, request: &Pin, victim: Option<NodeId>, tracks: &Track
         Reverse((Some(node) == victim, takes_part, leads))
     });
     nodes.truncate(NODES_MAX);
-    nodes.sort_unstable();
+    nodes.order_by(Ord::cmp);
     nodes.into_iter().map(if kind == FaultKind::Crash { Fault::Crash } else { Fault::CutOff }).collect()
 }
 

@@ -1,5 +1,6 @@
 //! The keys that choose an answer to the question of a lesson.
 
+use recraft_sim::order::Order as _;
 use recraft_sim::turn::Answer;
 
 use super::LessonCard;
@@ -9,7 +10,7 @@ impl LessonCard {
     pub fn has_numbers(&self) -> bool {
         let mut numbers: Vec<u32> = self.choices().iter().filter_map(|choice| last_number(choice)).collect();
         let count = numbers.len();
-        numbers.sort_unstable();
+        numbers.order_by(Ord::cmp);
         numbers.dedup();
         count > 1 && numbers.len() == count
     }

@@ -15,6 +15,7 @@
 use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::types::{ClientId, ClusterId};
 use recraft_sim::command::TimedCommand;
+use recraft_sim::order::Order as _;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use serde::Serialize;
@@ -300,6 +301,7 @@ impl Meter {
         let asked_us = self.open_requests().map(|request| request.since_us);
         let waiting = asked_us.filter(|us| (from_us..until_us).contains(us)).map(open);
         let mut latencies: Vec<Lasted> = answered.chain(waiting).collect();
+        latencies.order_by(Ord::cmp);
 
         Figures {
             from_us,
@@ -308,8 +310,8 @@ impl Meter {
             without_leader,
             elections: self.elections_us.iter().filter(|&&us| us > from_us && us <= until_us).count() as u64,
             requests: latencies.len() as u64,
-            latency_50: quantile(&mut latencies, 50),
-            latency_99: quantile(&mut latencies, 99),
+            latency_50: quantile(&latencies, 50),
+            latency_99: quantile(&latencies, 99),
         }
     }
 
@@ -349,13 +351,12 @@ impl Meter {
     }
 }
 
-/// `None` without values. This changes their order.
-fn quantile(values: &mut [Lasted], percent: usize) -> Option<Lasted> {
+/// `None` without values. They must be sorted.
+fn quantile(values: &[Lasted], percent: usize) -> Option<Lasted> {
     if values.is_empty() {
         return None;
     }
-    let (_, value, _) = values.select_nth_unstable(rank(values.len(), percent));
-    Some(*value)
+    Some(values[rank(values.len(), percent)])
 }
 
 /// Whether a leader of this cluster reaches a quorum of running nodes that would accept its entries.

@@ -1,5 +1,7 @@
 //! The time axis. It is linear between its knots, which are where steps begin and pins stand.
 
+use recraft_sim::order::Order as _;
+
 use std::ops::Range;
 
 use super::{Fill, LETTERS, PinMark, Row};
@@ -88,7 +90,7 @@ impl Axis {
         for fault in rows.iter().flat_map(|row| &row.pins).filter(|pin| pin.is_fault) {
             times.extend(AFTER_FAULT_US.map(|after_us| time.end.min(fault.at_us + after_us)));
         }
-        times.sort_unstable();
+        times.order_by(Ord::cmp);
         times.dedup();
 
         let mut widths: Vec<f32> = times.windows(2).map(|pair| width_of(pair[1] - pair[0])).collect();

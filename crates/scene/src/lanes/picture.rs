@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use recraft_sim::order::Order as _;
 use recraft_telling::words::lists::duration;
 
 use super::axis::Fit;
@@ -233,7 +234,7 @@ impl Picture {
     #[must_use]
     pub fn times(&self) -> Vec<(f32, String)> {
         let mut starts_us: Vec<u64> = self.steps().map(|step| step.from_us).collect();
-        starts_us.sort_unstable();
+        starts_us.order_by(Ord::cmp);
         let mut free = self.plot();
         free.end -= width(&duration(self.time_in_view().end), SMALL_LETTERS);
         let mut times = Vec::new();

@@ -1,5 +1,7 @@
 //! Places the nodes of a single cluster in a ring, as large as possible without any overlap.
 
+use recraft_sim::order::Order as _;
+
 use crate::contour::oval;
 use crate::geometry::{Point, Rect, pt};
 
@@ -49,7 +51,7 @@ const fn pad(count: usize) -> f32 {
 /// Places a cluster in the middle of the stage, if `area` allows it.
 pub(super) fn pack(group: &NodeGroup, area: Rect, stage: (f32, f32), room: &Room) -> Places {
     let mut nodes: Vec<_> = group.nodes().collect();
-    nodes.sort_unstable();
+    nodes.order_by(Ord::cmp);
     let radius = largest(nodes.len(), area, room);
     let field = field(area, room, radius, nodes.len());
     let (half, offsets) = candidates(nodes.len(), field, room, radius).unwrap_or_else(|| {

@@ -9,6 +9,7 @@ use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClientId, ClusterId, NodeSet};
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId};
+use recraft_sim::order::Order as _;
 use recraft_sim::steps::Phase;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
@@ -52,7 +53,7 @@ impl Trial {
             world.by_clock(node, timing.election.max_us.max(timing.retry_us))
         };
         let mut timeouts: Vec<u64> = nodes.iter().map(timeout_of).collect();
-        timeouts.sort_unstable();
+        timeouts.order_by(Ord::cmp);
         let timeout_us = timeouts.get(timeouts.len() / 2).copied().unwrap_or(0).max(LOOKS_PER_TIMEOUT);
         let start_us = world.now_us();
         let arrivals =

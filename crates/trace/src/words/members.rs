@@ -1,6 +1,6 @@
 //! Which members answer at the end of a log.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
@@ -302,11 +302,12 @@ fn voters(trace: &Trace, from: usize) -> Option<BTreeSet<Node>> {
 
 /// Lists the names in alphabetical order, for a sentence: `m1, m2 and m3`
 pub(super) fn with_and(trace: &Trace, nodes: &[Node]) -> String {
-    let mut sorted = BTreeSet::new();
-    sorted.extend(nodes.iter().map(|node| trace.name(*node)));
-    let last = sorted.pop_last().unwrap_or_default();
+    let names: BinaryHeap<&str> = nodes.iter().map(|node| trace.name(*node)).collect();
+    let mut sorted = names.into_sorted_vec();
+    sorted.dedup();
+    let last = sorted.pop().unwrap_or_default();
     if sorted.is_empty() {
         return last.to_owned();
     }
-    t!("{others} and {last}", others = Vec::from_iter(sorted).join(signs().list), last)
+    t!("{others} and {last}", others = sorted.join(signs().list), last)
 }
