@@ -422,6 +422,7 @@ impl App {
         };
         transport::Props {
             playback: self.panels.playback.clone(),
+            is_running: self.page.session.is_running(),
             waits_for_play: self.waits_for_play(),
             controls,
             // A bare lab has no bar, so its link to the whole lab is in this row.

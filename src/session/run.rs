@@ -204,6 +204,7 @@ impl Session {
         }
         let was_moving = self.playback.is_moving();
         let before_us = self.world().now_us();
+        let given = if action.gives_commands() { Some(self.history.moment().given) } else { None };
         if !matches!(action, Action::Move(_) | Action::Select(_)) {
             self.stop_countdown();
         }
@@ -249,6 +250,9 @@ impl Session {
             Action::OpenOwnRun => {}
         }
         self.record_commands();
+        if let Some(given) = given {
+            self.follow_form_in_task(given);
+        }
         let begins_to_move = self.playback.is_moving() && !was_moving;
         if begins_to_move || self.world().now_us() != before_us {
             self.return_to_present();

@@ -68,10 +68,15 @@ impl Session {
         );
     }
 
+    /// Whether Play is Pause. In a task, that is also so while time runs by itself after an action.
+    pub fn is_running(&self) -> bool {
+        self.playback.is_playing() || (self.playback.is_moving() && self.has_task())
+    }
+
     /// Plays or pauses. A lesson plays only up to the next beat.
     pub(super) fn toggle_play(&mut self) {
         let stops = self.has_more_beats() && !self.captions_pass();
-        if self.playback.is_playing() || (self.playback.is_moving() && stops) {
+        if self.is_running() || (self.playback.is_moving() && stops) {
             self.playback.pause();
         } else if stops {
             self.play_to_next_beat();

@@ -8,7 +8,10 @@ use recraft_script::task::Judge;
 use recraft_sim::command::Command;
 
 use crate::features::offers::model::Offers;
+use crate::msg::Msg;
 use crate::session::{Action, Preset, Session, Speed, TaskCard, TaskPlayer, TaskStep, Travel};
+
+use super::lab::Lab;
 
 const TASK: &str = r#"recraft scenario 1
 nodes 5
@@ -225,5 +228,37 @@ fn every_task_of_the_course_can_begin_and_is_not_solved() {
         let mut session = Session::new(Preset::Five, 1);
         session.play_task(task);
         assert!(!card(&session).is_solved, "{} is solved at its start", entry.name());
+    }
+}
+
+#[test]
+fn in_a_task_with_forms_time_runs_after_each_action() {
+    let mut lab = Lab::open("?lesson=catch-up-by-pull");
+    let six = NodeId(6);
+    let split = parse(
+        "recraft scenario 1\nnodes 6\nuntil everything is settled\nsplit c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m",
+    );
+    let split = recraft_script::play(&split.unwrap()).run.commands.pop().unwrap().command;
+    for command in [Command::Crash { node: six }, split, Command::Restart { node: six }] {
+        let before_us = lab.session().world().now_us();
+        lab.send(Msg::Act(Action::Do(command)));
+        lab.wait();
+        assert!(lab.session().world().now_us() > before_us && !lab.session().playback().is_moving());
+    }
+    assert!(card(lab.session()).is_solved);
+}
+
+#[test]
+fn in_a_task_with_forms_time_stops_where_the_next_action_is_due() {
+    for name in ["split-without-a-pause", "leave-a-cluster-waiting"] {
+        let mut lab = Lab::open(&format!("?lesson={name}"));
+        let entry = Entry::all().into_iter().find(|entry| entry.name() == name).unwrap();
+        let (solved, _) = recraft_script::task::solve(&entry.scenario()).unwrap().unwrap();
+        let given = lab.session().task_begins().unwrap().given;
+        for timed in &solved.run.commands[given..] {
+            lab.send(Msg::Act(Action::Do(timed.command.clone())));
+            lab.wait();
+        }
+        assert!(card(lab.session()).is_solved, "{name}: {:?}", card(lab.session()));
     }
 }

@@ -41,6 +41,8 @@ pub enum Controls {
 #[derive(PartialEq)]
 pub struct Props {
     pub playback: Playback,
+    /// Whether Play is Pause.
+    pub is_running: bool,
     /// Whether the user has given a command in this pause.
     pub waits_for_play: bool,
     pub controls: Controls,
@@ -185,7 +187,7 @@ fn clock(props: &Props) -> Html {
 }
 
 fn play(props: &Props) -> Html {
-    let (icon, word, title) = if props.playback.is_playing() {
+    let (icon, word, title) = if props.is_running {
         (Icon::Pause, t!("Pause"), t!("Pause (Space)"))
     } else {
         (Icon::Play, t!("Play"), t!("Play (Space)"))

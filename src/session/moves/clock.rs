@@ -115,7 +115,9 @@ impl Session {
         *starts_in_ms -= real_ms;
         if *starts_in_ms <= 0.0 {
             self.moves.clock.wait();
-            if self.ending().is_none() {
+            if self.has_task() && !self.is_task_by_hand() {
+                self.run_task();
+            } else if self.ending().is_none() {
                 self.step_move(MoveStep::Run);
             }
         }

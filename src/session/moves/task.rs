@@ -3,7 +3,7 @@
 use recraft_history::Moment;
 use recraft_history::lesson::{Press, Spot, Verb};
 use recraft_protocol::types::NodeSet;
-use recraft_script::moves::{Outlook, cut_around};
+use recraft_script::moves::{Ending, Outlook, cut_around};
 use recraft_script::task::{ActionKind, Task};
 use recraft_sim::command::Command;
 
@@ -105,13 +105,46 @@ impl Session {
         self.expect(Outlook::of(history, &player.judge));
     }
 
-    fn run_task(&mut self) {
+    /// Lets time start soon after a command from a form, as it does after a press. `given` is the number of commands before it.
+    pub(in crate::session) fn follow_form_in_task(&mut self, given: usize) {
+        if self.is_task_by_hand() || !self.can_act_in_task() || self.history.moment().given <= given {
+            return;
+        }
+        // The editor of rules has its own runs.
+        if self.history.last_command().is_some_and(|last| ActionKind::of(&last.command) == ActionKind::Rules)
+        {
+            return;
+        }
+        if self.playback.glides_to().is_some() {
+            // The run was on its way to an end that this command has changed.
+            self.playback.pause();
+        }
+        if !self.playback.is_moving() {
+            self.moves.clock.start_soon();
+        }
+    }
+
+    pub(super) fn run_task(&mut self) {
         if self.playback.is_moving() {
             return self.playback.pause();
         }
         let Some(player) = &self.task else { return };
         if self.can_act_in_task() && player.verdict.faults.is_empty() {
-            self.expect(Outlook::of(self.history.clone(), &player.judge));
+            let outlook = Outlook::of(self.history.clone(), &player.judge);
+            let can_act_again = player.judge.task().actions_left(&player.verdict) != Some(0);
+            // Nobody can fill in a form within milliseconds, so time stops where the next action is due.
+            let stops = !self.is_task_by_hand() && can_act_again && outlook.ending != Ending::Won;
+            match outlook.cue_us {
+                Some(cue_us) if stops && cue_us < outlook.end_us => {
+                    self.expect(Outlook {
+                        busy_until_us: cue_us,
+                        end_us: cue_us,
+                        ending: Ending::Rests,
+                        ..outlook
+                    });
+                }
+                _ => self.expect(outlook),
+            }
             self.run_to_end();
         }
     }

@@ -27,6 +27,8 @@ pub struct Outlook {
     pub ending: Ending,
     /// When each goal is reached.
     pub reached_us: Vec<u64>,
+    /// The first moment at which the reader may have to act at once: a condition with a duration has just become true.
+    pub cue_us: Option<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,7 +48,8 @@ impl Outlook {
         let rest = Rest::find(&mut history, judge);
         let verdict = judge.verdict(&history);
         let (end_us, ending) = ending(&verdict, judge, rest.at_us);
-        Self { busy_until_us: rest.news_us.min(end_us), end_us, ending, reached_us: verdict.reached }
+        let busy_until_us = rest.news_us.min(end_us);
+        Self { busy_until_us, end_us, ending, reached_us: verdict.reached, cue_us: rest.cue_us }
     }
 }
 
@@ -67,6 +70,7 @@ struct Rest {
     /// The last change, or the last command.
     news_us: u64,
     at_us: u64,
+    cue_us: Option<u64>,
 }
 
 impl Rest {
@@ -85,11 +89,20 @@ impl Rest {
         let step_us = STEP_US * (quiet_us / QUIET_US);
         let mut seen = Seen::of(history.world());
         let mut calm_us = None;
+        let start_us = now_us;
+        let mut cue_us = None;
         while now_us < (news_us + quiet_us).min(latest_us) && history.world().statistics().events < events_max
         {
             now_us += step_us;
             history.play_to(now_us);
             let world = history.world();
+            if cue_us.is_none()
+                && let Some(since_us) = judge.counting_since_us(history)
+                && since_us > start_us
+            {
+                // By then, the other nodes have heard the news, too.
+                cue_us = Some(since_us + world.network().latency.max_us + STEP_US);
+            }
             let now = Seen::of(world);
             if now != seen {
                 seen = now;
@@ -102,7 +115,7 @@ impl Rest {
             }
         }
         let at_us = calm_us.unwrap_or(u64::MAX).min(news_us + 2 * REST_US).min(now_us);
-        Self { news_us, at_us }
+        Self { news_us, at_us, cue_us }
     }
 }
 

@@ -133,6 +133,19 @@ impl Judge {
         verdict
     }
 
+    /// The latest moment since which a condition has been true that must last for some time, on a [watched](Self::watch) history.
+    pub(crate) fn counting_since_us(&self, history: &History) -> Option<u64> {
+        // A condition without a duration counts at once, and a goal then has no start any more.
+        let progress = history.watcher::<Progress>()?;
+        let mut latest_us = progress.goal_since_us;
+        for (never, since_us) in self.task().never.iter().zip(&progress.never_since_us) {
+            if never.for_us > 0 {
+                latest_us = latest_us.max(*since_us);
+            }
+        }
+        latest_us
+    }
+
     /// Judges a run up to this moment.
     #[must_use]
     pub fn judge(&self, run: &Run, to: Moment) -> Verdict {
