@@ -27,7 +27,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     write("scenarios.rs", &FOLDERS)?;
     write("earlier_texts.rs", &EARLIER_FOLDERS)?;
     write("experiments.rs", &["experiments"])?;
-    write("practice.rs", &["practice"])
+    write("practice.rs", &["practice"])?;
+    write("chapter_quizzes.rs", &["practice/chapters"])
 }
 
 /// Writes a list with the path and the text of each scenario in these folders.

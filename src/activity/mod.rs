@@ -23,6 +23,7 @@ mod way_back;
 
 use recraft_history::lesson::Layout;
 use recraft_protocol::edition::Edition;
+use recraft_script::chapters::{ChapterWork, teaching_step};
 use recraft_script::rulebook::LineRun;
 use recraft_share::hand_in::Practised;
 use recraft_worker::PlayedScenario;
@@ -100,6 +101,11 @@ pub struct Question {
 }
 
 impl Question {
+    /// The chapter and the step that teach the answer. `None` unless it belongs to the quiz of a chapter.
+    pub fn teaching_step(&self) -> Option<(u32, usize)> {
+        teaching_step(&self.template, self.right)
+    }
+
     /// The question with an answer, as a hand-in has it. `edition` is that of its run.
     pub fn answered(&self, chosen: Option<usize>, edition: Edition) -> Practised {
         let Self { template, seed, fingerprint, .. } = self.clone();
@@ -135,6 +141,9 @@ impl Activity {
     }
 
     pub fn handout<'a>(&self, session: &'a Session) -> Option<Handout<'a>> {
+        if let Some(work) = self.chapter_work() {
+            return Some(Handout::Option(format!("chapters={}", work.chapter)));
+        }
         match self {
             Self::Course(_) | Self::Practice(_) => self.option().map(Handout::Option),
             Self::Written(written) if session.has_lesson() || session.has_task() => {
@@ -151,12 +160,21 @@ impl Activity {
         }
     }
 
-    /// The name under which the user's progress and answers count: the name in the course, or else the title. The answers
+    /// The story or the quiz of a chapter, if it is one.
+    pub fn chapter_work(&self) -> Option<ChapterWork> {
+        match self {
+            Self::Library(name) => ChapterWork::named(name),
+            Self::Practice(question) => Some(ChapterWork::quiz(ChapterWork::named(&question.link)?.chapter)),
+            _ => None,
+        }
+    }
+
+    /// The name under which the user's progress and answers count: the name in the lab, or else the title. The answers
     /// to a quiz count together, under its own name.
     pub fn counts_as(&self, session: &Session) -> Option<String> {
         match self {
-            Self::Course(name) => Some(name.clone()),
-            Self::Library(_) | Self::Written(_) => Some(session.title().to_string()),
+            Self::Course(name) | Self::Library(name) => Some(name.clone()),
+            Self::Written(_) => Some(session.title().to_string()),
             Self::FirstScreen
             | Self::Free
             | Self::Example
@@ -180,7 +198,9 @@ impl Activity {
 
     /// Whether the stage shows the terms of all nodes and entries.
     pub fn needs_terms(&self, session: &Session) -> bool {
-        self.question().is_some() || session.needs_terms()
+        // The quiz of a chapter is drawn as its story is.
+        let is_practice = self.question().is_some_and(|question| question.teaching_step().is_none());
+        is_practice || session.needs_terms()
     }
 
     /// The layout that its author has chosen for the present moment.

@@ -124,6 +124,13 @@ impl Activities {
         self.now.address = Some(address);
     }
 
+    /// Gives the visit on the stage a button that leads back to the one with this number.
+    pub const fn lead_back_to(&mut self, number: u32) {
+        if number != self.now.number {
+            self.now.from = Some(number);
+        }
+    }
+
     pub fn log_mut(&mut self) -> Option<&mut LogSession> {
         if let Activity::Log(log) = &mut self.now.activity { Some(log) } else { None }
     }
@@ -146,7 +153,11 @@ impl Activities {
         let Begun { activity, session: begun, problem } = opening.begin(session, self.setting)?;
         // The browser's Back button must still lead to the slide of a lecture.
         let renews = self.now.activity.is_renewed_by(&activity) && !self.has_work(session) && self.counts();
-        let from = if leads_to(session, &activity) { Some(self.now.number) } else { None };
+        let mut from = if leads_to(session, &activity) { Some(self.now.number) } else { None };
+        if self.now.activity.rulebook().is_some() && activity.rulebook().is_some() {
+            // Each switch opens another run, but the reader is still on the same page.
+            from = self.now.from;
+        }
         self.visits += 1;
         self.exchange(Visit { from, ..Visit::new(self.visits, activity) }, begun, session);
         let problem = problem.or(self.arrive(session));

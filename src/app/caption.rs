@@ -117,6 +117,8 @@ impl App {
             addition.text =
                 fragment().child(p("aside").id("not-counted").child(note)).child(addition.text).into();
         }
+        addition.buttons =
+            fragment().child(addition.buttons).child(self.course.rule_button(card, &self.page)).into();
         // Practice has no end, so each answer offers the way back to the path.
         if self.practice.is_of_chapter(activity) && !card.asks() {
             let onward = map::continue_button(&self.course, &self.page).id("leave-practice");

@@ -55,7 +55,7 @@ impl App {
             ),
             Dialog::Writing => writing(&self.editor.writing, &self.page.library, on),
             Dialog::WhatIf => what_if(&self.what_if, on),
-            Dialog::Course => map(&self.course, &self.practice, &self.page),
+            Dialog::Course => map(&self.course, &self.practice, self.hand_in.works(), &self.page),
             Dialog::HandIn => hand_in(&self.hand_in, on),
             Dialog::Marks => marks(&self.marks, on),
             Dialog::Teach => teach(&self.teachers, &self.page),

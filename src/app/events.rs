@@ -35,7 +35,7 @@ impl App {
         }
         if has_heard {
             if self.counts() {
-                self.course.report(&mut self.page);
+                self.course.report(&mut self.page, self.hand_in.works());
             }
             self.page.store_work();
         }
@@ -132,7 +132,8 @@ impl App {
         self.lectures.refresh(&mut self.page);
         self.practice.refresh(self.hand_in.works(), &self.page.library);
         if self.page.places.dialog == Some(Dialog::HandIn) {
-            self.hand_in.prepare(&mut self.page, self.practice.work());
+            let homework = self.course.homework.with(self.page.activity());
+            self.hand_in.prepare(&mut self.page, self.practice.work(), homework);
         }
     }
 

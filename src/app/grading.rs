@@ -27,8 +27,9 @@ impl App {
             return Grading::Suspended;
         }
         for question in self.page.session.questions() {
-            // A learning platform scores each visit by itself.
-            let counts = self.course.is_assigned || self.stored_answer(question).is_none();
+            // A learning platform scores each visit to a lesson by itself. A chapter has the same marks everywhere.
+            let is_new_visit = self.course.is_assigned && !self.course.is_set_chapter(&self.page);
+            let counts = is_new_visit || self.stored_answer(question).is_none();
             if question.needs_choice && counts {
                 return Grading::WaitsAt(question.beat);
             }
@@ -40,9 +41,8 @@ impl App {
     pub fn is_graded_lesson(&self) -> bool {
         let activity = self.page.activity();
         let is_figure = self.page.embedded.is_some() && activity.is_scenario();
-        !is_figure
-            && self.counts()
-            && self.page.session.lesson().is_some_and(|card| activity.takes_answers(&card))
+        let takes_answers = |card| activity.takes_answers(&card) || self.course.is_set_chapter(&self.page);
+        !is_figure && self.counts() && self.page.session.lesson().is_some_and(takes_answers)
     }
 
     /// The answer that a hand-in of the lesson would have. It can be from an earlier visit.

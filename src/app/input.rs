@@ -5,7 +5,6 @@ use crate::browser::{self, Timeout};
 use crate::features::examples::is_famous;
 use crate::features::lecture::presentation::Shows;
 use crate::features::lecture::sheet::SHEET;
-use crate::features::lessons::ending::Epilogue;
 use crate::features::presenter::bar::BAR;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::input::{
@@ -79,6 +78,7 @@ impl App {
         let now_ms = browser::now_ms();
         let slide = self.slide_step();
         InputContext {
+            is_practice: self.page.activity().question().is_some(),
             after: self.destination(),
             cover: self.cover(),
             is_presenting: self.page.places.presenting,
@@ -124,11 +124,12 @@ impl App {
             return shown.next().map(Destination::Rulebook);
         }
         if self.shown_ending().is_some() {
-            return Some(match self.course.epilogue() {
-                Some(_) if !self.course.shows_epilogue => Destination::Epilogue,
-                Some(Epilogue::Finale) => Destination::Sandbox,
-                Some(Epilogue::Methods) | None => Destination::Path,
-            });
+            return Some(self.course.after_ending(page, self.hand_in.works()));
+        }
+        let has_open_quiz =
+            page.activity().question().is_some() && !self.practice.has_finished_quiz(page.activity());
+        if !has_open_quiz && let Some(next) = self.course.after_chapter_work(page, self.hand_in.works()) {
+            return Some(next);
         }
         if let Some(next) = self.course.next(page) {
             return Some(Destination::Stop { name: next.name().into(), title: next.title().into() });
@@ -197,6 +198,8 @@ impl App {
         match destination {
             Destination::Stop { name, .. } => self.update_lessons(LessonsMsg::Begin(name)),
             Destination::Path => self.update_lessons(LessonsMsg::Continue),
+            Destination::Work(work) => self.update_lessons(LessonsMsg::DoWork(work)),
+            Destination::Finale => self.update_lessons(LessonsMsg::Finale),
             Destination::Epilogue => self.course.show_epilogue(&mut self.page),
             Destination::Sandbox => self.enter_sandbox_with_run(),
             Destination::Pins => self.enter_sandbox_with_pins(),

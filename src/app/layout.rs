@@ -157,14 +157,17 @@ impl App {
             is_harm_told: true,
             tabs: HeaderTab::ALL,
             has_share_icon: false,
+            // The page has this button itself.
+            hands_in: false,
             ..self.header_props()
         };
+        let after = self.course.after_ending(&self.page, self.hand_in.works());
         let page = self
             .root()
             .class("headlined")
             .attr("inert", self.page.places.dialog.is_some())
             .child(memo(header::header, header))
-            .child(ending::view::ending(ending, &self.course, &self.page));
+            .child(ending::view::ending(ending, &self.course, &after, &self.page));
         fragment().child(page).child(self.dialog()).into()
     }
 
@@ -291,7 +294,8 @@ impl App {
             tabs: self.header_tabs(),
             current: self.shows_own_run().then_some(HeaderTab::Sandbox),
             has_share_icon: page.has_run() && !page.is_first_screen() && !page.is_sandbox(),
-            hands_in: self.hand_in.is_requested() && self.hand_in.has_work_on_stage(page),
+            hands_in: self.course.homework.with(page.activity()).is_some()
+                || (self.hand_in.is_requested() && self.hand_in.has_work_on_stage(page)),
             log: !self.page.has_run(),
             story: self.guide().is_story(),
             is_harm_told: self.guide().is_story() && self.course.follows_path(self.page.activity()),

@@ -6,9 +6,10 @@ use crate::activity::RulebookPage;
 use crate::features::introductions::STORIES;
 use crate::features::lessons::course;
 use crate::features::tasks::handed_in;
-use crate::msg::{Dialog, LessonsMsg};
+use crate::msg::{Chapter, Dialog, LessonsMsg};
 use crate::page::Page;
 use crate::page::library::{Loading, named_scenarios, unknown};
+use crate::session::{Action, Grading, LessonStep};
 
 use super::App;
 
@@ -35,6 +36,20 @@ impl App {
             LessonsMsg::Fetched(file) => self.receive_library(file.as_deref()),
             LessonsMsg::Begin(name) if STORIES.contains(&name.as_str()) => {
                 self.course.begin(&name, page, works);
+            }
+            LessonsMsg::DoWork(work) if !work.is_quiz => self.course.begin(&work.name(), page, works),
+            LessonsMsg::Review(chapter, step) => {
+                let question = page.activities.now().number;
+                page.open_library(course::story(chapter));
+                page.activities.lead_back_to(question);
+                self.go_to_beat(step - 1);
+            }
+            LessonsMsg::Finale => {
+                if self.course.ending.is_none() {
+                    page.open_library(course::story(Chapter::Merge));
+                    self.go_to_beat(usize::MAX);
+                }
+                self.course.show_epilogue(&mut self.page);
             }
             LessonsMsg::Continue if let Some(stop) = self.course.next_stop() => {
                 self.carry_out_or_wait(LessonsMsg::Begin(stop.into()));
@@ -74,12 +89,28 @@ impl App {
             LessonsMsg::Continue | LessonsMsg::PractiseEverything => self.practice.begin(&[], page, works),
             LessonsMsg::PractiseChapter(chapter) => self.practice.begin(course::depth(chapter), page, works),
             LessonsMsg::Rulebook(shown) => self.rulebook.open(shown, page),
+            LessonsMsg::SeeRule(line) => {
+                let story = page.activities.now().number;
+                self.rulebook.open(RulebookPage::without(line), page);
+                page.activities.lead_back_to(story);
+            }
+            LessonsMsg::DoWork(quiz) => {
+                self.practice.ask(Some(course::story(Chapter::of(quiz))), page, works);
+            }
             LessonsMsg::GoBack(number) => page.go_back(number),
             LessonsMsg::Practise(question) => self.practice.ask(question.as_deref(), page, works),
             LessonsMsg::Lecture { name, index } => self.present_ready(name, index),
             LessonsMsg::OpenLectureItem => self.open_target(),
             LessonsMsg::ShowWork(text) => handed_in::show(&text, page),
         }
+    }
+
+    /// Goes to a beat of the story that has just opened, or to its end. The questions before it can still be answered.
+    fn go_to_beat(&mut self, place: usize) {
+        let Some(card) = self.page.session.lesson() else { return };
+        self.page.session.set_grading(Grading::Suspended);
+        self.page.act(Action::Lesson(LessonStep::To(card.lesson.place_of(place))));
+        self.hear_events();
     }
 
     fn receive_library(&mut self, file: Option<&str>) {

@@ -11,6 +11,7 @@ use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
 use crate::features::lecture::origin::SlideUrl;
 use crate::features::lessons::Course;
+use crate::features::lessons::homework::Homework;
 use crate::features::log_reader::LogReader;
 use crate::features::practice::Practice;
 use crate::features::rules::RuleEditor;
@@ -60,8 +61,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         || sharing::is_expected()
         || start.lecture.is_some()
         || (page.embedded.is_some() && query.split('&').any(|pair| pair.starts_with("code")))
-        || (page.embedded.is_none()
-            && (start.lesson.is_some() || start.practice.is_some() || start.rules.is_some()));
+        || (page.embedded.is_none() && needs_library(&start));
     // An embedded lab ignores the theme that the reader has chosen for the whole page.
     let remembered = if page.embedded.is_some() { None } else { Device::remembered_theme() };
     page.device.show_theme(start.theme.or(remembered));
@@ -117,6 +117,9 @@ pub fn app(on: &Callback<Msg>) -> App {
         page,
     };
     app.course.is_assigned = app.page.embedded.is_some() || (browser::is_framed() && !is_plain);
+    if app.page.embedded.is_none() {
+        app.course.homework = Homework { chapters: start.chapters, asks_for_hand_in: start.asks.is_some() };
+    }
     match stored {
         Some(visit) => app.restore(visit),
         None if is_plain && let Some(place) = browser::take_place_of_film() => app.continue_film(place),
@@ -179,6 +182,17 @@ fn play(start: &Start, session: &mut Session) {
     }
 }
 
+/// Whether what the URL asks for can have to wait for the library.
+fn needs_library(start: &Start) -> bool {
+    start.lesson.is_some() || start.practice.is_some() || start.rules.is_some() || only_sets_homework(start)
+}
+
+/// Whether the URL names chapters, but nothing to open. Then the student continues with them.
+fn only_sets_homework(start: &Start) -> bool {
+    let names_other = start.story.is_some() || start.lesson.is_some() || start.practice.is_some();
+    start.chapters.is_some() && !names_other && !sharing::is_expected()
+}
+
 /// Whether the address asks for no run. A link that names the default preset does.
 fn asks_for_nothing(start: &Start, query: &str) -> bool {
     let has_defaults = *start == Start { theme: start.theme, ..Start::default() };
@@ -227,6 +241,14 @@ impl App {
             && self.page.embedded.is_none()
         {
             self.carry_out_or_wait(LessonsMsg::Rulebook(RulebookPage::of_link(runs)));
+            self.refresh();
+            return;
+        }
+        if let Some(chapters) = self.course.homework.chapters
+            && only_sets_homework(start)
+            && let Some(work) = self.course.open_homework(self.hand_in.works()).or(chapters.works().last())
+        {
+            self.carry_out_or_wait(LessonsMsg::DoWork(work));
             self.refresh();
             return;
         }

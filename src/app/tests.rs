@@ -12,6 +12,7 @@ mod endings;
 mod famous;
 mod glossary;
 mod hard_states;
+mod homework;
 mod input_table;
 mod keeping;
 mod lab;

@@ -1,5 +1,7 @@
 //! All that the meaning of a press depends on, as plain data.
 
+use recraft_script::chapters::ChapterWork;
+
 use crate::activity::RulebookPage;
 use crate::browser::Overflow;
 use crate::session::{MoveRules, ReaderState, Session, YouCard, key_at_turn};
@@ -17,6 +19,8 @@ pub struct InputContext {
     pub captions_pass: bool,
     /// Whether the end of the lesson would show the same as this beat.
     pub is_last_beat: bool,
+    /// Whether it is a practice question, or one of a quiz.
+    pub is_practice: bool,
     /// What follows the lesson or the task.
     pub after: Option<Destination>,
     /// Whether the scenario has a task that follows its captions.
@@ -48,6 +52,10 @@ pub enum Destination {
     },
     /// The first stop that the reader has not finished.
     Path,
+    /// A story or a quiz, where the reader still has something to answer.
+    Work(ChapterWork),
+    /// The last page of the path.
+    Finale,
     /// The page after the ending of a chapter.
     Epilogue,
     /// The Sandbox, with the run of the story.
@@ -148,6 +156,7 @@ impl InputContext {
             side_road: session.side_road_ahead(),
             captions_pass: session.captions_pass(),
             is_last_beat: card.is_some_and(|card| card.has_nothing_more()),
+            is_practice: false,
             after: None,
             has_own_task: session.origin.task.is_some(),
             needs_choice: session.needs_choice(),

@@ -38,11 +38,7 @@ pub(super) fn forward(source: Source, context: &InputContext) -> Effect {
         | Challenge { can_show: true, .. } => next_in_script(context),
         Caption | Answer | Challenge { can_show: false, .. } => {
             // Neither a figure nor a practice question has an end to show.
-            if ends_figure || context.after == Some(Destination::Question) {
-                leave(context)
-            } else {
-                next_beat(context)
-            }
+            if ends_figure || context.is_practice { leave(context) } else { next_beat(context) }
         }
         // The main button would drop the task, which has a button of its own.
         End { .. } if context.has_own_task && source != Source::Button => {

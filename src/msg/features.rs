@@ -35,6 +35,14 @@ pub enum LessonsMsg {
     OpenNamed(String),
     /// Start the stop that comes next for this reader.
     Continue,
+    /// Open a story or a quiz where the reader still has something to answer.
+    DoWork(recraft_script::chapters::ChapterWork),
+    /// Open a story at this step, with a way back to the question on the stage.
+    Review(super::Chapter, usize),
+    /// Open the run of this line of the rulebook, with a way back to the story on the stage.
+    SeeRule(Line),
+    /// Open the last page of the path.
+    Finale,
     /// Open this chapter on the map.
     ShowChapter(super::Chapter),
     /// Open the map at the optional stops of this chapter.
@@ -316,6 +324,8 @@ pub enum TeachersMsg {
     Variants(u32),
     /// The kind of question at this place is asked, or no longer asked.
     Kind(usize),
+    /// Add a chapter to the homework, or take it out.
+    Chapter(super::Chapter),
     /// The part after `#` of the link to the teacher's own text.
     Packed(String),
     /// Leaves out the kinds of questions that need more than Raft, or asks them again.

@@ -1,5 +1,6 @@
 //! The places that a user can open: the parts of the side column, the levels of the timeline, the chapters of the map, and the dialogs.
 
+use recraft_script::chapters::ChapterWork;
 use recraft_words::t;
 
 /// Defines the views that captions and links can open. Each one has its name in captions, and its number in links. The
@@ -243,6 +244,18 @@ impl Chapter {
 
     pub const fn number(self) -> usize {
         self as usize + 1
+    }
+
+    pub const fn story(self) -> ChapterWork {
+        ChapterWork::story(self as u32 + 1)
+    }
+
+    pub const fn quiz(self) -> ChapterWork {
+        ChapterWork::quiz(self as u32 + 1)
+    }
+
+    pub const fn of(work: ChapterWork) -> Self {
+        Self::ALL[work.chapter as usize - 1]
     }
 }
 

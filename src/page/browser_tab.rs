@@ -18,7 +18,7 @@ use super::Page;
 /// How the entry of Learn, Examples or Teach ends. Before this, it names the visit behind that page.
 const COVERED: &str = " map";
 /// The options of an address that stay when another activity opens.
-const LASTING: [&str; 3] = ["lang=", "theme=", "ask="];
+const LASTING: [&str; 4] = ["lang=", "theme=", "ask=", "chapters="];
 
 pub struct BrowserTab {
     key: String,

@@ -5,7 +5,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use recraft_script::library::{Entry, course, experiments, lectures, library, line_runs, practice};
+use recraft_script::library::{Entry, course, experiments, lectures, library, line_runs, templates};
 use recraft_script::most_similar;
 use recraft_sim::run::Run;
 use recraft_words::t;
@@ -95,7 +95,7 @@ impl Library {
             loading: Loading::Done,
             lessons: course(Entry::read(text)).into_iter().map(Rc::new).collect(),
             experiments: experiments(Entry::read(text)).into_iter().map(Rc::new).collect(),
-            templates: practice(Entry::read(text)),
+            templates: templates(Entry::read(text)),
             lectures: lectures(Entry::read(text)).into_iter().map(Rc::new).collect(),
         };
     }
@@ -107,7 +107,7 @@ impl Library {
             loading: Loading::Done,
             lessons: course(Entry::all()).into_iter().map(Rc::new).collect(),
             experiments: Entry::all_experiments().into_iter().map(Rc::new).collect(),
-            templates: Entry::all_practice(),
+            templates: Entry::all_templates(),
             lectures: Vec::new(),
         }
     }
@@ -135,6 +135,11 @@ impl Library {
     }
 
     /// The templates of the practice questions, in the order of the course.
+    pub fn kinds(&self) -> &[Entry] {
+        &self.templates[..self.templates.partition_point(|template| !template.is_of_chapter())]
+    }
+
+    /// The same, and after them those of the chapters' quizzes.
     pub fn templates(&self) -> &[Entry] {
         &self.templates
     }

@@ -1,14 +1,15 @@
 //! Reads the page's address, which says what to start with.
 //!
-//! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &present=1
+//! `?preset=three|five|seven|figure-3|five-by-five|ten-by-ten|hundred &scenario=NAME &lesson=NAME &practice=KIND-SEED|QUESTIONS &chapters=1-3,5 &present=1
 //! &rules=LINE,LINE
-//! &lecture=NAME &slide=N &edition=N &step=N &last=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=number|mail &panels=0|1 &seed=N &chance=shared|keyed &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
+//! &lecture=NAME &slide=N &edition=N &step=N &last=N &us=N &given=N &you=NODE &run=0|1 &layout=ring|logs &ask=name|number|mail &panels=0|1 &seed=N &chance=shared|keyed &play=0|1 &speed=1/20 &load=CLIENTS &theme=light|dark|contrast &measure=1|sim|history`
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_rules::book::Line;
+use recraft_script::chapters::{self, Chapters};
 use recraft_script::most_similar;
 use recraft_script::rulebook::LineRun;
 use recraft_sim::chance::Chance;
@@ -43,6 +44,8 @@ pub struct Start {
     pub lesson: Option<String>,
     /// The practice question to start with, or its kind, or a quiz.
     pub practice: Option<String>,
+    /// The chapters that a teacher has set as homework.
+    pub chapters: Option<Chapters>,
     /// The page of the rulebook, with the lines that are off. The run of the last one plays.
     pub rules: Option<Vec<LineRun>>,
     /// The step of the lesson or scenario to start at, counted from 1.
@@ -65,7 +68,7 @@ pub struct Start {
     pub edition: Option<Edition>,
     /// Whether the stage shows the board, whatever the lesson or scenario says.
     pub logs: Option<bool>,
-    /// What a hand-in must contain, besides the name.
+    /// What a hand-in must say about its student. `None` if the link asks for no hand-in.
     pub asks: Option<Asks>,
     /// Whether to start in the presentation view.
     pub present: bool,
@@ -82,6 +85,7 @@ pub struct Start {
 /// What a teacher needs to know who handed something in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asks {
+    Name,
     Number,
     Mail,
 }
@@ -149,7 +153,7 @@ impl Start {
     /// Reads names such as `last-term,joint-election`. `with-NAME` asks for the replay with that line on. A wrong name is
     /// reported, and the others count.
     fn set_rules(&mut self, value: &str) -> Result<(), String> {
-        let value = value.replace("%2C", ",").replace("%2c", ",");
+        let value = with_commas(value);
         let mut runs = Vec::new();
         let mut wrong = None;
         // An option without a value has the value 1.
@@ -202,6 +206,12 @@ impl Start {
             }
             "lesson" => self.lesson = Some(value.chars().take(80).collect()),
             "practice" => self.practice = Some(value.chars().take(80).collect()),
+            "chapters" => {
+                let expected = || {
+                    t!("the chapters must be numbers from 1 to {last}, such as 1-3,5", last = chapters::LAST)
+                };
+                self.chapters = Some(Chapters::read(&with_commas(value)).ok_or_else(expected)?);
+            }
             "lecture" => self.lecture = Some(value.chars().take(80).collect()),
             "step" => self.step = Some(step(value)?),
             "slide" => {
@@ -224,11 +234,12 @@ impl Start {
             "layout" => return Err(t!("the layout must be ring or logs").to_owned()),
             "ask" => {
                 self.asks = Some(match value {
+                    "name" => Asks::Name,
                     "number" => Asks::Number,
                     "mail" => Asks::Mail,
                     _ => {
                         return Err(t!(
-                            "a hand-in can ask for a number or an email address (ask=number or ask=mail)"
+                            "a hand-in can ask for a name, a number or an email address (ask=name, ask=number or ask=mail)"
                         )
                         .to_owned());
                     }
@@ -245,6 +256,11 @@ impl Start {
         }
         Ok(())
     }
+}
+
+/// Some email programs and platforms encode the commas of a link.
+fn with_commas(value: &str) -> String {
+    value.replace("%2C", ",").replace("%2c", ",")
 }
 
 fn step(value: &str) -> Result<usize, String> {

@@ -40,7 +40,7 @@ fn address(text: &str) -> Result<String, String> {
 
 #[derive(Debug, Args)]
 pub(crate) struct LinkOptions {
-    /// The scenario; - is the standard input; `practice-10` is a quiz with ten questions
+    /// The scenario; - is the standard input; `chapters-1-3` are three chapters as homework, and `practice-10` is a quiz with ten questions
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// Open the run at this moment, such as 300ms or 1.5s (default: the beginning)
@@ -85,12 +85,16 @@ pub(crate) fn print_link(options: &LinkOptions) -> Result<Verdict, String> {
         Ask::Number => "ask=number",
         Ask::Mail => "ask=mail",
     });
-    if let Some(quiz) = library::quiz(&options.file)? {
-        let ask = ask.map_or_else(String::new, |ask| format!("&{ask}"));
+    if let Some(query) = library::query_of_homework(&options.file)? {
+        let ask = match ask {
+            Some(ask) => format!("&{ask}"),
+            // Chapters are homework only if their link asks for a hand-in.
+            None if query.starts_with("chapters=") => "&ask=name".to_owned(),
+            None => String::new(),
+        };
         print(&format!(
-            "{}?{}{ask}\n",
-            options.lab.needed()?.split(['#', '?']).next().unwrap_or_default(),
-            library::query_of(&quiz)
+            "{}?{query}{ask}\n",
+            options.lab.needed()?.split(['#', '?']).next().unwrap_or_default()
         ));
         return Ok(Verdict::Held);
     }

@@ -26,6 +26,7 @@ const SUBMISSION: &str = "/autograder/submission";
 A hand-in is a text with a code, in any file: text, email, web page, table, Word document or zip. Each run is played again, so the marks do not depend on what the file says.
 
 Examples:
+  recraft grade chapters-1-3 handed-in/
   recraft grade stop-a-cluster handed-in/
   recraft grade stop-a-cluster handed-in/ --class students.csv --gradebook > marks.csv
   recraft grade practice-10 handed-in/
@@ -76,7 +77,7 @@ pub(crate) struct Options {
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     interrupt::listen();
     let began = Instant::now();
-    let (course, places) = course(&options.paths)?;
+    let (course, places) = course(&library::with_chapters(&options.paths)?)?;
     if places.is_empty() {
         return Err("name the hand-ins after the tasks: a folder, or files".into());
     }
@@ -123,6 +124,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     } else {
         table::text(&course, &marks)
     });
+    if options.answers {
+        remarks.extend(tally::hardest(&tally::tallies(&course, &marks)).iter().map(|tally| tally.summary()));
+    }
     remarks.push(counting::remark(&course, &marks, points));
     let warnings = counting::warnings(&course, &marks);
     if !warnings.is_empty() || !counting::not_counted(&marks).is_empty() {

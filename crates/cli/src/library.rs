@@ -1,12 +1,13 @@
 //! The scenarios and lessons inside the program, and `recraft list`.
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use clap::Args;
 use recraft_marks::Assignment;
 use recraft_protocol::edition::Edition;
+use recraft_script::chapters::{self, ChapterWork, Chapters};
 use recraft_script::library::{EXPERIMENTS, Entry, PRACTICE, SCENARIOS, line_runs};
 use recraft_script::model::Scenario;
 use recraft_script::parse;
@@ -42,13 +43,50 @@ fn replay(name: &str) -> Option<&'static str> {
     REPLAYS.get(name).map(String::as_str)
 }
 
-/// The name of a lesson of the course, if this names one.
+/// The chapters that this names, such as `chapters-1-3`.
+fn chapters(path: &Path) -> Result<Option<Chapters>, String> {
+    let name = path.to_str().unwrap_or_default();
+    let Some(numbers) = name.strip_prefix(chapters::NAME) else { return Ok(None) };
+    if path.exists() {
+        return Ok(None);
+    }
+    match Chapters::read(numbers) {
+        Some(chapters) => Ok(Some(chapters)),
+        None => Err(format!(
+            "{name}: there is no such file, and the chapters have the numbers 1 to {}. Name them like `chapters-1-3,5`",
+            chapters::LAST
+        )),
+    }
+}
+
+/// The query of the URL that opens the chapters or the quiz with this name.
+pub(crate) fn query_of_homework(path: &Path) -> Result<Option<String>, String> {
+    if let Some(chapters) = chapters(path)? {
+        return Ok(Some(format!("chapters={chapters}")));
+    }
+    Ok(quiz(path)?.as_ref().map(query_of))
+}
+
+/// These names and paths, with the stories and the quizzes of its chapters in the place of each name such as `chapters-1-3`.
+pub(crate) fn with_chapters(paths: &[PathBuf]) -> Result<Vec<PathBuf>, String> {
+    let mut all = Vec::new();
+    for path in paths {
+        match chapters(path)? {
+            Some(chapters) => all.extend(chapters.works().map(|work| PathBuf::from(work.name()))),
+            None => all.push(path.clone()),
+        }
+    }
+    Ok(all)
+}
+
+/// The name of a lesson or a chapter of the course, if this names one.
 pub(crate) fn lesson(path: &Path) -> Option<&'static str> {
     if path.is_file() {
         return None;
     }
     let text = text(path)?;
-    let (path, _) = SCENARIOS.iter().find(|(path, own)| path.starts_with("lessons/") && *own == text)?;
+    let is_of_course = |path: &str| path.starts_with("lessons/") || ChapterWork::named(name(path)).is_some();
+    let (path, _) = SCENARIOS.iter().find(|(path, own)| is_of_course(path) && *own == text)?;
     Some(name(path))
 }
 
@@ -74,7 +112,7 @@ pub(crate) fn quiz(path: &Path) -> Result<Option<Assignment>, String> {
     }
     let name = path.to_str().unwrap_or_default();
     let Some(quiz) = Quiz::named(name) else { return Ok(None) };
-    let templates = quiz.texts(&Entry::all_practice()).map_err(|why| format!("{name}: {why}"))?;
+    let templates = quiz.texts(&Entry::all_templates()).map_err(|why| format!("{name}: {why}"))?;
     Ok(Some(Assignment::quiz(name.to_owned(), quiz.title(), templates)))
 }
 
@@ -110,6 +148,9 @@ pub(crate) fn list(_: &Options) -> Verdict {
         }
         print(&format!("  {:<44} {}\n", name(path), title_of(text)));
     }
+    print(
+        "\nIn `grade` and `scorm`, `chapters-1-3` are the chapters 1 to 3, each with its quiz, such as `practice-chapter-1`.\n",
+    );
     print(
         "\nThe quiz `practice-10:1-8` has ten questions of the kinds 1 to 8. `practice-10` has the kinds 1 to 17.\n",
     );

@@ -80,8 +80,8 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
 
 fn opening(file: &Path) -> Result<Opening, Bad> {
     let at = |address| Ok(Opening { address, log: None });
-    if let Some(quiz) = library::quiz(file).map_err(Bad::File)? {
-        return at(format!("?{}", library::query_of(&quiz)));
+    if let Some(query) = library::query_of_homework(file).map_err(Bad::File)? {
+        return at(format!("?{query}"));
     }
     if let Some(lesson) = library::lesson(file) {
         return at(format!("?lesson={lesson}"));

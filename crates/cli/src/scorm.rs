@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use recraft_figure::{fragment, moment_at};
+use recraft_marks::Assignment;
 use recraft_scene::svg::escape;
+use recraft_script::chapters::{ChapterWork, Chapters};
 use recraft_script::play_in_its_edition;
 use recraft_script::player::Telling;
 use zip::ZipWriter;
@@ -23,7 +25,7 @@ const LAB: &str = "lab";
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
-    /// The lessons and tasks: files, or names that `recraft list` shows; `practice-10` is a quiz with ten questions
+    /// The lessons and tasks: files, or names that `recraft list` shows; `chapters-1-3` are three chapters with their quizzes, and `practice-10` is a quiz with ten questions
     #[arg(required = true, value_name = "LESSON")]
     lessons: Vec<PathBuf>,
     /// The package to write
@@ -47,18 +49,21 @@ struct Item {
     title: String,
     /// The address in the package.
     address: String,
+    /// What `recraft grade` gives for it.
+    points: usize,
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let mut files = page(&options.page)?;
-    if options.lessons.len() > ITEMS_MAX {
+    let lessons = library::with_chapters(&options.lessons)?;
+    if lessons.len() > ITEMS_MAX {
         return Err(format!("a module can have at most {ITEMS_MAX} lessons and tasks. Pack several modules"));
     }
     let mut items = Vec::new();
-    for path in &options.lessons {
+    for path in &lessons {
         if let Some(quiz) = library::quiz(path)? {
             let address = format!("{LAB}/index.html?{}", library::query_of(&quiz));
-            items.push(Item { name: quiz.name, title: quiz.title, address });
+            items.push(Item { points: quiz.points(), name: quiz.name, title: quiz.title, address });
             continue;
         }
         match load(path) {
@@ -66,6 +71,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
             Err(bad) => return Ok(complain(path, &bad)),
         }
     }
+    stay_within_chapters(&mut items);
     files.insert(0, ("index.html".into(), course(&options.title, &items).into_bytes()));
     files.insert(1, ("course.js".into(), SCRIPT.into()));
     files.insert(2, ("course.css".into(), STYLE.into()));
@@ -81,9 +87,15 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
 fn item(path: &Path, scenario: &recraft_script::model::Scenario) -> Result<Item, String> {
     let file = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let title = scenario.title.clone().filter(|title| !title.trim().is_empty()).unwrap_or(file);
+    let points = Assignment::new(&title, scenario).ok().flatten().map_or(0, |assignment| assignment.points());
     // The lab has the lessons of the course, in every language. Everything else is in the address.
     if let Some(name) = library::lesson(path) {
-        return Ok(Item { address: format!("{LAB}/index.html?lesson={name}"), name: name.into(), title });
+        return Ok(Item {
+            address: format!("{LAB}/index.html?lesson={name}"),
+            name: name.into(),
+            title,
+            points,
+        });
     }
     let report = play_in_its_edition(scenario);
     let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
@@ -94,7 +106,18 @@ fn item(path: &Path, scenario: &recraft_script::model::Scenario) -> Result<Item,
         ));
     }
     let address = format!("{LAB}/index.html#{}", fragment(&scenario.text, &report, moment_at(&report, 0))?);
-    Ok(Item { name: String::new(), title, address })
+    Ok(Item { name: String::new(), title, address, points })
+}
+
+/// Names the chapters of the module in their addresses, so that the lab does not lead on to others.
+fn stay_within_chapters(items: &mut [Item]) {
+    let works = items.iter().filter_map(|item| ChapterWork::named(&item.name));
+    let chapters = works.fold(Chapters::NONE, |chapters, work| chapters.with(work.chapter, true));
+    for item in items {
+        if ChapterWork::named(&item.name).is_some() {
+            item.address = format!("{}&chapters={chapters}", item.address);
+        }
+    }
 }
 
 /// All files of the lab's page, with their names in the package.
@@ -125,12 +148,15 @@ fn page(folder: &Path) -> Result<Vec<(String, Vec<u8>)>, String> {
 
 /// The page that shows the lab and the list of lessons.
 fn course(title: &str, items: &[Item]) -> String {
-    let item = |Item { name, title, address }: &Item| {
+    // Chapters differ much in their points, so their score is that of `recraft grade`. In other modules, all items count the same.
+    let has_chapters = items.iter().any(|item| ChapterWork::named(&item.name).is_some());
+    let item = |Item { name, title, address, points }: &Item| {
+        let weight = if has_chapters { format!(" data-points=\"{points}\"") } else { String::new() };
         let name = escape(name);
         let title = escape(title);
         let address = escape(address);
         format!(
-            "<li><a href=\"{address}\" data-name=\"{name}\" data-title=\"{title}\">{title} <span></span></a></li>\n"
+            "<li><a href=\"{address}\" data-name=\"{name}\" data-title=\"{title}\"{weight}>{title} <span></span></a></li>\n"
         )
     };
     let list: String = items.iter().map(item).collect();

@@ -128,6 +128,10 @@ impl Page {
         let path: String =
             self.script(&format!("return document.getElementById('lesson-{name}').closest('.path').id;"))?;
         self.find(&format!("[aria-controls='{path}']"))?.click()?;
+        let folded = self.all(&format!(".path-revision:not([open]):has(#lesson-{name}) > summary"))?;
+        if let Some(revision) = folded.first() {
+            revision.click()?;
+        }
         self.find(&format!(".path:not([hidden]) #lesson-{name}"))
     }
 

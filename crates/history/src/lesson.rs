@@ -9,6 +9,7 @@
 mod code;
 mod cue;
 mod emphasis;
+mod group;
 mod moves;
 mod names;
 mod role;
@@ -24,6 +25,7 @@ use crate::Moment;
 
 pub use cue::{Cue, Kind, Kinds, Marks, MoveCue};
 pub use emphasis::Emphasis;
+pub use group::{Group, Grouped};
 pub use moves::{Flashback, Press, Spot, Verb, YourMove};
 pub use names::{
     Phrase, Piece, Sign, link_targets, named_by_link, nodes_by_name, pieces, read_links, with_node_names,
@@ -159,6 +161,19 @@ impl Script {
         latest.into_iter().flatten().find_map(named).unwrap_or(self.layout)
     }
 
+    /// Whether this choice is right for the question at this beat. The right one has the text of the next answer.
+    #[must_use]
+    pub fn is_right(&self, question: usize, choice: usize) -> bool {
+        let Some(Says::Question { choices, .. }) = self.beats.get(question).map(|beat| &beat.says) else {
+            return false;
+        };
+        let answer = self.beats[question..].iter().find_map(|beat| match &beat.says {
+            Says::Answer { text, .. } => Some(text),
+            _ => None,
+        });
+        answer.is_some() && choices.get(choice) == answer
+    }
+
     /// The moment of a beat. After the last one, it is the end.
     #[must_use]
     pub fn moment_of(&self, place: usize) -> Moment {
@@ -280,7 +295,8 @@ pub enum Says {
         choices: Vec<String>,
         /// The node that the reader is, if this is its [turn](recraft_sim::turn::Turn). The choices are then the answers of the turn.
         you: Option<NodeId>,
-        /// The kinds of marks that are its evidence. Empty if it needs them all.
+        /// The kinds of marks that are its evidence, and what [only its answer](Shown::is_for_answer) has. Empty if it needs all
+        /// marks.
         shows: Vec<Shown>,
     },
     /// The answer to the last question.
@@ -321,6 +337,8 @@ pub enum Shown {
     /// All marks of a kind. They stay until the next caption.
     Kind(Kind),
     Layout(Layout),
+    /// One node of an outlined [`Group`].
+    Grouped(Grouped),
 }
 
 impl Shown {
@@ -331,8 +349,14 @@ impl Shown {
             Self::Client(_) => Some(Kind::Clients),
             Self::Sign(_) | Self::Index(_) => Some(Kind::Entries),
             Self::Kind(kind) => Some(kind),
-            Self::Node(_) | Self::Cluster(_) | Self::Layout(_) => None,
+            Self::Node(_) | Self::Cluster(_) | Self::Layout(_) | Self::Grouped(_) => None,
         }
+    }
+
+    /// Whether it waits for the answer if a question names it. To point at it earlier would give the answer away.
+    #[must_use]
+    pub const fn is_for_answer(self) -> bool {
+        matches!(self, Self::Kind(Kind::Comparison)) || !matches!(self, Self::Kind(_))
     }
 }
 

@@ -3,6 +3,7 @@
 //! Everything that counts raises the maximum of every student. So the teacher decides it, and never a student or a majority.
 
 use recraft_protocol::table::{SmallSet, Table};
+use recraft_script::chapters::ChapterWork;
 use recraft_sim::codec_of_record;
 use recraft_sim::order::Order;
 use recraft_words::punctuation::{signs, two_sentences};
@@ -37,13 +38,13 @@ impl HandedIn {
     }
 }
 
-/// What counts if the teacher has named nothing. This is clear only if the hand-ins contain nothing else.
+/// What counts if the teacher has named nothing. This is clear only if the hand-ins contain nothing else: one work, or the
+/// chapters of one link. A hand-in lists all of these, also those that its student has not begun.
 #[must_use]
-pub fn only_work(works: &[HandedIn]) -> Option<&str> {
-    match works {
-        [only] => Some(&only.name),
-        _ => None,
-    }
+pub fn obvious_works(works: &[HandedIn]) -> &[HandedIn] {
+    let is_of_link =
+        |work: &HandedIn| ChapterWork::named(&work.name).is_some() && work.students == works[0].students;
+    if works.len() == 1 || works.iter().all(is_of_link) { works } else { &[] }
 }
 
 /// The works that count, in the order of the course.
@@ -58,7 +59,7 @@ pub fn counted(course: &Course, marks: &Marks) -> Vec<HandedIn> {
         .collect()
 }
 
-/// The other works in the hand-ins. Those of the most students come first.
+/// The other works in the hand-ins. Those of the most students come first, and chapters keep their order.
 #[must_use]
 pub fn not_counted(marks: &Marks) -> Vec<HandedIn> {
     let mut students = Table::<String, usize>::new();
@@ -67,7 +68,7 @@ pub fn not_counted(marks: &Marks) -> Vec<HandedIn> {
     }
     let mut works: Vec<HandedIn> =
         students.iter().map(|(name, &students)| HandedIn { name: name.clone(), students }).collect();
-    works.order_by_key(|work| std::cmp::Reverse(work.students));
+    works.order_by_key(|work| (std::cmp::Reverse(work.students), ChapterWork::named(&work.name)));
     works
 }
 

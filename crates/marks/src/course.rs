@@ -4,6 +4,7 @@ use std::sync::OnceLock;
 
 use recraft_history::lesson::Says;
 use recraft_protocol::edition::Edition;
+use recraft_script::chapters::present_name;
 use recraft_script::lesson::script;
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::task::Judge;
@@ -185,6 +186,12 @@ impl Assignment {
         self.key(edition).map_or(0, |key| key.right.iter().flatten().count()) + self.templates.len()
     }
 
+    /// What it is worth if a solved task and a right answer give one point each.
+    #[must_use]
+    pub fn points(&self) -> usize {
+        usize::from(self.judge.is_some()) + self.questions(None)
+    }
+
     /// Whether a question is answered in the student's own words.
     pub(crate) fn asks_for_words(&self, edition: Option<Edition>) -> bool {
         self.key(edition).is_some_and(|key| key.right.contains(&None))
@@ -249,5 +256,8 @@ pub(crate) fn assignment_of(course: &Course, of: &str, played: Option<&Submitted
     let begins_so = |one: &Assignment| {
         one.judge.as_ref().zip(played).is_some_and(|(judge, played)| judge.is_attempt(&played.run))
     };
-    course.iter().position(is_named).or_else(|| course.iter().position(begins_so))
+    let present = present_name(of);
+    let by_name =
+        course.iter().position(is_named).or_else(|| course.iter().position(|one| one.name == present));
+    by_name.or_else(|| course.iter().position(begins_so))
 }

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use recraft_protocol::edition::Edition;
 use recraft_protocol::table::{SmallSet, Table};
+use recraft_script::chapters::present_name;
 use recraft_script::task::Verdict;
 use recraft_share::hand_in::{Answer, HandIn};
 use recraft_sim::code;
@@ -283,7 +284,7 @@ impl Register<'_> {
         for work in hand_in.works {
             let Some(assignment) = assignment_of(course, &work.of, work.played.as_ref()) else {
                 own.remarks.push(t!("“{name}” is not one of these tasks.", name = work.of));
-                own.other_works.insert(work.of);
+                own.other_works.insert(present_name(&work.of));
                 continue;
             };
             own.marks[assignment].answer(&course[assignment], &work.answers);

@@ -2,6 +2,7 @@
 
 use recraft_script::parse;
 use recraft_sim::codec_of_record;
+use recraft_sim::order::Order as _;
 use recraft_words::t;
 use recraft_words::wide::is_in_word;
 
@@ -56,6 +57,10 @@ pub(crate) fn right_answer() -> &'static str {
     t!("The right answer")
 }
 
+fn no_answer() -> &'static str {
+    t!("No answer")
+}
+
 pub(crate) fn wrong_answer() -> &'static str {
     t!("A wrong answer")
 }
@@ -95,7 +100,7 @@ pub fn tallies(course: &Course, marks: &Marks) -> Vec<Tally> {
             }
             for mark in taken() {
                 let chosen = mark.chosen.get(nth).and_then(Option::as_ref);
-                let chosen = chosen.map_or(t!("No answer"), |chosen| counts_as(&key, nth, chosen));
+                let chosen = chosen.map_or(no_answer(), |chosen| counts_as(&key, nth, chosen));
                 match answers.iter_mut().find(|share| share.answer == chosen) {
                     Some(share) => share.students += 1,
                     None => {
@@ -114,7 +119,38 @@ pub fn tallies(course: &Course, marks: &Marks) -> Vec<Tally> {
     all
 }
 
-/// The same for the terminal.
+impl Tally {
+    /// How many students have chosen a wrong answer. Those without an answer do not count.
+    #[must_use]
+    pub fn wrong(&self) -> u32 {
+        let is_wrong = |share: &&Share| !share.is_right && share.answer != no_answer();
+        self.answers.iter().filter(is_wrong).map(|share| share.students).sum()
+    }
+
+    /// Names the question, and says how many students got it wrong.
+    #[must_use]
+    pub fn summary(&self) -> String {
+        t!(
+            "{count} of {all} wrong in “{title}”: {question}",
+            count = self.wrong(),
+            all = self.answers.iter().map(|share| share.students).sum::<u32>(),
+            title = one_line(&self.of, 80),
+            question = one_line(&self.question, 400)
+        )
+    }
+}
+
+/// The few questions with the most wrong answers, the worst first.
+#[must_use]
+pub fn hardest(tallies: &[Tally]) -> Vec<&Tally> {
+    const SHOWN: usize = 3;
+    let mut wrong: Vec<&Tally> = tallies.iter().filter(|tally| tally.wrong() > 0).collect();
+    wrong.order_by_key(|tally| std::cmp::Reverse(tally.wrong()));
+    wrong.truncate(SHOWN);
+    wrong
+}
+
+/// The tallies for the terminal.
 #[must_use]
 pub fn text(course: &Course, marks: &Marks) -> String {
     let mut text = String::new();

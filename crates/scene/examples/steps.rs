@@ -11,7 +11,7 @@ use std::path::Path;
 
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::svg;
-use recraft_script::library::{Entry, course, library, practice};
+use recraft_script::library::{Entry, course, library, templates};
 
 #[path = "../tests/scene/steps.rs"]
 mod steps;
@@ -29,7 +29,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             let scenarios = recraft_translations::speak(language)?;
             let mut told = course(Entry::read(&scenarios));
             told.extend(library(Entry::read(&scenarios)));
-            all = Box::new(steps::of(told, practice(Entry::read(&scenarios))));
+            all = Box::new(steps::of(told, templates(Entry::read(&scenarios))));
         } else {
             return Err(format!("{option} is not an option. Use --lang=CODE or --dark").into());
         }

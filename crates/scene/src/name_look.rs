@@ -53,7 +53,7 @@ impl Look {
             Shown::Sign(_) => Self::Cell,
             Shown::Kind(Kind::Votes) if text == t!("AND") => Self::And,
             Shown::Kind(Kind::Votes) if lacks_votes(world) => Self::Lacking,
-            Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => Self::Mark,
+            Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) | Shown::Grouped(_) => Self::Mark,
         }
     }
 

@@ -53,6 +53,7 @@ pub enum Mark {
     /// The outline of a cluster.
     Hull(Hull),
     Island(Island),
+    Group(GroupOutline),
     Board(BoardMark),
     Seam(Seam),
     /// The column of a region, and whether all its nodes are down.
@@ -120,6 +121,17 @@ pub struct Island {
     pub hue: u16,
     /// Whether its cluster is selected.
     pub selected: bool,
+}
+
+/// The line around a group of nodes that a caption counts.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GroupOutline {
+    /// The first node inside it.
+    pub node: NodeId,
+    /// The corners of a closed line.
+    pub outline: Vec<Point>,
+    pub ink: Ink,
+    pub is_dashed: bool,
 }
 
 /// A soft edge around something that a caption names.

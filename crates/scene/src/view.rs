@@ -192,7 +192,7 @@ pub const fn target_of(shown: Shown) -> Option<Target> {
         Shown::Node(node) => Some(Target::Node(node)),
         Shown::Cluster(cluster) => Some(Target::Cluster(cluster)),
         Shown::Client(client) => Some(Target::Client(client)),
-        Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => None,
+        Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) | Shown::Grouped(_) => None,
     }
 }
 

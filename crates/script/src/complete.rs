@@ -119,7 +119,8 @@ mod tests {
     use crate::grammar::nodes::VERBS;
 
     /// Earlier versions allowed these names, so they stay allowed.
-    const MAY_BE_NAMES: &[&str] = &["then", "see", "in", "for", "any", "every", "ring", "chances", "entry"];
+    const MAY_BE_NAMES: &[&str] =
+        &["group", "then", "see", "in", "for", "any", "every", "ring", "chances", "entry"];
 
     const HEAD: &str = "recraft scenario 1\nnodes 3\nuntil c1 has a leader\nlet boss be the leader of c1\n";
 

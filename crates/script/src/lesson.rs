@@ -96,8 +96,7 @@ fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
             let choices = question.choices.into_iter().map(|choice| choice.text).collect();
             let because = question.because;
             let answer = question.answer.map(|text| Says::Answer { text, because, whys: Vec::new() });
-            let shows = question.showing.into_iter().map(Shown::Kind).collect();
-            [Says::Question { text: question.text, choices, you: question.you, shows }]
+            [Says::Question { text: question.text, choices, you: question.you, shows: question.shows }]
                 .into_iter()
                 .chain(answer)
                 .collect()

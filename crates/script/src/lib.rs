@@ -44,6 +44,7 @@
 //! [`library`] has the scenarios of the lab, with the lessons and tasks of the course. This crate never reads files or
 //! the clock.
 
+pub mod chapters;
 mod check;
 mod complete;
 mod data;

@@ -43,6 +43,9 @@ const EARLIER_TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/earli
 /// The templates of the practice questions, in the same form.
 pub const PRACTICE: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/practice.rs"));
 
+/// The templates of the questions that follow the chapters, in the same form.
+pub const CHAPTER_QUIZZES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/chapter_quizzes.rs"));
+
 /// The ready experiments, in the same form.
 pub const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experiments.rs"));
 
@@ -158,6 +161,13 @@ pub fn practice(mut entries: Vec<Entry>) -> Vec<Entry> {
     entries
 }
 
+/// The same, and after them those of the chapters' quizzes.
+#[must_use]
+pub fn templates(mut entries: Vec<Entry>) -> Vec<Entry> {
+    entries.retain(|entry| entry.file().0 == "practice" || entry.is_of_chapter());
+    entries
+}
+
 /// The runs of the rulebook's lines, with each line off and on. Only the rulebook lists them.
 #[must_use]
 pub fn line_runs(mut entries: Vec<Entry>) -> Vec<Entry> {
@@ -184,6 +194,12 @@ impl Entry {
     #[must_use]
     pub fn all_practice() -> Vec<Self> {
         PRACTICE.iter().map(|(path, text)| Self::new(path, text)).collect()
+    }
+
+    /// The same, and after them those of the chapters' quizzes.
+    #[must_use]
+    pub fn all_templates() -> Vec<Self> {
+        PRACTICE.iter().chain(CHAPTER_QUIZZES).map(|(path, text)| Self::new(path, text)).collect()
     }
 
     /// The ready experiments in English, for native programs.
@@ -348,6 +364,12 @@ impl Entry {
             ("lectures/scenes", _) => Some(Shelf::Lectures),
             _ => None,
         }
+    }
+
+    /// Whether it is a template in the quiz of a chapter.
+    #[must_use]
+    pub fn is_of_chapter(&self) -> bool {
+        self.file().0 == "practice/chapters"
     }
 
     /// Whether it is an earlier version of a scenario, which is kept for old links.

@@ -15,10 +15,10 @@ use std::cell::RefCell;
 
 use recraft_checks::{Property, Violation};
 use recraft_history::Moment;
-use recraft_history::lesson::{self, Kind, Layout, Link, Marks, Phrase, YourMove, read_links};
+use recraft_history::lesson::{self, Grouped, Kind, Layout, Link, Marks, Phrase, YourMove, read_links};
 use recraft_history::measure::Meter;
 use recraft_protocol::table::SmallSet;
-use recraft_protocol::types::NodeId;
+use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
@@ -375,8 +375,7 @@ impl<'a> Player<'a> {
     }
 
     fn say(&mut self, line: usize, caption: &'a Caption) -> Result<(), String> {
-        let showing = caption.showing.iter().filter_map(|shown| self.target(shown));
-        let mut showing = showing.collect::<Result<Vec<_>, _>>()?;
+        let mut showing = self.targets(&caption.showing)?;
         // Even a picture with all marks has large terms and the quorum only if its caption asks for them.
         for kind in [Kind::Terms, Kind::Quorum] {
             if self.scenario.kept.contains(&kind) {
@@ -517,15 +516,27 @@ impl<'a> Player<'a> {
         Ok(true)
     }
 
-    fn target(&self, shown: &Shown) -> Option<Result<lesson::Shown, String>> {
-        Some(match shown {
-            Shown::Node(who) => self.node(who).map(lesson::Shown::Node),
-            Shown::Cluster(cluster) => Ok(lesson::Shown::Cluster(*cluster)),
-            Shown::Client(client) => Ok(lesson::Shown::Client(*client)),
-            Shown::Index(index) => Ok(lesson::Shown::Index(*index)),
-            Shown::Kind(kind) => Ok(lesson::Shown::Kind(*kind)),
-            Shown::Layout(_) => return None,
-        })
+    /// The things on the stage that the words after `showing` mean now.
+    fn targets(&self, showing: &[Shown]) -> Result<Vec<lesson::Shown>, String> {
+        let mut targets = Vec::new();
+        for (shown, group) in showing.iter().zip(0..) {
+            match shown {
+                Shown::Node(who) => targets.push(lesson::Shown::Node(self.node(who)?)),
+                Shown::Cluster(cluster) => targets.push(lesson::Shown::Cluster(*cluster)),
+                Shown::Client(client) => targets.push(lesson::Shown::Client(*client)),
+                Shown::Index(index) => targets.push(lesson::Shown::Index(*index)),
+                Shown::Kind(kind) => targets.push(lesson::Shown::Kind(*kind)),
+                Shown::Layout(_) => {}
+                Shown::Group { nodes, of } => {
+                    let list: NodeSet = self.nodes(of)?.into_iter().collect();
+                    let of = list.len() as u32;
+                    for node in self.nodes(nodes)?.into_iter().filter(|node| list.contains(*node)) {
+                        targets.push(lesson::Shown::Grouped(Grouped { group, node, of }));
+                    }
+                }
+            }
+        }
+        Ok(targets)
     }
 
     fn check(&self, condition: &Condition) -> Result<(), String> {

@@ -82,7 +82,8 @@ pub(crate) fn of_buttons(steps: &[Step]) -> Vec<Warning> {
 
 fn why_it_opens_nothing(link: &Link) -> Option<String> {
     let (name, can_open): (&str, fn(&Entry) -> bool) = match link {
-        Link::Scenario(name) | Link::SideRoad { name, .. } => (name, |entry| entry.shelf().is_some()),
+        Link::Scenario(name) => (name, |entry| entry.shelf().is_some() || entry.line_run().is_some()),
+        Link::SideRoad { name, .. } => (name, |entry| entry.shelf().is_some()),
         // The stories for a first visit are on the map of the course, too.
         Link::Lesson(name) => (name, |entry| entry.part().is_some() || entry.shelf() == Some(Shelf::Start)),
         // The grammar has checked these.

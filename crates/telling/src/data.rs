@@ -135,6 +135,10 @@ impl<'a> Facts<'a> {
         if self.nodes.iter().filter(knows).any(has) {
             return Some(Held::Coming);
         }
+        // The snapshot with this key can be on a node that is down.
+        if is_gathering(node) && self.nodes.iter().any(|other| other.node.is_none()) {
+            return Some(Held::Coming);
+        }
         let had = !self.requests.written(key).is_empty() || self.nodes.iter().any(has);
         // After a restart, a value is only in the logs, but it is not gone.
         let is_logged = self.nodes.iter().filter(knows).any(|other| logged(other, key).is_some());

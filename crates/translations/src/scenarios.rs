@@ -20,13 +20,14 @@ pub const LIBRARY: [&str; 9] = [
     "scenarios/runbooks",
     "lectures/scenes",
 ];
-pub const COURSE: [&str; 9] = [
+pub const COURSE: [&str; 10] = [
     "lessons",
     "lessons/edition-3",
     "tasks",
     "levels",
     "levels/earlier",
     "practice",
+    "practice/chapters",
     "experiments",
     "scenarios/rules",
     "lectures",

@@ -12,6 +12,9 @@ use super::lab::Lab;
 /// The step of chapter 5 with its first puzzle.
 const PUZZLE: usize = 24;
 
+/// Answers the three questions after a chapter, and goes on.
+const QUIZ: &str = "#choice-0 Enter Enter #choice-0 Enter Enter #choice-0 Enter Enter";
+
 fn open(story: &str, step: usize) -> Lab {
     Lab::open(&format!("?scenario={story}&step={step}"))
 }
@@ -79,14 +82,28 @@ fn an_attempt_at_a_flashback_outlasts_a_reload() {
 
 #[test]
 fn with_the_rule_on_each_puzzle_of_the_split_says_why_the_attack_fails() {
-    for (step, reason) in [(PUZZLE, "J is not committed"), (PUZZLE + 1, "only one is from the half of n1")] {
+    for (step, attack, reason) in [
+        (PUZZLE, "#move-n1! #move-n3", "J is not committed"),
+        (PUZZLE + 1, "#move-n1! #move-n2", "only one is from the half of n1"),
+    ] {
         let mut lab = open("chapter-5", step);
-        lab.run("#move-n1! #move-n2");
+        lab.run(attack);
         assert_eq!(lab.text("try-rule"), "Switch the rule on, and compare.");
         lab.run("#move-rule");
         assert_eq!(lab.text("move-result"), "The attack fails");
         assert!(lab.text("lesson-says").contains(reason), "{}", lab.text("lesson-says"));
     }
+}
+
+#[test]
+fn the_nodes_that_win_the_second_puzzle_of_the_split_do_not_win_the_first() {
+    let mut lab = open("chapter-5", PUZZLE);
+    lab.run("#move-n1! #move-n2");
+    assert!(
+        lab.text("move-result").contains("a running node still knows the plan"),
+        "{}",
+        lab.text("lesson")
+    );
 }
 
 #[test]
@@ -115,13 +132,14 @@ fn the_counter_runs_only_forward_and_the_caption_stays_while_the_picture_moves()
 }
 
 #[test]
-fn chapter_4_ends_with_a_comparison_of_the_methods_and_leads_on_to_the_split() {
+fn chapter_4_ends_with_a_comparison_of_the_methods_and_its_quiz_and_leads_on_to_the_split() {
     let mut lab = open("chapter-4", 19);
     lab.run("#lesson-next #lesson-next #lesson-next");
     assert_eq!(lab.text("lesson-next"), "Compare the methods");
     lab.run("#lesson-next");
-    assert!(lab.text("methods").contains("3 to 5"));
+    assert!(lab.text("methods").contains("4 to 5"));
     lab.run("#lesson-next");
+    lab.run(QUIZ);
     assert!(lab.app.page.activity().has_name("chapter-5"));
 }
 
@@ -131,6 +149,7 @@ fn the_finale_hands_the_merged_cluster_to_the_sandbox() {
     lab.run("#move-n1 #lesson-next #move-n2! #move-n3 #lesson-next");
     assert!(lab.text("ending-words").contains("You stopped the merge."));
     lab.run("#lesson-next");
+    lab.run(QUIZ);
     assert!(lab.text("ending-words").contains("With all the rules on, can you break it?"));
     lab.run("#lesson-next!");
 
@@ -172,7 +191,7 @@ fn a_reload_stays_on_an_ending_or_its_epilogue() {
     lab.run("#lesson-next #lesson-next #lesson-next reload");
     assert_eq!(lab.text("lesson-next"), "Compare the methods");
     lab.run("#lesson-next reload reload");
-    assert!(lab.text("methods").contains("3 to 5"));
+    assert!(lab.text("methods").contains("4 to 5"));
     lab.run("#lesson-next back");
     assert_eq!(lab.text("lesson-next"), "Compare the methods");
 }

@@ -347,3 +347,20 @@ fn the_title_of_a_slide_with_a_url_appears_without_its_markdown() {
         }
     }
 }
+
+#[test]
+fn a_second_press_after_an_answer_ends_the_slide_there() {
+    let mut lab = Lab::open("?scenario=chapter-6&step=8");
+    lab.run("m #choice-0 n m");
+    assert_eq!(lab.text("lecture-note"), "Slide 1 of your lecture now ends with this step.");
+}
+
+#[test]
+fn a_link_to_homework_stays_in_its_sentence_and_gets_a_code() {
+    for link in ["?chapters=4-6", "https://example.org/lab/?lesson=catch-up-by-pull&ask=number"] {
+        let lab = Lab::with_lecture(&format!("# Homework\n\nSolve [this]({link}) by Friday."));
+        assert!(lab.text("lecture-list").starts_with("1 of 1"));
+        assert!(lab.text("lecture-sheet").contains("Solve this by Friday."));
+        assert!(lab.text("slide-codes").ends_with(&link[link.find('?').unwrap()..]));
+    }
+}

@@ -62,6 +62,10 @@ fn the_main_button_leads_from_the_first_screen_to_the_finale() {
             assert!(lab.controls().contains_key("methods"));
             lab.run("#lesson-next");
         }
+        for number in 1..=3 {
+            assert_eq!(lab.text("quiz"), format!("Question {number} of 3 in your quiz."));
+            lab.run("#choice-0 #lesson-next #lesson-next");
+        }
     }
     lab.assert_says("With all the rules on, can you break it?");
     assert_eq!(lab.text("lesson-next"), "Try it in the Sandbox");

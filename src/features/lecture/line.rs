@@ -1,6 +1,8 @@
 //! One line of a lecture: its heading, its bullet, and the URLs of the lab in it.
 
-use super::target::{names_something, place_in};
+use crate::session::link::parse;
+
+use super::target::{names_something, place_in, query_of};
 
 /// No URL of the lab ends with one of these signs.
 const AFTER_URL: &str = ".,;。，；！？\"”“’»«」』】";
@@ -126,7 +128,7 @@ fn address_of(written: &str) -> Option<String> {
         // It can mean no other site. So a typing mistake in it gets a message.
         place.contains('=')
     } else {
-        !whole.contains('`') && names_something(place)
+        !whole.contains('`') && (names_something(place) || parse(&query_of(place)).0.chapters.is_some())
     };
     if is_ours { Some(place.into()) } else { None }
 }

@@ -30,6 +30,8 @@ pub struct LectureItem {
     /// The heading, or the words of the link. It can be empty.
     pub title: String,
     pub content: Content,
+    /// The links that a text slide shows as QR codes, each from `?` or `#` on.
+    pub codes: Vec<String>,
     /// Its lines as the user has written them, so that a new order keeps their form.
     pub(super) source: String,
 }
@@ -65,11 +67,16 @@ impl LectureItem {
     pub fn of_address(title: &str, address: &str) -> Self {
         let title = title.replace('[', "(").replace(']', ")").replace(['\n', '\r'], " ");
         let source = format!("- [{title}]({address})");
-        Self { title, content: Content::Address(address.into()), source }
+        Self { title, content: Content::Address(address.into()), codes: Vec::new(), source }
     }
 
     pub fn of_heading(title: &str) -> Self {
-        Self { title: title.into(), content: Content::Text(String::new()), source: format!("## {title}") }
+        Self {
+            title: title.into(),
+            content: Content::Text(String::new()),
+            codes: Vec::new(),
+            source: format!("## {title}"),
+        }
     }
 
     /// What the room sees of an item: its title as a heading, and its text.

@@ -1,8 +1,11 @@
 //! Divides the text of a lecture into its items, line by line. The Markdown inside an item is left to `recraft_markdown`.
 
+use crate::page::browser_tab::options;
+
 use super::comments::{CommentState, Parts};
 use super::line::{Linked, bullet_of, defined_target, heading_of, is_comment, links_in, resembles_comment};
 use super::list::{Content, Flaw, FlawKind, Lecture, LectureItem};
+use super::target::names_something;
 
 const FENCE: &str = "```";
 /// Over how many more lines the words of a link can wrap.
@@ -38,6 +41,13 @@ fn is_fence(line: &str) -> bool {
 
 fn is_rule(line: &str) -> bool {
     line.len() >= 3 && line.chars().all(|sign| "-=*_".contains(sign))
+}
+
+/// Whether a link is homework that the students open themselves. A lesson in a list stays a slide, because its URL keeps `ask=`
+/// from any homework that the lecturer has opened before.
+fn is_for_students(link: &Linked, is_bullet: bool) -> bool {
+    let has = |name| options(&link.address).any(|option| option.starts_with(name));
+    if names_something(&link.address) { !is_bullet && has("ask=") } else { has("chapters=") }
 }
 
 /// Removes the indentation of a list. Below a line with a URL, a nested list has lost its parent, and would be read as code.
@@ -99,7 +109,11 @@ impl Reader<'_> {
         }
         let bullet = bullet_of(line);
         let links = links_in(bullet.unwrap_or(line));
-        if !links.is_empty() {
+        if let [link] = &links[..]
+            && is_for_students(link, bullet.is_some())
+        {
+            self.add_code(link, bullet.is_some(), source);
+        } else if !links.is_empty() {
             self.add_links(&links, parts, source);
         } else if is_comment(line) {
             return self.keep(source);
@@ -179,6 +193,7 @@ impl Reader<'_> {
                 title: title.clone(),
                 content,
                 source: source.into(),
+                codes: Vec::new(),
             });
         }
         // Each of them needs a line of its own, so that it can move alone.
@@ -187,6 +202,14 @@ impl Reader<'_> {
             .extend(links.iter().map(|link| LectureItem::of_address(&link.title, &link.address)));
         if !parts.hidden.is_empty() {
             self.keep(&parts.hidden);
+        }
+    }
+
+    /// The words stay on the text slide, which shows the link as a QR code.
+    fn add_code(&mut self, link: &Linked, is_bullet: bool, source: &str) {
+        self.add_text(&format!("{}{}", if is_bullet { "- " } else { "" }, link.title), source);
+        if let Some(slide) = self.lecture.items.last_mut() {
+            slide.codes.push(link.address.clone());
         }
     }
 

@@ -7,6 +7,9 @@
 
 use recraft_words::{NUMBERS, t};
 
+use crate::browser;
+use crate::features::sharing::qr;
+use crate::features::sharing::view::Link;
 use crate::input::{Intent, Source};
 use crate::msg::{Dialog, LectureMsg, LessonsMsg, Msg};
 use crate::page::Page;
@@ -33,12 +36,29 @@ pub fn text(item: &LectureItem, lectures: &Lectures) -> Element {
     if let Some(presentation) = &lectures.presentation
         && let Some(document) = formatting.document(presentation.index)
     {
-        return empty_sheet(&formatting.title(presentation.index, item)).child(draw(&document.nodes));
+        return empty_sheet(&formatting.title(presentation.index, item))
+            .child(draw(&document.nodes))
+            .child(codes(item));
     }
     let Content::Text(markdown) = &item.content else { return sheet(lectures) };
     sheet(lectures)
         .class_if("opening", formatting.is_loading)
         .child(p("as-typed").child(styled(markdown, NUMBERS)))
+        .child(codes(item))
+}
+
+/// The links that the room opens on its phones. If others cannot open this lab, there is only the URL.
+fn codes(item: &LectureItem) -> Option<Element> {
+    if item.codes.is_empty() {
+        return None;
+    }
+    let one = |place: &String| {
+        let url = browser::address() + place;
+        let code = qr::code(&Link::Made(url.clone().into())).unwrap_or_else(|why| p("dim small").child(why));
+        let link = el("a").attr("href", url.clone()).attr("target", "_blank").attr("rel", "noopener");
+        el("figure").child(code).child(el("figcaption").child(link.child(url)))
+    };
+    Some(div("slide-codes").id("slide-codes").children(item.codes.iter().map(one)))
 }
 
 pub fn opening(lectures: &Lectures) -> Element {

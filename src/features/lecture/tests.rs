@@ -68,7 +68,7 @@ fn words_of(says: &Says) -> String {
 
 #[test]
 fn a_lecture_has_about_one_screen_for_each_minute() {
-    for (lecture, minutes) in [(RAFT, 45), (RECRAFT, 30)] {
+    for (lecture, minutes) in [(RAFT, 45), (RECRAFT, 40)] {
         let screens = screens(lecture);
         assert!(screens[0].contains(&format!("in {minutes} minutes")));
         assert!(screens.len().abs_diff(minutes) <= minutes / 10, "{} in {minutes} minutes", screens.len());

@@ -12,10 +12,10 @@
 //! The button for the next beat is `#lesson-next`, and the button for the previous one is `#lesson-back`. The
 //! choices are `[data-choice="0"]` and so on.
 
-use recraft_history::lesson::{Link, Says, source_host, with_node_names};
+use recraft_history::lesson::{Group, Link, Says, source_host, with_node_names};
 use recraft_scene::view::target_of;
 use recraft_script::lesson::pages_before;
-use recraft_telling::words::lists::without_repeats;
+use recraft_telling::words::lists::{all_of, without_repeats};
 use recraft_words::punctuation::{signs, with_brackets};
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
@@ -174,16 +174,12 @@ fn other_ways(card: &LessonCard, after: &Destination, around: Around<'_>) -> Ele
     let on = around.names.on;
     let takes_answers =
         around.activity.takes_answers(card) && !matches!(after, Destination::Beginning | Destination::HandIn);
-    let offers_free_run = (after.is_stop() && around.activity.is_scenario()) || *after == Destination::HandIn;
+    let is_of_chapter = around.activity.chapter_work().is_some();
+    let offers_free_run = (after.is_stop() && around.activity.is_scenario())
+        || (*after == Destination::HandIn && !is_of_chapter);
     let hands_in = around.hands_in && card.is_over() && takes_answers;
     fragment()
-        .child(around.way_back.map(|kept| {
-            button("button")
-                .id("lesson-return")
-                .on_click(press(on, Msg::GoBack(kept.visit.number)))
-                .child(Icon::Backward.draw())
-                .child(t!("Back to “{title}”", title = kept.run.title()))
-        }))
+        .child(around.way_back.map(|kept| way_back(kept, on)))
         .child(
             (card.is_over() && offers_free_run)
                 .then(|| try_it(button("button")).on_click(act(on, Action::Lesson(LessonStep::Close)))),
@@ -192,7 +188,18 @@ fn other_ways(card: &LessonCard, after: &Destination, around: Around<'_>) -> Ele
         .child((around.offers_own_run && card.is_over()).then(|| way_home(on)))
 }
 
-fn hand_in(on: &Callback<Msg>) -> Element {
+/// The button to what has led the reader here.
+pub fn way_back(kept: &Kept, on: &Callback<Msg>) -> Element {
+    let name = if kept.visit.activity.question().is_some() {
+        t!("Back to the quiz").to_owned()
+    } else {
+        t!("Back to “{title}”", title = kept.run.title())
+    };
+    let back = button("button").id("lesson-return").on_click(press(on, Msg::GoBack(kept.visit.number)));
+    back.child(Icon::Backward.draw()).child(name)
+}
+
+pub(super) fn hand_in(on: &Callback<Msg>) -> Element {
     named_hand_in(button("button")).on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
 }
 
@@ -267,6 +274,7 @@ fn says(
             .child(title(card, after).filter(|title| *title != text).map(|title| p("asks").child(title)))
             .child(names.paragraph_with(text, phrases))
             .child(highlighted(card, names.session.names()))
+            .child(outlined(card, names.session.names()))
             .into(),
         Says::Question { text, choices, .. } => fragment()
             .child(p("asks lead-in").child(if choices.is_empty() {
@@ -286,6 +294,7 @@ fn says(
             // In a level, the second row says it.
             .child((!level::is_right_answer(card)).then(|| verdict(card, text, names.session.names())))
             .child(because.as_ref().map(|because| names.paragraph_with(because, &[])))
+            .child(outlined(card, names.session.names()))
             .child(
                 Some(reasons(card, text, whys))
                     .filter(|why| !why.is_empty())
@@ -311,6 +320,19 @@ fn highlighted(card: &LessonCard, names: &NodeNames) -> Option<Element> {
         .then(|| p("hidden-visually").child(t!("Highlighted on the stage: {names}.", names = shown)))
 }
 
+/// Tells screen readers which groups of nodes have an outline.
+fn outlined(card: &LessonCard, names: &NodeNames) -> Element {
+    let sentence = |group: Group| {
+        p("hidden-visually").child(t!(
+            "Outlined on the stage: {nodes}, which are {count} of {all}.",
+            nodes = all_of(names.each(group.nodes.iter())),
+            count = group.nodes.len(),
+            all = group.of
+        ))
+    };
+    fragment().children(Group::all_in(&card.lesson.script.shows_at(card.place)).into_iter().map(sentence))
+}
+
 /// Why the right answer is right, and why the chosen one is wrong.
 fn reasons(card: &LessonCard, right: &str, whys: &[String]) -> String {
     let right = card.choices().iter().position(|choice| choice == right);
@@ -329,6 +351,7 @@ fn verdict(card: &LessonCard, right: &str, names: &NodeNames) -> Html {
         Some(chosen) => p("came")
             .child(span("dim").child(t!("Your answer: {answer}.", answer = with_node_names(chosen, names))))
             .child(signs().space)
+            .child(el("br"))
             .child(el("strong").child(t!("Correct answer: ")))
             .child(styled(right, names))
             .into(),
@@ -375,7 +398,11 @@ fn over(
                 && !lesson.script.is_level()
                 && !matches!(
                     after,
-                    Destination::Beginning | Destination::FreeRun | Destination::HandIn | Destination::Pins
+                    Destination::Beginning
+                        | Destination::FreeRun
+                        | Destination::HandIn
+                        | Destination::Pins
+                        | Destination::Work(_)
                 ))
             .then(|| {
                 p("aside")

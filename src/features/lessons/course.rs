@@ -6,7 +6,9 @@
 use std::rc::Rc;
 
 use recraft_rules::book::Line;
+use recraft_script::chapters::ChapterWork;
 use recraft_script::library::Entry;
+use recraft_script::practice::quiz::Quiz;
 use recraft_words::t;
 
 use crate::activity::Activity;
@@ -118,6 +120,45 @@ pub const fn depth(chapter: Chapter) -> &'static [&'static str] {
             "18-when-the-coordinator-dies",
             "23-puzzle-the-impatient-participant",
         ],
+    }
+}
+
+/// The stops and tasks of a chapter that add most to its story. The map folds the others away as revision.
+pub const fn fresh(chapter: Chapter) -> &'static [&'static str] {
+    match chapter {
+        Chapter::Elect => &["03-split-votes", "two-leaders"],
+        Chapter::Copy => &["05-repairing-logs", "06-the-commit-rule", "level-4-leader"],
+        Chapter::Keep => &["20-puzzle-two-leaders", "10-snapshots"],
+        Chapter::Members => &["12-one-at-a-time-and-joint", "replace-all-members"],
+        Chapter::Split => &["16-when-a-split-fails", "19-who-catches-up-and-how", "catch-up-by-pull"],
+        Chapter::Merge => &["18-when-the-coordinator-dies", "leave-a-cluster-waiting"],
+    }
+}
+
+/// All stops and tasks of a chapter's depth, each task after its stop.
+pub fn material(chapter: Chapter) -> impl Iterator<Item = &'static str> {
+    depth(chapter).iter().flat_map(|stop| std::iter::once(stop).chain(tasks(stop))).copied()
+}
+
+/// The failure of a real system that shows what a chapter is about. The library has none of a merge.
+pub const fn famous_failure(chapter: Chapter) -> Option<&'static str> {
+    match chapter {
+        Chapter::Elect => Some("raft-liveness-2020"),
+        Chapter::Copy => Some("corrupt-log-2018"),
+        Chapter::Keep => Some("etcd-stale-read-2014"),
+        Chapter::Members => Some("redis-raft-2020"),
+        // Every request had to pass one slow leader.
+        Chapter::Split => Some("roblox-2021"),
+        Chapter::Merge => None,
+    }
+}
+
+/// The title of a story or a quiz.
+pub fn title_of_work(work: ChapterWork) -> String {
+    let name = work.name();
+    match Quiz::named(&name) {
+        Some(quiz) => quiz.title(),
+        None => scenario(&name).map_or(name, |story| story.title().to_owned()),
     }
 }
 
@@ -281,6 +322,20 @@ mod tests {
         all.sort_unstable();
         on_map.sort_unstable();
         assert_eq!(on_map, all);
+    }
+
+    #[test]
+    fn each_chapter_offers_two_or_three_things_of_its_own_and_a_famous_failure_that_exists() {
+        for chapter in Chapter::ALL {
+            assert!((2..=3).contains(&fresh(chapter).len()), "{chapter:?}");
+            assert!(
+                fresh(chapter).iter().all(|name| material(chapter).any(|own| own == *name)),
+                "{chapter:?}"
+            );
+            if let Some(name) = famous_failure(chapter) {
+                assert_eq!(scenario(name).unwrap().shelf(), Some(recraft_script::library::Shelf::Famous));
+            }
+        }
     }
 
     #[test]

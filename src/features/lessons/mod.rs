@@ -5,6 +5,7 @@ pub mod course;
 pub mod drawing;
 pub mod ending;
 mod games;
+pub mod homework;
 pub mod map;
 pub mod onward;
 mod progress;
@@ -35,6 +36,7 @@ use course::chapter_of;
 use drawing::seed_of_game;
 use ending::{Ending, Epilogue};
 use games::Games;
+use homework::Homework;
 use progress::Progress;
 use standing::Standing;
 use wins::Wins;
@@ -58,6 +60,7 @@ pub struct Course {
     ending_on_map: Option<Ending>,
     /// The lesson or level that the address has asked for, as the link of a teacher does.
     set_work: Option<String>,
+    pub homework: Homework,
     /// Whether a page around the lab has chosen the lesson, as a learning platform does. Then each lesson leads to the one
     /// with the next number, and not along the path.
     pub is_assigned: bool,
@@ -119,7 +122,7 @@ impl Course {
 
     pub fn show_depth(&mut self, chapter: Chapter, page: &mut Page) {
         self.choose_chapter(chapter);
-        page.places.focus(format!("lesson-{}", course::depth(chapter)[0]));
+        page.places.focus(format!("lesson-{}", course::fresh(chapter)[0]));
     }
 
     /// The page that follows the ending on the stage. A friend's link to the last challenge does not finish the chapter,
@@ -166,11 +169,7 @@ impl Course {
             return;
         }
         if STORIES.contains(&name) {
-            let place = self.progress.place(name);
-            if page.open_library(name) && place > 0 && page.embedded.is_none() {
-                page.act(Action::Lesson(LessonStep::To(place)));
-            }
-            return;
+            return self.begin_story(name, page, works);
         }
         let seed = self.seed.take();
         let edition = self.edition.take();
@@ -197,6 +196,23 @@ impl Course {
                 _ => None,
             };
             page.session.recall_answers(&answers.iter().map(choice).collect::<Vec<_>>());
+        }
+    }
+
+    /// A story continues where the reader stopped. Homework never continues after a question without an answer.
+    fn begin_story(&self, name: &str, page: &mut Page, works: &[Work]) {
+        if !page.open_library(name) || page.embedded.is_some() {
+            return;
+        }
+        let mut place = self.progress.place(name);
+        if self.is_set_chapter(page)
+            && let Some(question) = homework::first_open_question(name, works)
+        {
+            let has_answers = works.iter().any(|work| work.of == name);
+            place = if self.progress.is_done(name) && has_answers { question } else { place.min(question) };
+        }
+        if place > 0 {
+            page.act(Action::Lesson(LessonStep::To(place)));
         }
     }
 

@@ -3,7 +3,10 @@
 use std::rc::Rc;
 
 use recraft_history::lesson::{Link, Part};
+use recraft_rules::book::Line;
 use recraft_script::library::Entry;
+use recraft_script::rulebook::LineRun;
+use recraft_telling::words::rulebook::short_name;
 use recraft_words::t;
 
 use crate::activity::Activity;
@@ -12,6 +15,8 @@ use crate::msg::{Chapter, LessonsMsg, Msg, Tab};
 use crate::page::Page;
 use crate::page::library::{Library, scenario};
 use crate::session::{Action, LessonCard, TaskStep};
+use crate::ui::element::{Element, button};
+use crate::ui::press::press;
 
 use super::Course;
 use super::card::NowYou;
@@ -33,6 +38,21 @@ impl Course {
             return Vec::new();
         }
         card.links().into_iter().map(|link| (link.clone(), title_of(link, library))).collect()
+    }
+
+    /// The button to the line of the rulebook that the shown caption of a chapter links to. It is the only link on the path.
+    pub fn rule_button(&self, card: &LessonCard, page: &Page) -> Option<Element> {
+        if !self.follows_path(page.activity()) {
+            return None;
+        }
+        let line = card.links().into_iter().find_map(linked_line)?;
+        let opens = press(&page.on, Msg::Lessons(LessonsMsg::SeeRule(line)));
+        Some(
+            button("button")
+                .id("see-rule")
+                .on_click(opens)
+                .child(t!("Switch off: {rule}", rule = short_name(line))),
+        )
     }
 
     /// Whether the reader follows the path, or a story that it had in earlier versions.
@@ -77,6 +97,12 @@ impl Course {
     }
 }
 
+/// The line of the rulebook to whose run this link leads.
+pub(super) fn linked_line(link: &Link) -> Option<Line> {
+    let Link::Scenario(name) = link else { return None };
+    Some(LineRun::named(name)?.line)
+}
+
 /// The task that belongs to the lesson on the stage.
 pub fn task_after(card: &LessonCard, page: &Page) -> Option<NowYou> {
     if let Some(text) = &card.task {
@@ -89,15 +115,10 @@ pub fn task_after(card: &LessonCard, page: &Page) -> Option<NowYou> {
 
 fn title_of(link: &Link, library: &Library) -> String {
     match link {
-        Link::Lesson(name) => {
-            let lessons = library.lessons();
-            match lessons.iter().position(|lesson| lesson.name() == name) {
-                Some(place) => {
-                    t!("Lesson {number}: {title}", number = place + 1, title = lessons[place].title())
-                }
-                None => name.clone(),
-            }
-        }
+        Link::Lesson(name) => match library.lesson(name) {
+            Some(lesson) => t!("Lesson: {title}", title = lesson.title()),
+            None => name.clone(),
+        },
         Link::Scenario(name) | Link::SideRoad { name, .. } => {
             let entry = scenario(name);
             t!("Scenario: {title}", title = entry.as_ref().map_or(name.as_str(), |entry| entry.title()))

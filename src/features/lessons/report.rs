@@ -2,6 +2,7 @@
 //! view that a caption opens.
 
 use recraft_history::lesson::{Link, Part};
+use recraft_share::hand_in::Work;
 
 use crate::activity::{Activity, Asker};
 use crate::browser;
@@ -22,7 +23,7 @@ use super::wins::Win;
 
 impl Course {
     /// Call this after the events of the activity.
-    pub fn report(&mut self, page: &mut Page) {
+    pub fn report(&mut self, page: &mut Page, works: &[Work]) {
         let card = page.session.lesson();
         let task = page.session.task();
         // The beats of a side road are not those of the lesson.
@@ -57,6 +58,9 @@ impl Course {
         }
         self.tell_standing(match &task {
             Some(task) => Some(Standing::of_task(task, &page.session.title(), page.activity())),
+            // A quiz tells its own result.
+            None if page.activity().chapter_work().is_some_and(|work| work.is_quiz) => None,
+            None if self.is_set_chapter(page) => card.as_ref().map(|card| Standing::of_chapter(card, works)),
             None => card.as_ref().map(|card| Standing::of_lesson(card, page.activity())),
         });
         self.open_view_of_caption(card.as_ref(), page);
@@ -69,9 +73,7 @@ impl Course {
             return;
         }
         let stop = stop_of(page.activity());
-        // Unlike its title, the name of a story is the same in each language.
-        let story = stop.filter(|stop| STORIES.contains(stop)).map(str::to_owned);
-        let Some(name) = story.or_else(|| page.activity().counts_as(&page.session)) else { return };
+        let Some(name) = page.activity().counts_as(&page.session) else { return };
         self.read_progress();
         // A friend's link opens the last step of a chapter. The reader still has the chapter before them.
         if STORIES.contains(&name.as_str())

@@ -9,6 +9,8 @@ use crate::page::library::scenario;
 use crate::session::{Challenges, LessonCard, buttons_max};
 use crate::ui::rows::Room;
 
+use super::onward::linked_line;
+
 /// The steps of the lesson and of its side roads. `has_links` says whether the card shows the links of its captions.
 pub fn steps(card: &LessonCard, has_links: bool, names: &NodeNames) -> Vec<Room> {
     let (lesson, challenges) = match &card.fork {
@@ -37,7 +39,11 @@ fn of_script(script: &Script, challenges: &Challenges, has_links: bool) -> Vec<R
     for (place, beat) in script.beats.iter().enumerate() {
         match &beat.says {
             Says::Caption { text, see, your_move, .. } => {
-                let links = if has_links { see.len() - usize::from(beat.side_road().is_some()) } else { 0 };
+                let links = if has_links {
+                    see.len() - usize::from(beat.side_road().is_some())
+                } else {
+                    see.iter().filter_map(linked_line).count()
+                };
                 let mut room = Room { words: text.clone(), ..Room::default() };
                 room.lines = vec![String::new(); links + usize::from(your_move.is_some())];
                 if let Some(challenge) = challenges.at(place) {
@@ -57,7 +63,7 @@ fn of_script(script: &Script, challenges: &Challenges, has_links: bool) -> Vec<R
             }
             Says::Answer { text, because, whys } => {
                 let verdict = format!(
-                    "{} {}{text}",
+                    "{}\n{}{text}",
                     t!("Your answer: {answer}.", answer = text),
                     t!("Correct answer: ")
                 );

@@ -1,6 +1,9 @@
 //! How far the reader has come in the open lesson or task. A script for a learning platform gets this: see
 //! [`tell_result`](crate::browser::tell_result).
 
+use recraft_history::lesson::Says;
+use recraft_share::hand_in::{Answer, Work};
+
 use crate::activity::Activity;
 use crate::browser::Value;
 use crate::session::{LessonCard, TaskCard};
@@ -29,6 +32,29 @@ impl Standing {
             title: card.lesson.title.clone(),
             completed,
             score,
+        }
+    }
+
+    /// The story of a chapter has the score of its hand-in, in which the first answer to each question counts.
+    pub fn of_chapter(card: &LessonCard, works: &[Work]) -> Self {
+        let name = card.lesson.name.clone();
+        let answers = works.iter().find(|work| work.of == name).map_or(&[][..], |work| &work.answers);
+        let script = &card.lesson.script;
+        let questions =
+            (0..script.beats.len()).filter(|&beat| matches!(script.beats[beat].says, Says::Question { .. }));
+        let is_right = |(beat, answer): &(usize, &Answer)| match **answer {
+            Answer::Choice { choice, .. } | Answer::Decided { choice, .. } => {
+                script.is_right(*beat, choice as usize)
+            }
+            Answer::Nothing | Answer::Words(_) => false,
+        };
+        let right = questions.zip(answers).filter(is_right).count();
+        Self {
+            kind: "lesson",
+            name,
+            title: card.lesson.title.clone(),
+            completed: card.place >= script.beats.len(),
+            score: right as f64 / card.questions().max(1) as f64,
         }
     }
 
@@ -62,8 +88,6 @@ impl Standing {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::Says;
-
     use super::*;
     use crate::features::lessons::course::english;
     use crate::session::{Action, LessonStep, Preset, Session};

@@ -1,20 +1,22 @@
 //! The last row of a lesson's card. The main button always sends [`Intent::Forward`], and its name says what this does now.
 
 use recraft_history::lesson::with_node_names;
+use recraft_script::chapters::ChapterWork;
 use recraft_script::lesson::{step_count, word_for_next};
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::moves::card as moves;
 use crate::input::{Destination, Effect, Intent};
-use crate::msg::Msg;
+use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::opening::FORWARD;
 use crate::session::{LessonCard, ReaderState};
 use crate::ui::element::{Element, button, span};
-use crate::ui::press::intend;
+use crate::ui::press::{intend, press};
 use crate::ui::rows::Ways;
 
 use super::card::Around;
+use super::course;
 
 pub fn ways(card: &LessonCard, after: &Destination, has_task: bool, around: Around<'_>) -> Ways {
     let on = around.names.on;
@@ -26,14 +28,12 @@ pub fn ways(card: &LessonCard, after: &Destination, has_task: bool, around: Arou
     };
     let main = button("button way").class_if("primary", is_primary).id(FORWARD);
     // “Next question” comes by itself, and a late click on “Skip” in the same place would lose the explanation.
-    if *after == Destination::Question && around.state == ReaderState::Playing {
+    if around.activity.question().is_some() && around.state == ReaderState::Playing {
+        let next = if *after == Destination::Question { t!("Next question") } else { t!("Continue") };
         let skip = forward(button("button quiet").id("lesson-skip"), card, around);
-        return Ways {
-            small: vec![skip],
-            main: Some(main.attr("aria-disabled", "true").child(t!("Next question"))),
-        };
+        return Ways { small: vec![skip], main: Some(main.attr("aria-disabled", "true").child(next)) };
     }
-    let mut small = Vec::from_iter(back(card, around.state, on));
+    let mut small = Vec::from_iter(review(card, around).or_else(|| back(card, around.state, on)));
     if let Some(open) = around.your_move {
         small.extend(moves::ways_of_lesson(open, on));
     }
@@ -51,6 +51,18 @@ fn count(card: &LessonCard, around: Around<'_>) -> Option<Element> {
         None => step_count(&card.lesson, card.place),
     };
     Some(span("step-count").id("step-count").child(text?))
+}
+
+/// After a wrong answer in a chapter's quiz, this replaces Back. It leads to the step that teaches the answer.
+fn review(card: &LessonCard, around: Around<'_>) -> Option<Element> {
+    let question = around.activity.question()?;
+    let (chapter, step) = question.teaching_step()?;
+    if !card.has_shown_why() || card.chosen == Some(question.right) {
+        return None;
+    }
+    let opens = LessonsMsg::Review(Chapter::of(ChapterWork::story(chapter)), step);
+    let review = button("button").id("review").on_click(press(around.names.on, Msg::Lessons(opens)));
+    Some(review.child(t!("Review step {step}", step)))
 }
 
 fn back(card: &LessonCard, state: ReaderState, on: &Callback<Msg>) -> Option<Element> {
@@ -78,9 +90,12 @@ fn forward(button: Element, card: &LessonCard, around: Around<'_>) -> Element {
         Destination::Stop { title, .. } => {
             button.title(t!("Continue (Enter)")).child(t!("Next: {lesson}", lesson = title))
         }
-        Destination::Path | Destination::Epilogue | Destination::Sandbox | Destination::Rulebook(_) => {
-            button.child(t!("Continue"))
-        }
+        Destination::Work(work) => button.title(t!("Continue (Enter)")).child(name_of_work(*work)),
+        Destination::Path
+        | Destination::Finale
+        | Destination::Epilogue
+        | Destination::Sandbox
+        | Destination::Rulebook(_) => button.child(t!("Continue")),
         Destination::Pins => button.child(t!("Try it in the Sandbox")),
         Destination::Map => button.child(t!("Open the map")),
         Destination::Scenarios => button.child(t!("More scenarios…")),
@@ -88,6 +103,15 @@ fn forward(button: Element, card: &LessonCard, around: Around<'_>) -> Element {
         Destination::HandIn => named_hand_in(button),
         Destination::FreeRun => try_it(button),
         Destination::Beginning => button.child(t!("Start again")),
+    }
+}
+
+/// The name of the button that leads to a story or a quiz.
+pub(super) fn name_of_work(work: ChapterWork) -> String {
+    if work.is_quiz {
+        t!("Try three new cases").to_owned()
+    } else {
+        t!("Next: {lesson}", lesson = course::title_of_work(work))
     }
 }
 

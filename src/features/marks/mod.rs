@@ -4,7 +4,7 @@
 
 pub mod view;
 
-use recraft_marks::counting::{HandedIn, only_work};
+use recraft_marks::counting::{HandedIn, obvious_works};
 use recraft_protocol::edition::Edition;
 use recraft_script::practice::quiz::Quiz;
 use recraft_words::punctuation::with_brackets;
@@ -16,7 +16,7 @@ use crate::browser;
 use crate::features::practice::Practice;
 use crate::msg::{Dialog, MarksMsg, Msg, Sheet};
 use crate::page::Page;
-use crate::page::library::Library;
+use crate::page::library::{Library, scenarios};
 use crate::ui::words::file_part;
 use crate::work::{Job, WorkFailure};
 
@@ -66,8 +66,8 @@ pub struct Marks {
     assignments: Vec<Assignment>,
     /// The name of what was on the stage when the dialog opened.
     on_stage: Option<String>,
-    /// The name of what counts only because the hand-ins contain nothing else.
-    assumed: Option<String>,
+    /// The names of what counts only because the hand-ins contain nothing else.
+    assumed: Vec<String>,
     /// Whether the teacher has changed what counts since these hand-ins came. Then the page assumes nothing.
     has_chosen: bool,
     /// Whether there are no marks because nothing counts.
@@ -145,7 +145,7 @@ impl Marks {
             MarksMsg::Count(place) => {
                 let Some(one) = self.assignments.get_mut(place) else { return };
                 one.counts = !one.counts;
-                self.assumed = None;
+                self.assumed.clear();
                 self.has_chosen = true;
             }
             MarksMsg::Choose { case, choice } => {
@@ -211,7 +211,7 @@ impl Marks {
     }
 
     fn drop_assumption(&mut self) {
-        if let Some(name) = self.assumed.take() {
+        for name in std::mem::take(&mut self.assumed) {
             self.set_counts(&name, false);
         }
     }
@@ -255,14 +255,19 @@ impl Marks {
         }
         if self.counted().next().is_some() {
             self.marked = Some(marked);
-        } else if !self.has_chosen
-            && let Some(name) = only_work(&marked.works)
-            && self.set_counts(name, true)
-        {
-            self.assumed = Some(name.to_owned());
-            self.mark(page);
-        } else {
+            return;
+        }
+        if !self.has_chosen {
+            for work in obvious_works(&marked.works) {
+                if self.set_counts(&work.name, true) {
+                    self.assumed.push(work.name.clone());
+                }
+            }
+        }
+        if self.assumed.is_empty() {
             self.asks_what_counts = true;
+        } else {
+            self.mark(page);
         }
     }
 
@@ -312,24 +317,31 @@ impl Marks {
     }
 }
 
-/// The lesson, the task or the quiz of the lab that has this name in hand-ins.
+/// The lesson, the scenario, the task or the quiz of the lab that has this name in hand-ins.
 fn of_lab(name: &str, library: &Library) -> Option<Assignment> {
     let (name, title, subject) = if let Some(quiz) = Quiz::named(name) {
         let templates = quiz.texts(library.templates()).ok()?;
-        (name, with_brackets(quiz.title(), name), Subject::Quiz { title: quiz.title(), templates })
+        // Several other quizzes can have the same title.
+        let title = if quiz.chapter.is_some() { quiz.title() } else { with_brackets(quiz.title(), name) };
+        (name.to_owned(), title, Subject::Quiz { title: quiz.title(), templates })
     } else {
-        let entry = library.lessons().iter().find(|entry| entry.name() == name || entry.title() == name)?;
+        let mut entries = library.lessons().iter().cloned().chain(scenarios());
+        let entry = entries.find(|entry| entry.name() == name || entry.title() == name)?;
         let earlier = entry.earlier_texts().to_vec();
         let subject = Subject::Scenario { text: entry.text(), edition: Edition::LATEST, earlier };
-        (entry.name(), entry.title().to_owned(), subject)
+        (entry.name().to_owned(), entry.title().to_owned(), subject)
     };
-    Some(Assignment { name: name.to_owned(), title, subject, counts: true })
+    Some(Assignment { name, title, subject, counts: true })
 }
 
 /// What students can hand in of that which is on the stage.
 fn on_stage(page: &Page, practice: &Practice) -> Option<Assignment> {
     let session = &page.session;
     let activity = page.activity();
+    // A chapter is usually one of several in a link, and the hand-ins name them all.
+    if activity.chapter_work().is_some() {
+        return None;
+    }
     if let Some(name) = practice.quiz_on_stage(activity).or(activity.name_in_course()) {
         return of_lab(name, &page.library);
     }

@@ -1,6 +1,6 @@
 //! The dialog in which a teacher chooses the hand-ins and the class list, and gets the table of marks.
 
-use recraft_marks::counting;
+use recraft_marks::{counting, tally};
 use recraft_words::t;
 use recraft_worker::{Gradebook, Marked, Piece, Share, Tally};
 use yew::prelude::*;
@@ -201,6 +201,7 @@ fn result(state: &Marks, marked: &Marked, is_old: bool, on: &Callback<Msg>) -> E
                         .class("quiet"),
                 ),
         )
+        .child(hardest(&marked.tallies))
         .child((!marked.tallies.is_empty()).then(|| tallies(&marked.tallies)))
         .child(div("sheet").attr("tabindex", "0").child(table))
 }
@@ -237,6 +238,16 @@ fn column(gradebook: &Gradebook, thresholds: &[Option<u32>], on: &Callback<Msg>)
         .child(choice)
         .child(remark.role("status").child(&gradebook.remark))
         .child((!gradebook.steps.is_empty()).then_some(row))
+}
+
+/// The questions that most students got wrong.
+fn hardest(tallies: &[Tally]) -> Option<Element> {
+    let hardest = tally::hardest(tallies);
+    if hardest.is_empty() {
+        return None;
+    }
+    let list = el("ul").children(hardest.iter().map(|tally| el("li").child(tally.summary())));
+    Some(section("").id("marks-hardest").child(el("h3").child(t!("The hardest questions"))).child(list))
 }
 
 /// For each question, a bar for each answer.

@@ -32,7 +32,7 @@ pub struct Practice {
 
 /// The names of all kinds of questions.
 fn names(library: &Library) -> Vec<&str> {
-    library.templates().iter().map(Entry::name).collect()
+    library.kinds().iter().map(Entry::name).collect()
 }
 
 /// The lesson that explains the question on the stage.
@@ -68,7 +68,7 @@ impl Practice {
         let is_chosen = |kind: &&Entry| {
             kind.scenario().after.as_ref().is_some_and(|lesson| self.lessons.contains(lesson))
         };
-        let chosen: Vec<&str> = library.templates().iter().filter(is_chosen).map(Entry::name).collect();
+        let chosen: Vec<&str> = library.kinds().iter().filter(is_chosen).map(Entry::name).collect();
         if chosen.is_empty() { names(library) } else { chosen }
     }
 
@@ -218,6 +218,11 @@ impl Practice {
         self.quiz.as_ref().map(|quiz| &quiz.work)
     }
 
+    /// Whether a question of a quiz is on the stage, and that quiz has all its answers.
+    pub fn has_finished_quiz(&self, activity: &Activity) -> bool {
+        self.quiz_on_stage(activity).is_some() && self.quiz.as_ref().is_some_and(QuizAttempt::is_over)
+    }
+
     /// The quiz with its name, if one of its questions is on the stage.
     pub fn quiz_on_stage(&self, activity: &Activity) -> Option<&str> {
         activity.question()?.in_quiz.and(self.quiz.as_ref()).map(|taking| &*taking.work.of)
@@ -226,7 +231,7 @@ impl Practice {
     /// A kind of question for this lesson: the one that was asked longest ago.
     fn kind_after<'a>(&self, lesson: &str, library: &'a Library) -> Option<&'a str> {
         let of_lesson =
-            library.templates().iter().filter(|entry| entry.scenario().after.as_deref() == Some(lesson));
+            library.kinds().iter().filter(|entry| entry.scenario().after.as_deref() == Some(lesson));
         self.boxes.next(&of_lesson.map(Entry::name).collect::<Vec<_>>(), browser::today())
     }
 }

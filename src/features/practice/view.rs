@@ -51,7 +51,8 @@ pub fn below(practice: &Practice, card: &LessonCard, page: &Page) -> Option<Addi
                 .child(t!("Watch it again"))
         });
         let names = practice.chosen_names(&page.library);
-        let score = (!card.asks() && practice.quiz.is_none()).then(|| {
+        let is_practice = practice.quiz.is_none() && question.teaching_step().is_none();
+        let score = (!card.asks() && is_practice).then(|| {
             let count = practice.boxes.known(&names);
             let all = names.len();
             p("aside").child(tn!(
@@ -79,7 +80,7 @@ pub fn below(practice: &Practice, card: &LessonCard, page: &Page) -> Option<Addi
     Some(Addition { text: Html::default(), buttons: practise.into() })
 }
 
-/// How far the quiz has come. After its last question, it can be handed in.
+/// How far the quiz has come. After its last question, it can be handed in. In a chapter, the main button leads on.
 fn quiz(practice: &Practice, question: &Question, card: &LessonCard, on: &Callback<Msg>) -> Option<Addition> {
     let quiz = practice.quiz.as_ref()?;
     let all = quiz.questions();
@@ -90,7 +91,7 @@ fn quiz(practice: &Practice, question: &Question, card: &LessonCard, on: &Callba
     } else {
         t!("Question {number} of {all} in your quiz.", number = all.min(question.in_quiz? + 1), all)
     };
-    let hand_in = is_told.then(|| {
+    let hand_in = (is_told && quiz.quiz.chapter.is_none()).then(|| {
         button("button primary")
             .id("quiz-hand-in")
             .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))

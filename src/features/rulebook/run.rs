@@ -11,6 +11,7 @@ use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::activity::{Beside, RulebookPage};
+use crate::features::lessons::card::way_back;
 use crate::features::sharing::view::COPY_BLOCK;
 use crate::input::Intent;
 use crate::msg::{Dialog, Msg, RulebookMsg};
@@ -52,7 +53,11 @@ pub fn run(shown: RulebookPage, parts: Parts<'_>, page: &Page) -> Element {
         .id("rule-run")
         .label(t!("Example run"))
         .class_if("editing", is_editing)
-        .child(to_list(&page.on))
+        .child(
+            page.activities
+                .came_from()
+                .map_or_else(|| to_list(&page.on), |kept| way_back(kept, &page.on).class("quiet to-story")),
+        )
         .child(div("run-head").child(editor.unwrap_or_else(|| head.into())))
         .child(div("run-stage").child(stage))
         .child(below)

@@ -22,7 +22,11 @@ pub(super) fn make_link(page: &Page, number: u32) {
     let on = page.on.clone();
     let address = browser::address();
     let query = browser::query();
-    let asks = query.split('&').find(|option| option.starts_with("ask="));
+    let mut asks = query.split('&').find(|option| option.starts_with("ask="));
+    if page.activity().chapter_work().is_some() {
+        // Chapters are homework only if their link asks for a hand-in.
+        asks = asks.or(Some("ask=name"));
+    }
     let made = move |link| on.emit(Msg::Sharing(SharingMsg::ForStudents(number, link)));
     match page.activity().handout(&page.session) {
         Some(Handout::Option(option)) => {

@@ -1,10 +1,17 @@
 //! Tells a student which answers their hand-in lacks.
 
+use recraft_script::chapters::ChapterWork;
 use recraft_share::hand_in::{Answer, Work};
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
+use yew::Callback;
 
+use crate::features::lessons::course::title_of_work;
+use crate::msg::{LessonsMsg, Msg};
 use crate::session::Session;
+use crate::ui::element::{Element, button, el, span};
+use crate::ui::icon::Icon;
+use crate::ui::press::press;
 
 /// Says how many answers this work lacks. It is a quiz, or the lesson of the session.
 pub fn missing_answers(work: &Work, session: &Session) -> Option<String> {
@@ -37,6 +44,24 @@ pub fn missing_answers(work: &Work, session: &Session) -> Option<String> {
         ));
     }
     if warnings.is_empty() { None } else { Some(warnings.join(signs().space)) }
+}
+
+/// The stories and quizzes of the homework, each with the number of its questions without an answer. A button leads to these.
+pub fn of_chapters(works: &[(ChapterWork, usize)], on: &Callback<Msg>) -> Element {
+    let mut list = el("ul").class("hand-in-works").id("hand-in-works");
+    for &(work, open) in works {
+        let state = if open == 0 {
+            span("good").child(Icon::Check.draw()).child(t!("All answered"))
+        } else {
+            button("link")
+                .id(format!("hand-in-open-{}", work.name()))
+                .on_click(press(on, Msg::Lessons(LessonsMsg::DoWork(work))))
+                .child(tn!(open, "Answer {count} more question", "Answer {count} more questions"))
+        };
+        list =
+            list.child(el("li").child(span("").child(title_of_work(work))).child(signs().space).child(state));
+    }
+    list
 }
 
 /// `None` if no question was skipped.

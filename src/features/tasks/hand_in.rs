@@ -3,6 +3,7 @@
 //! The page sends nothing: the student gives the code to the teacher, for example in a mail or on the platform of
 //! the course. `recraft grade` reads it.
 
+use recraft_script::chapters::{ChapterWork, Chapters};
 use recraft_script::practice::quiz::Quiz;
 use recraft_share::hand_in::{HandIn as Code, NAME_MAX, SubmittedRun, Work};
 use recraft_telling::words::outside::command_words;
@@ -10,8 +11,9 @@ use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
-use crate::activity::Event;
+use crate::activity::{Activity, Event};
 use crate::browser::{self, value_of};
+use crate::features::lessons::homework::open_questions;
 use crate::features::sharing::WORK_LINK;
 use crate::keep::{self, Merged};
 use crate::msg::{HandInMsg, Msg};
@@ -40,14 +42,17 @@ pub struct HandIn {
     title: String,
     /// `None` if the work is no task.
     counts_as_solved: Option<bool>,
-    work: Option<Work>,
+    /// The work on the stage. In a chapter, these are all stories and quizzes of the homework.
+    own: Vec<Work>,
+    /// Those stories and quizzes, each with the number of its questions without an answer.
+    chapters: Vec<(ChapterWork, usize)>,
     /// Whether a lecture has opened what is on the stage. Then there is no work.
     is_in_lecture: bool,
     /// Which answers the work lacks.
     missing: Option<String>,
     /// What the student did in the run that the code contains.
     done: Vec<String>,
-    /// What the teacher's link asks for, besides the name.
+    /// What the teacher's link asks for.
     asks: Option<Asks>,
     /// Whether the student must confirm that the work of another one is deleted.
     not_you: bool,
@@ -83,6 +88,9 @@ impl HandIn {
     /// Keeps the answers, or the latest attempt, of the lesson or task on the stage.
     pub fn hear(&mut self, event: Event, page: &mut Page) {
         self.take_stored_attempt(event, page);
+        if let (Event::Opened, Activity::Library(name)) = (event, page.activity()) {
+            self.works.change(|works| works.adopt(&page.session.title(), name));
+        }
         let Some(work) = on_stage(page.activity(), &page.session) else { return };
         let is_figure = page.embedded.is_some() && page.activity().is_scenario();
         let has_earlier = self.works.of(&work.of).is_some();
@@ -146,9 +154,18 @@ impl HandIn {
         on_stage(page.activity(), &page.session).map(|work| self.works.with_earlier(work))
     }
 
+    #[cfg(test)]
+    pub fn code(&self) -> &str {
+        &self.code
+    }
+
     /// Whether the link of a teacher has asked for a hand-in.
     pub const fn is_requested(&self) -> bool {
         self.asks.is_some()
+    }
+
+    const fn needs_id(&self) -> bool {
+        matches!(self.asks, Some(Asks::Number | Asks::Mail))
     }
 
     /// Whether the stage has a task, or questions whose answers count.
@@ -159,22 +176,47 @@ impl HandIn {
     }
 
     /// Gives the dialog the work of the lesson or task on the stage, or else that of the quiz. What a lecture has opened is no work.
-    pub fn prepare(&mut self, page: &mut Page, quiz: Option<&Work>) {
+    /// `homework` are the chapters that belong together with the one on the stage.
+    pub fn prepare(&mut self, page: &mut Page, quiz: Option<&Work>, homework: Option<Chapters>) {
         self.is_in_lecture = !page.activities.counts();
+        self.own.clear();
+        self.chapters.clear();
         if self.is_in_lecture {
-            self.work = None;
             return self.write();
         }
+        if let Some(work) = page.activity().chapter_work() {
+            return self.prepare_chapters(homework.unwrap_or(Chapters::NONE.with(work.chapter, true)));
+        }
         self.take_stored_attempt(Event::Changed, page);
-        self.work = self.work_on_stage(page).or_else(|| quiz.cloned());
-        self.missing = self.work.as_ref().and_then(|work| answer_notes::missing_answers(work, &page.session));
+        let work = self.work_on_stage(page).or_else(|| quiz.cloned());
+        self.missing = work.as_ref().and_then(|work| answer_notes::missing_answers(work, &page.session));
         let begins = page.session.task_begins().map_or(0, |begins| begins.given);
-        let played = self.work.as_ref().and_then(|work| work.played.as_ref());
+        let played = work.as_ref().and_then(|work| work.played.as_ref());
         let commands = played.map_or(&[][..], |played| &played.run.commands).iter().skip(begins);
         self.done = commands.map(|timed| command_words(&timed.command, page.session.names())).collect();
         self.counts_as_solved = page.session.attempt_counts_as_solved();
-        let quiz = self.work.as_ref().and_then(|work| Quiz::named(&work.of));
+        let quiz = work.as_ref().and_then(|work| Quiz::named(&work.of));
         self.title = quiz.map_or_else(|| page.session.title().to_string(), |quiz| quiz.title());
+        self.own.extend(work);
+        self.write();
+    }
+
+    /// A story or quiz without answers is in the code, too. So the teacher's page knows what the link has asked for.
+    fn prepare_chapters(&mut self, chapters: Chapters) {
+        for work in chapters.works() {
+            let of = work.name();
+            self.own.push(self.works.of(&of).cloned().unwrap_or(Work { of, ..Work::default() }));
+            self.chapters.push((work, open_questions(work, self.works())));
+        }
+        self.title = tn!(
+            chapters.numbers().count(),
+            "Chapter {numbers}",
+            "Chapters {numbers}",
+            numbers = chapters.to_string()
+        );
+        self.missing = None;
+        self.done.clear();
+        self.counts_as_solved = None;
         self.write();
     }
 
@@ -218,8 +260,9 @@ impl HandIn {
 
     /// The work of other lessons and tasks.
     fn others(&self) -> impl Iterator<Item = &Work> {
-        let own = self.work.as_ref().map(|work| work.of.as_str());
-        self.works.all.works.iter().filter(move |work| Some(work.of.as_str()) != own)
+        let is_other = |work: &&Work| self.own.iter().all(|own| own.of != work.of);
+        // What is stored under the title of a chapter is there under its name, too.
+        self.works().iter().filter(is_other).filter(|work| ChapterWork::of_earlier_name(&work.of).is_none())
     }
 
     fn write(&mut self) {
@@ -227,12 +270,11 @@ impl HandIn {
         self.code.clear();
         let name = self.works.all.name.trim();
         let id = self.works.all.id.trim();
-        let is_complete = !name.is_empty() && (self.asks.is_none() || !id.is_empty());
-        if !is_complete {
+        let is_complete = !name.is_empty() && (!self.needs_id() || !id.is_empty());
+        if !is_complete || self.own.is_empty() {
             return;
         }
-        let Some(work) = self.work.clone() else { return };
-        let mut works = vec![work];
+        let mut works = self.own.clone();
         if self.everything {
             works.extend(self.others().cloned());
         }
@@ -256,13 +298,14 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
             .child(t!("This is part of a lecture, so it gives no points."))
             .into();
     }
-    if state.work.is_none() {
+    if state.own.is_empty() {
         return p("empty").child(t!("Open a lesson or a task first. Then you can hand in your work.")).into();
     }
     let oninput = on.reform(|event: InputEvent| Msg::HandIn(HandInMsg::Name(value_of(&event))));
     let others = state.others().count();
     div("hand-in")
         .child(p("lead").child(&state.title))
+        .child((!state.chapters.is_empty()).then(|| answer_notes::of_chapters(&state.chapters, on)))
         .child(state.missing.as_ref().map(|text| p("note warn").id("hand-in-missing").child(text)))
         .child(contents(state, on))
         .child((state.counts_as_solved == Some(false)).then(|| {
@@ -282,7 +325,7 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
                     .on_input(oninput),
             ),
         )
-        .child(state.asks.map(|asks| id_field(state, asks, on)))
+        .child(id_field(state, on))
         .child((others > 0).then(|| {
             let everything = !state.everything;
             let change = on.reform(move |_: yew::Event| Msg::HandIn(HandInMsg::Everything(everything)));
@@ -295,9 +338,10 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
         .child(match &state.problem {
             Some(why) => p("note warn").role("alert").child(why),
             None if state.code.is_empty() => {
-                p("dim").child(match state.asks {
-                    None => t!("Type your name. Then you get a code for your teacher."),
-                    Some(_) => t!("Fill in both fields. Then you get a code for your teacher."),
+                p("dim").child(if state.needs_id() {
+                    t!("Fill in both fields. Then you get a code for your teacher.")
+                } else {
+                    t!("Type your name. Then you get a code for your teacher.")
                 })
             }
             None => codes(&state.code, on),
@@ -344,25 +388,28 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
     });
     div("stack")
         .child(actions.map(|actions| p("").id("hand-in-actions").child(actions)))
-        .child(state.work.as_ref().and_then(answer_notes::rule).map(|rule| p("").child(rule)))
+        .child(state.own.iter().find_map(answer_notes::rule).map(|rule| p("").child(rule)))
         .child(not_you)
         .child(sure)
 }
 
-fn id_field(state: &HandIn, asks: Asks, on: &Callback<Msg>) -> Element {
-    let (name, kind) = match asks {
+fn id_field(state: &HandIn, on: &Callback<Msg>) -> Option<Element> {
+    let (name, kind) = match state.asks? {
+        Asks::Name => return None,
         Asks::Number => (t!("Your student number"), "text"),
         Asks::Mail => (t!("Your email address"), "email"),
     };
-    el("label").class("field").child(el("span").child(name)).child(
-        el("input")
-            .class("input")
-            .id("hand-in-id")
-            .attr("type", kind)
-            .attr("maxlength", NAME_MAX.to_string())
-            .attr("readonly", state.works.is_known)
-            .value(state.works.all.id.clone())
-            .on_input(on.reform(|event: InputEvent| Msg::HandIn(HandInMsg::Id(value_of(&event))))),
+    Some(
+        el("label").class("field").child(el("span").child(name)).child(
+            el("input")
+                .class("input")
+                .id("hand-in-id")
+                .attr("type", kind)
+                .attr("maxlength", NAME_MAX.to_string())
+                .attr("readonly", state.works.is_known)
+                .value(state.works.all.id.clone())
+                .on_input(on.reform(|event: InputEvent| Msg::HandIn(HandInMsg::Id(value_of(&event))))),
+        ),
     )
 }
 

@@ -5,6 +5,7 @@ use recraft_words::t;
 
 use crate::activity::Opening;
 use crate::page::Page;
+use crate::page::library::scenario;
 
 /// Opens the first work of the hand-in in this text.
 pub fn show(text: &str, page: &mut Page) {
@@ -16,7 +17,8 @@ pub fn show(text: &str, page: &mut Page) {
     let name = hand_in.name;
     let Some(Work { of, played, .. }) = hand_in.works.into_iter().next() else { return };
     let entry = page.library.lesson(&of);
-    let title = entry.as_ref().map_or(&*of, |entry| entry.title());
+    let named = entry.clone().or_else(|| scenario(&of));
+    let title = named.as_ref().map_or(&*of, |entry| entry.title());
     let Some(attempt) = played else {
         return page.refuse(t!(
             "{name} has answered the questions of “{title}”. The teacher reads the answers with `recraft grade`.",

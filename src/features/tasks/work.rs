@@ -2,13 +2,14 @@
 //!
 //! The browser keeps it in the form of a hand-in, so that it can be handed in later, also after a reload.
 
+use recraft_script::chapters::present_name;
 use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work, read};
 
 use crate::activity::Activity;
 use crate::keep::{self, Merge, MergedKey};
 use crate::session::{Session, Solution};
 
-/// The user's work on the stage. `None` if there is neither a lesson nor a task.
+/// The user's work on the stage. `None` if there are neither questions nor a task.
 pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
     if !session.has_task() && !session.has_lesson() {
         return None;
@@ -17,7 +18,11 @@ pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
     if let Some(Solution { run, end }) = session.attempt() {
         return Some(Work { of, played: Some(SubmittedRun { run, at: end }), ..Work::default() });
     }
-    let answers = session.answers().into_iter().map(|chosen| answer_of(chosen, session)).collect();
+    let answers: Vec<Answer> =
+        session.answers().into_iter().map(|chosen| answer_of(chosen, session)).collect();
+    if answers.is_empty() {
+        return None;
+    }
     Some(Work { of, answers, ..Work::default() })
 }
 
@@ -43,7 +48,12 @@ impl Merge for Works {
     const KEY: MergedKey = keep::WORK;
 
     fn read(text: &str) -> Self {
-        Self { all: read(text).into_iter().find_map(Result::ok).unwrap_or_default(), is_known: false }
+        let all = read(text).into_iter().find_map(Result::ok).unwrap_or_default();
+        let mut works = Self { all, is_known: false };
+        for title in works.all.works.iter().map(|work| work.of.clone()).collect::<Vec<_>>() {
+            works.adopt(&title, &present_name(&title));
+        }
+        works
     }
 
     fn write(&self) -> Option<String> {
@@ -98,6 +108,14 @@ impl Works {
 
     pub fn of(&self, name: &str) -> Option<&Work> {
         self.all.works.iter().find(|work| work.of == name)
+    }
+
+    /// Takes what is stored under the title of a scenario, as earlier versions of the lab did it. It stays there, too, because a
+    /// teacher's own lesson can have that title. Returns whether anything has changed.
+    pub fn adopt(&mut self, title: &str, name: &str) -> bool {
+        let (Some(earlier), None) = (self.of(title), self.of(name)) else { return false };
+        self.all.works.push(Work { of: name.to_owned(), ..earlier.clone() });
+        true
     }
 
     /// The work together with what was stored of the same lesson. The first answer to a question counts.

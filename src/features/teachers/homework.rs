@@ -8,19 +8,20 @@ use yew::prelude::*;
 
 use crate::browser::{self, Home, value_of};
 use crate::features::inspector::view::parts::folded;
+use crate::features::lessons::course;
 use crate::features::sharing::qr;
-use crate::msg::{Msg, TeachersMsg};
+use crate::msg::{Chapter, Msg, TeachersMsg};
 use crate::page::library::Library;
 use crate::ui::checkbox::checkbox;
 use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, button, component, div, el, p, span};
 use crate::ui::press::press;
 
-use super::{OWN, QUIZ, Teachers};
+use super::{CHAPTERS, OWN, QUIZ, Teachers};
 
 /// The kinds and the number of the questions.
 fn questions(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
-    let kinds = library.templates();
+    let kinds = library.kinds();
     let asked = kinds.iter().enumerate().map(|(place, kind)| {
         let change = on.reform(move |_: Event| Msg::Teachers(TeachersMsg::Kind(place)));
         checkbox(format!("teachers-kind-{place}"), !state.left_out.contains(&place), change)
@@ -57,7 +58,7 @@ pub(super) fn exam(state: &Teachers, library: &Library, on: &Callback<Msg>) -> E
     };
     let save = button("button")
         .id("teachers-exam")
-        .attr("disabled", state.left_out.len() >= library.templates().len())
+        .attr("disabled", state.left_out.len() >= library.kinds().len())
         .on_click(press(on, Msg::Teachers(TeachersMsg::MakeExam)))
         .child(t!("Save an exam"));
     let said = if state.job.is_some() { t!("Making the exam…") } else { state.said };
@@ -69,24 +70,28 @@ pub(super) fn exam(state: &Teachers, library: &Library, on: &Callback<Msg>) -> E
 
 /// What the students get, and its link.
 pub(super) fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {
-    let select =
-        |id: &'static str, chosen: &str, options: &[(&str, &str)], msg: fn(String) -> TeachersMsg| {
-            let option = |&(value, words): &(&str, &str)| {
-                el("option").value(value.to_owned()).attr("selected", value == chosen).child(words.to_owned())
-            };
-            let change = on.reform(move |event: Event| Msg::Teachers(msg(value_of(&event))));
-            el("select").class("select").id(id).on_change(change).children(options.iter().map(option))
-        };
-    let mut works = vec![(QUIZ, t!("A quiz"))];
-    works.extend(state.own.iter().map(|own| (OWN, &*own.title)));
-    works.extend(library.lessons().iter().map(|entry| (entry.name(), entry.title())));
+    let select = |id: &'static str, msg: fn(String) -> TeachersMsg| {
+        let change = on.reform(move |event: Event| Msg::Teachers(msg(value_of(&event))));
+        el("select").class("select").id(id).on_change(change)
+    };
+    let mut works = select("teachers-work", TeachersMsg::Work)
+        .child(option(CHAPTERS, t!("Chapters, with their quizzes"), &state.work))
+        .child(option(QUIZ, t!("A quiz"), &state.work))
+        .child(state.own.as_ref().map(|own| option(OWN, &own.title, &state.work)));
+    for chapter in Chapter::ALL {
+        let material = course::material(chapter).filter_map(|name| library.lesson(name));
+        let options = material.map(|entry| option(entry.name(), entry.title(), &state.work));
+        works = works.child(el("optgroup").attr("label", numbered(chapter)).children(options));
+    }
     let asks = [
         ("number", t!("Name and student number")),
         ("mail", t!("Name and email address")),
         ("", t!("Only the name")),
     ];
+    let asks = select("teachers-ask", TeachersMsg::Ask)
+        .children(asks.map(|(value, words)| option(value, words, &state.ask)));
     let has_address = browser::home() != Home::Package;
-    let link = if has_address { state.link(library.templates().len()) } else { None };
+    let link = if has_address { state.link(library.kinds().len()) } else { None };
     let link = link.map(|link| {
         let link = browser::address() + &link;
         component::<CopyField>(copy_field::Props {
@@ -103,14 +108,32 @@ pub(super) fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> E
         .iter()
         .any(|entry| entry.name() == state.work && entry.part() == Some(Part::Levels));
     div("stack homework")
-        .child(field(t!("Your students get"), select("teachers-work", &state.work, &works, TeachersMsg::Work)))
-        .child(field(t!("They hand in with"), select("teachers-ask", &state.ask, &asks, TeachersMsg::Ask)))
+        .child(field(t!("Your students get"), works))
+        .child((state.work == CHAPTERS).then(|| chapters(state, on)))
+        .child(field(t!("They hand in with"), asks))
         .child((state.work == QUIZ).then(|| questions(state, library, on)))
         .child(link)
         .child(is_level.then(|| p("dim").child(t!("With this link, each student plays another game of this level, from its start."))))
         .child(p("dim small").child(t!(
             "Students can read the answers and hints in a link, but not the solution of your own task. So use links for homework, not for exams."
         )))
+}
+
+fn option(value: &str, words: &str, chosen: &str) -> Element {
+    el("option").value(value.to_owned()).attr("selected", value == chosen).child(words.to_owned())
+}
+
+fn numbered(chapter: Chapter) -> String {
+    format!("{} {}", chapter.number(), course::title(chapter))
+}
+
+fn chapters(state: &Teachers, on: &Callback<Msg>) -> Element {
+    let one = |chapter: Chapter| {
+        let change = on.reform(move |_: Event| Msg::Teachers(TeachersMsg::Chapter(chapter)));
+        let is_set = state.chapters.contains(chapter.story().chapter);
+        checkbox(format!("teachers-chapter-{}", chapter.number()), is_set, change).child(numbered(chapter))
+    };
+    div("set-chapters").role("group").label(t!("Chapters")).children(Chapter::ALL.map(one))
 }
 
 fn field(words: &'static str, control: Element) -> Element {

@@ -3,8 +3,9 @@
 mod homework;
 pub mod page;
 
+use recraft_script::chapters::Chapters;
 use recraft_script::library::Entry;
-use recraft_script::practice::quiz::QUESTIONS_MAX;
+use recraft_script::practice::quiz::{QUESTIONS_MAX, ranges};
 use recraft_words::t;
 use recraft_worker::{Answer, Exam, Request};
 
@@ -16,6 +17,7 @@ use crate::page::Page;
 use crate::work::{Job, WorkFailure};
 
 /// In the list of what students can get, a lesson or a task of the lab has its name. These are the other options.
+const CHAPTERS: &str = "chapters";
 const QUIZ: &str = "quiz";
 const OWN: &str = "own";
 
@@ -29,6 +31,7 @@ struct OwnText {
 pub struct Teachers {
     /// What the students get.
     work: String,
+    chapters: Chapters,
     own: Option<OwnText>,
     /// What a hand-in asks for besides the name.
     ask: String,
@@ -44,7 +47,8 @@ pub struct Teachers {
 impl Default for Teachers {
     fn default() -> Self {
         Self {
-            work: QUIZ.into(),
+            work: CHAPTERS.into(),
+            chapters: Chapters::NONE.with(1, true).with(2, true).with(3, true),
             own: None,
             ask: "number".into(),
             questions: 10,
@@ -68,14 +72,19 @@ impl Teachers {
                 .pack(move |link| on.emit(Msg::Teachers(TeachersMsg::Packed(link))));
         } else if let Some(name) = page.activity().name_in_course() {
             self.work = name.to_owned();
+        } else if let Some(work) = page.activity().chapter_work() {
+            self.work = CHAPTERS.into();
+            if !self.chapters.contains(work.chapter) {
+                self.chapters = Chapters::NONE.with(work.chapter, true);
+            }
         } else if self.work == OWN {
-            self.work = QUIZ.into();
+            self.work = CHAPTERS.into();
         }
     }
 
     pub fn update(&mut self, msg: TeachersMsg, page: &Page) {
         self.said = "";
-        let kinds = page.library.templates();
+        let kinds = page.library.kinds();
         match msg {
             TeachersMsg::Work(work) => self.work = work,
             TeachersMsg::Ask(ask) => self.ask = ask,
@@ -85,6 +94,10 @@ impl Teachers {
                 self.left_out.retain(|other| *other != place);
             }
             TeachersMsg::Kind(place) => self.left_out.push(place),
+            TeachersMsg::Chapter(chapter) => {
+                let number = chapter.story().chapter;
+                self.chapters = self.chapters.with(number, !self.chapters.contains(number));
+            }
             TeachersMsg::OnlyRaft => self.switch_only_raft(kinds),
             TeachersMsg::Packed(link) => {
                 if let Some(own) = &mut self.own {
@@ -133,23 +146,24 @@ impl Teachers {
     }
 
     /// The link for the students, without the address of the lab. `kinds` is the number of all kinds of questions. `None` if
-    /// a quiz has none of them, or the teacher's own text is not packed yet.
+    /// a quiz has none of them, no chapter is chosen, or the teacher's own text is not packed yet.
     fn link(&self, kinds: usize) -> Option<String> {
         let ask = if self.ask.is_empty() { String::new() } else { format!("&ask={}", self.ask) };
         Some(match (&*self.work, &self.own) {
             (OWN, Some(OwnText { link, .. })) if link.is_empty() => return None,
             (OWN, Some(OwnText { link, .. })) => format!("{}#{link}", ask.replace('&', "?")),
+            (CHAPTERS, _) if self.chapters == Chapters::NONE => return None,
+            (CHAPTERS, _) if ask.is_empty() => format!("?chapters={}&ask=name", self.chapters),
+            (CHAPTERS, _) => format!("?chapters={}{ask}", self.chapters),
             (QUIZ, _) => {
-                let asked: Vec<usize> =
-                    (1..=kinds).filter(|number| !self.left_out.contains(&(number - 1))).collect();
+                let asked: Vec<u32> = (0..kinds)
+                    .filter(|place| !self.left_out.contains(place))
+                    .map(|place| place as u32 + 1)
+                    .collect();
                 if asked.is_empty() {
                     return None;
                 }
-                let ranges = asked.chunk_by(|one, next| one + 1 == *next).map(|row| match row {
-                    [first, .., last] => format!("{first}-{last}"),
-                    _ => row[0].to_string(),
-                });
-                format!("?practice={}:{}{ask}", self.questions, ranges.collect::<Vec<_>>().join(","))
+                format!("?practice={}:{}{ask}", self.questions, ranges(&asked))
             }
             (name, _) => format!("?lesson={name}{ask}"),
         })
@@ -168,7 +182,7 @@ mod tests {
     #[test]
     fn only_raft_leaves_out_the_other_kinds_and_keeps_the_choice_among_those_of_raft() {
         let kinds = Entry::all_practice();
-        let mut teachers = Teachers { left_out: vec![0, 12], ..Teachers::default() };
+        let mut teachers = Teachers { work: QUIZ.into(), left_out: vec![0, 12], ..Teachers::default() };
         teachers.switch_only_raft(&kinds);
         assert!(teachers.is_only_raft(&kinds));
         assert_eq!(teachers.link(kinds.len()).unwrap(), "?practice=10:2-11,17-18&ask=number");
@@ -179,10 +193,18 @@ mod tests {
     #[test]
     fn the_link_has_the_work_and_what_a_hand_in_asks_for() {
         let link = |teachers: Teachers| teachers.link(6);
-        let quiz = |left_out: &[usize]| Teachers { left_out: left_out.to_vec(), ..Teachers::default() };
+        let quiz = |left_out: &[usize]| Teachers {
+            work: QUIZ.into(),
+            left_out: left_out.to_vec(),
+            ..Teachers::default()
+        };
         assert_eq!(link(quiz(&[])).unwrap(), "?practice=10:1-6&ask=number");
         assert_eq!(link(quiz(&[3, 5])).unwrap(), "?practice=10:1-3,5&ask=number");
         assert_eq!(link(quiz(&[0, 1, 2, 3, 4, 5])), None);
+        assert_eq!(link(Teachers::default()).unwrap(), "?chapters=1-3&ask=number");
+        let only_name = Teachers { ask: String::new(), ..Teachers::default() };
+        assert_eq!(link(only_name).unwrap(), "?chapters=1-3&ask=name");
+        assert_eq!(link(Teachers { chapters: Chapters::NONE, ..Teachers::default() }), None);
         let task = Teachers { work: "stop-a-cluster".into(), ask: String::new(), ..Teachers::default() };
         assert_eq!(link(task).unwrap(), "?lesson=stop-a-cluster");
         let own = Teachers {

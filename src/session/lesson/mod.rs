@@ -27,11 +27,11 @@ mod reading;
 mod side_road;
 mod steps;
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use recraft_history::lesson::{Beat, Cue, Lesson, Says};
 use recraft_history::{BranchId, Moment};
+use recraft_protocol::table::SmallSet;
 use recraft_script::moves::Challenge;
 
 use super::Session;
@@ -56,7 +56,7 @@ pub struct LessonPlayer {
     pub(super) reading: Reading,
     grading: Grading,
     /// The beats of the questions that were passed while grading was suspended, and that still have no answer.
-    pub(super) postponed: BTreeSet<usize>,
+    pub(super) postponed: SmallSet<usize>,
     /// Where the reader was at the last [`Event::BeatReached`](super::Event::BeatReached).
     reported: Option<Position>,
     /// `None` unless the run is playing to the next beat.
@@ -79,7 +79,7 @@ impl LessonPlayer {
             reading: Reading::new(branch, place),
             // A link can open any step. The page sets the grading before the first press.
             grading: Grading::Suspended,
-            postponed: BTreeSet::new(),
+            postponed: SmallSet::new(),
             reported: None,
             stretch: None,
             replay_rests_ms: None,

@@ -4,7 +4,6 @@
 //! seen the reason.
 
 use recraft_history::BranchId;
-use recraft_history::lesson::Says;
 use recraft_protocol::table::Table;
 use recraft_sim::codec_of_record;
 
@@ -124,20 +123,11 @@ impl LessonPlayer {
 
     /// How many questions the reader has answered correctly so far.
     pub(super) fn right(&self) -> usize {
-        self.reading.first.iter().filter(|(question, choice)| self.is_right(**question, **choice)).count()
-    }
-
-    /// The right choice has the text of the next answer in the script.
-    fn is_right(&self, question: usize, choice: usize) -> bool {
-        let beats = &self.lesson.script.beats;
-        let Some(Says::Question { choices, .. }) = beats.get(question).map(|beat| &beat.says) else {
-            return false;
-        };
-        let answer = beats[question..].iter().find_map(|beat| match &beat.says {
-            Says::Answer { text, .. } => Some(text),
-            _ => None,
-        });
-        answer.is_some() && choices.get(choice) == answer
+        self.reading
+            .first
+            .iter()
+            .filter(|(question, choice)| self.lesson.script.is_right(**question, **choice))
+            .count()
     }
 }
 

@@ -44,7 +44,17 @@ const readNames = (text) => {
   });
 };
 
-const percent = () => Math.round(reached.reduce((sum, { score }) => sum + score, 0) / links.length);
+const percent = () => {
+  if (links[0].dataset.points === undefined) return Math.round(reached.reduce((sum, { score }) => sum + score, 0) / links.length);
+  let won = 0;
+  let possible = 0;
+  links.forEach((link, place) => {
+    const points = Number(link.dataset.points);
+    won += Math.round((reached[place].score * points) / 100);
+    possible += points;
+  });
+  return Math.round((100 * won) / possible);
+};
 const show = () => {
   links.forEach((link, place) => (link.querySelector("span").textContent = reached[place].done ? "✓" : ""));
   const done = reached.filter((one) => one.done).length;

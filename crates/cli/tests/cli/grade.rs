@@ -497,3 +497,19 @@ fn a_copied_game_of_a_level_is_reported_unless_the_teacher_has_shared_it() {
     let own = include_str!("../saved/own-level.scenario").replace("seed 5", "seed 481516");
     assert_eq!(remark(&super::file("fixed-level.scenario", &own), "Votes by chance", &[481_516; 2]), None);
 }
+
+/// The page that made these named a chapter by its title, in English, Spanish or Chinese.
+#[test]
+fn earlier_hand_ins_of_chapters_keep_their_points() {
+    let hand_ins = root().join("crates/cli/tests/chapter-hand-ins.txt");
+    let output = recraft(&["grade", "chapters-1-6", hand_ins.to_str().expect("a path"), "--csv"]);
+    let table = out(&output);
+    let points: Vec<&str> = table.lines().skip(1).filter_map(|line| line.split("\",\"").nth(2)).collect();
+    assert_eq!(points, ["1", "4", "4", "2", "1", "4"], "{table}");
+    assert!(
+        err(&output).contains("“Split a cluster” (7 points), “Quiz for chapter 5” (3 points)"),
+        "{}",
+        err(&output)
+    );
+    assert!(err(&recraft(&["grade", "chapters-7", "-"])).contains("the chapters have the numbers 1 to 6"));
+}

@@ -54,6 +54,50 @@ fn go_to_ending(page: &Page) -> Outcome<String> {
     }
 }
 
+/// Chooses the first answer to each question after a chapter, and goes on.
+fn take_quiz(page: &Page) -> Outcome {
+    page.find("#quiz")?;
+    page.wait_until("the end of the quiz", || {
+        page.script(
+            "if (!document.getElementById('quiz')) return true;
+             const answer = document.querySelector('.choice.chosen') ? null : document.querySelector('.choice:enabled');
+             (answer ?? document.getElementById('lesson-next')).click();
+             return false;",
+        )
+    })
+}
+
+#[test]
+fn on_a_phone_a_tap_on_a_node_moves_neither_the_picture_nor_the_main_button() {
+    in_each_browser_as(&without_motion(Size::PHONE), |page| {
+        first_visit(page, "scenario=chapter-5&step=7")?;
+        let places = || {
+            page.script::<String>(
+                "return JSON.stringify(['#stage', '#lesson-next'].map((it) => document.querySelector(it).getBoundingClientRect()));",
+            )
+        };
+        page.find("#lesson-next")?;
+        let before = places()?;
+        page.select("n3")?;
+        assert_eq!(places()?, before);
+        page.find("#lesson-next")?.click()?;
+        page.wait_for_text("Normally, N now starts c3")
+    });
+}
+
+#[test]
+fn on_a_short_phone_a_task_with_forms_leaves_room_for_its_picture() {
+    in_each_browser_as(&without_motion(Size::PHONE), |page| {
+        page.resize(Size { name: "short phone", width: SHORT_PHONE.0, height: SHORT_PHONE.1 })?;
+        first_visit(page, "lesson=catch-up-by-pull")?;
+        page.find("#task")?;
+        let height: f64 =
+            page.script("return document.getElementById('stage').getBoundingClientRect().height;")?;
+        assert!(height >= 220.0, "{height}");
+        Ok(())
+    });
+}
+
 #[test]
 #[ignore = "soak"]
 fn the_main_button_leads_from_the_first_screen_to_the_finale_on_a_phone() {
@@ -74,15 +118,17 @@ fn the_main_button_leads_from_the_first_screen_to_the_finale_on_a_phone() {
                 page.expect_accessible("the three methods on a phone")?;
                 page.find("#lesson-next:focus")?.click()?;
             }
+            take_quiz(page)?;
         }
         page.wait_for_text("With all the rules on, can you break it?")?;
         assert!(page.script::<bool>(FITS)?, "the finale");
         page.expect_accessible("the finale on a phone")?;
         assert_eq!(page.find("#lesson-next:focus")?.text()?, "Try it in the Sandbox");
         page.find("#want-more")?.click()?;
-        page.find("#lesson-level-6-in-a-merge:focus")?;
+        page.find("#lesson-18-when-the-coordinator-dies:focus")?;
         assert_eq!(page.find("#map-done")?.text()?, "6 of 6 chapters done");
         page.expect_accessible("the map on a phone")?;
+        page.unfold("revision-6")?;
         page.find("#practise-6")?.click()?;
         page.wait_until("a question", || page.script("return /practice=15-/.test(location.search);"))
     });
@@ -138,6 +184,7 @@ fn walk_the_path_on_short_phones(language: &str, sizes: &[(u32, u32)]) {
                     page.find("#methods")?;
                     page.find("#lesson-next")?.click()?;
                 }
+                take_quiz(page)?;
             }
             assert!(page.script::<String>("return document.documentElement.lang;")?.starts_with(language));
             assert!(page.script::<usize>("return steps.size;")? > 120);

@@ -14,6 +14,7 @@ const CHART: usize = 9;
 fn open_essay(page: &Page) -> Outcome {
     page.open_as_is("")?;
     page.find_on_map("chapter-5")?;
+    page.unfold("revision-5")?;
     page.find("#start-essay")?.click()?;
     page.wait_until("the pictures for readers without scripts", || {
         let script =

@@ -270,7 +270,7 @@ fn a_scenario_has_captions_and_a_link_to_its_lesson() {
         }
         page.expect_accessible("a caption that names a lesson")?;
         let link = page.find("#see-0")?;
-        assert!(link.text()?.contains("Lesson 6"), "{}", link.text()?);
+        assert!(link.text()?.contains("Lesson: Why the current term matters"), "{}", link.text()?);
         link.click()?;
         wait_for_beat(page, 0)?;
         page.wait_for_text("Why the current term matters")

@@ -141,6 +141,7 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
             .or_fail("a file cannot be written")?;
         page.open("seed=1")?;
         page.open_tool("Teach")?;
+        page.find("#teachers-work")?.choose("A quiz")?;
         page.find("#teachers-kinds")?.click()?;
         page.find("#teachers-kind-0")?.click()?;
         page.wait_for_text("Kinds of questions: 17 of 18")?;
@@ -189,6 +190,7 @@ fn a_teacher_chooses_the_encoding_and_the_pass_mark_of_a_worksheet() {
             .or_fail("a file cannot be written")?;
         page.open("seed=1")?;
         page.open_tool("Teach")?;
+        page.find("#teachers-work")?.choose("A quiz")?;
         page.wait_for_text("Kinds of questions: 18 of 18")?;
         page.find("#teachers-marks")?.click()?;
         page.find("#marks-files")?.choose_file(&work)?;
@@ -219,6 +221,7 @@ fn a_teacher_saves_an_exam() {
     in_each_browser(|page| {
         page.open("seed=1")?;
         page.open_tool("Teach")?;
+        page.find("#teachers-work")?.choose("A quiz")?;
         page.wait_for_text("Kinds of questions: 18 of 18")?;
         page.script::<()>(
             "const address = URL.createObjectURL; URL.createObjectURL = (blob) => address(window.saved = blob);

@@ -21,7 +21,7 @@ fn figure_8_and_a_quiz_link_are_two_clicks_from_the_sandbox_and_the_own_run_is_o
         click_in_sight(page, "#sandbox-button")?;
         assert_eq!(page.find("#now-why")?.text()?, own);
         click_all(page, "#teach-button #copy-teachers-link")?;
-        assert!(page.find("#teachers-link")?.value()?.contains("?practice=10:"));
+        assert!(page.find("#teachers-link")?.value()?.contains("?chapters=1-3"));
         page.expect_accessible("Teach")?;
         page.expect_contrast("Teach")?;
         click_in_sight(page, "#page-sandbox-button")?;

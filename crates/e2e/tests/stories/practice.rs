@@ -37,7 +37,7 @@ fn one_question_follows_the_other() {
         assert!(says.contains("votes, and needs"), "{says}");
         page.find("#watch-again")?.click()?;
         wait_for_place(page, 1)?;
-        assert_eq!(page.find("#see-0")?.text()?, "Lesson 5: Repairing logs");
+        assert_eq!(page.find("#see-0")?.text()?, "Lesson: Repairing logs");
         page.find("#lesson-next")?.click()?;
         wait_for_place(page, 0)?;
         assert_ne!(page.find("#lesson-says")?.text()?, first);

@@ -127,3 +127,25 @@ fn a_quiz_counts_also_on_a_platform_that_gives_nothing_back() {
         Ok(())
     });
 }
+
+/// Chapter 4 has three points, and so has its quiz. Chapter 5 has seven.
+#[test]
+fn a_module_with_chapters_reports_the_share_of_their_points() {
+    in_each_browser(|page| {
+        let folder = project::root().join(format!("target/e2e/scorm-chapters-{}", page.browser()));
+        platform(&folder, &["chapters-4-5"])?;
+        let site = Site::new(&folder).start(0)?;
+        page.go_to(&format!("{}?ada", site.url()))?;
+        in_lab(page, |page| {
+            page.wait_until("the first answer", || {
+                page.script(
+                    "if (document.querySelector('.came.good')) return true;
+                     const answer = document.querySelector('.choice.chosen') ? null : document.querySelector('.choice:enabled');
+                     (answer ?? document.getElementById('lesson-next')).click();
+                     return false;",
+                )
+            })
+        })?;
+        page.wait_until("one point of 16", || Ok(value(page, "cmi.core.score.raw")? == "6"))
+    });
+}

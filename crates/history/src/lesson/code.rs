@@ -142,6 +142,7 @@ impl Codec for Shown {
             Self::Sign(sign) => numbered(5, &|out| sign.write(out)),
             Self::Index(index) => numbered(6, &|out| index.write(out)),
             Self::Kind(kind) => numbered(7, &|out| kind.write(out)),
+            Self::Grouped(grouped) => numbered(8, &|out| grouped.write(out)),
         }
     }
 
@@ -155,6 +156,7 @@ impl Codec for Shown {
             5 => Self::Sign(Codec::read(from)?),
             6 => Self::Index(Codec::read(from)?),
             7 => Self::Kind(Codec::read(from)?),
+            8 => Self::Grouped(Codec::read(from)?),
             other => return Err(Unreadable::Kind(other)),
         })
     }

@@ -3,7 +3,7 @@
 use recraft_protocol::mistakes::Mistakes;
 use recraft_sim::codec_of_choice;
 
-use super::{Beat, Piece, Press, RingTurn, Says, Script, Shown, Spot};
+use super::{Beat, Group, Piece, Press, RingTurn, Says, Script, Shown, Spot};
 
 /// A kind of mark that can wait until a caption names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,11 +30,13 @@ pub enum Kind {
     Manager,
     /// The size of each cluster's quorum. It always waits for its name.
     Quorum,
+    /// The entries that the nodes on the board compare, and what each node decides. It always waits for its name.
+    Comparison,
 }
 
 impl Kind {
     /// Each kind with its word in the scenario language.
-    pub const WORDS: [(&'static str, Self); 13] = [
+    pub const WORDS: [(&'static str, Self); 14] = [
         ("entries", Self::Entries),
         ("votes", Self::Votes),
         ("clients", Self::Clients),
@@ -48,6 +50,7 @@ impl Kind {
         ("progress", Self::Progress),
         ("manager", Self::Manager),
         ("quorum", Self::Quorum),
+        ("comparison", Self::Comparison),
     ];
 }
 
@@ -57,8 +60,8 @@ pub struct Kinds(u16);
 
 impl Kinds {
     pub const NONE: Self = Self(0);
-    /// What a picture has if its author chooses nothing: all kinds but the quorum.
-    pub const ALL: Self = Self(!(1 << Kind::Quorum as u16));
+    /// What a picture has if its author chooses nothing: all kinds but the quorum and the comparison.
+    pub const ALL: Self = Self(!(1 << Kind::Quorum as u16 | 1 << Kind::Comparison as u16));
 
     #[must_use]
     pub const fn with(self, kind: Kind) -> Self {
@@ -96,6 +99,10 @@ pub enum Marks {
 pub struct Cue {
     /// What the text names, and what `showing` adds.
     pub named: Vec<Shown>,
+    /// The groups of nodes that have an outline. They stay while the run plays on.
+    pub groups: Vec<Group>,
+    /// Whether this step answers a question. Then the run has shown which of the named clients must wait.
+    pub is_answer: bool,
     /// Whether all other things step back.
     pub dims: bool,
     /// The name in the caption at which the reader points.
@@ -146,6 +153,8 @@ impl Default for Cue {
     fn default() -> Self {
         Self {
             named: Vec::new(),
+            groups: Vec::new(),
+            is_answer: false,
             dims: false,
             pointed: None,
             shown: Kinds::ALL,
@@ -229,11 +238,15 @@ impl Script {
             let beat = self.beats.get(place);
             let caption = beat.filter(|beat| matches!(beat.says, Says::Caption { .. }));
             let turn = self.ring_turn_at(place).cloned();
+            let shows = self.shows_at(place);
+            let groups = Group::all_in(&shows);
+            let is_answer = beat.is_some_and(|beat| matches!(beat.says, Says::Answer { .. }));
             if self.marks == Marks::All {
                 // Its author has chosen what is lit with `showing` alone.
-                let named = caption.map(|beat| beat.shows().to_vec()).unwrap_or_default();
                 cues.push(Cue {
-                    named,
+                    named: shows,
+                    groups,
+                    is_answer,
                     turn,
                     shown: self.kinds_at(place),
                     used: used.union(Kinds::ALL),
@@ -243,7 +256,9 @@ impl Script {
             }
             has_written_name |= beat.is_some_and(writes_cluster_name);
             cues.push(Cue {
-                named: caption.map(Beat::named).unwrap_or_default(),
+                named: caption.map_or(shows, Beat::named),
+                groups,
+                is_answer,
                 dims: caption.is_some(),
                 pointed: None,
                 shown: self.kinds_at(place),
@@ -255,6 +270,21 @@ impl Script {
             });
         }
         cues
+    }
+
+    /// What `showing` points at in this beat. An answer has what its question has kept for it.
+    #[must_use]
+    pub fn shows_at(&self, place: usize) -> Vec<Shown> {
+        match self.beats.get(place).map(|beat| &beat.says) {
+            Some(Says::Caption { shows, .. }) => shows.clone(),
+            Some(Says::Answer { .. }) => {
+                let is_question = |beat: &&Beat| matches!(beat.says, Says::Question { .. });
+                let asked =
+                    self.beats[..place].iter().rfind(is_question).map(Beat::shows).unwrap_or_default();
+                asked.iter().copied().filter(|shown| shown.is_for_answer()).collect()
+            }
+            Some(Says::Question { .. }) | None => Vec::new(),
+        }
     }
 
     /// One of the [cues](Self::cues). This reads all captions, so keep them if you need many.
@@ -317,4 +347,5 @@ codec_of_choice!(Kind {
     10 => Progress,
     11 => Manager,
     12 => Quorum,
+    13 => Comparison,
 });

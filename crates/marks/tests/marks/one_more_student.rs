@@ -1,6 +1,6 @@
 //! One more hand-in never changes the mark of another student silently. This tries all classes of up to three students.
 
-use recraft_marks::counting::{self, only_work};
+use recraft_marks::counting::{self, obvious_works};
 use recraft_marks::table::Points;
 use recraft_marks::{Assignment, Class, ClassList, Course, Filling, Found, Host, Marks, grade, gradebook};
 use recraft_protocol::edition::Edition;
@@ -88,7 +88,7 @@ fn outcome(named: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> O
     let assumed;
     let course = if named.is_empty() {
         let works = counting::not_counted(&marks(named, list, students));
-        assumed = course(&[only_work(&works)?]);
+        assumed = course(&[&obvious_works(&works).first()?.name]);
         &assumed
     } else {
         named

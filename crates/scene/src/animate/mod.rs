@@ -238,6 +238,7 @@ fn one_by_one(mark: &Mark) -> Vec<Mark> {
 fn identity(mark: &Mark) -> (String, Point) {
     match mark {
         Mark::Hull(hull) => (format!("hull {}", hull.cluster), Point::default()),
+        Mark::Group(group) => (format!("group {} {}", group.node, group.is_dashed), Point::default()),
         Mark::Island(island) => (format!("island {}", island.node), island.frame.centre()),
         Mark::Board(mark) => mark.identity(),
         Mark::Ballots(it) => {

@@ -11,6 +11,7 @@
 
 mod cells;
 mod columns;
+mod comparison;
 mod frames;
 pub(crate) mod grid;
 mod harm;
@@ -67,6 +68,7 @@ pub(crate) struct Board<'a> {
     /// The links that are cut apart from the partition.
     pub cut_links: Vec<(NodeId, NodeId)>,
     pub check: Option<ConsistencyCheck>,
+    pub compared: Vec<comparison::Compared>,
     /// The name of the leader with which entries after the band are compared.
     pub leader: Option<String>,
     /// The leader whose `nextIndex` and `matchIndex` the rows have.

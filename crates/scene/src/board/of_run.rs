@@ -46,6 +46,7 @@ impl<'a> Board<'a> {
             sides: facts.partition.map(<[_]>::to_vec).unwrap_or_default(),
             cut_links: facts.cut_links.clone(),
             check: selected_flight(facts, view).and_then(check_of),
+            compared: super::comparison::compared(world, cue),
             footnotes: usize::from(rules::changed(world, view).is_some())
                 + rules::switched_off(world, view).len(),
             is_racing: view.runs && !view.slow && facts.is_under_load(),

@@ -24,7 +24,10 @@ impl PlacedBoard<'_> {
         let check = self.board.check.and_then(|check| self.check(check));
         scene.marks.extend(check.iter().map(|check| Mark::Board(BoardMark::Line(check.line))));
         scene.marks.extend(rows.into_iter().map(|row| Mark::Board(BoardMark::Row(row))));
-        scene.marks.extend(check.map(|check| Mark::Board(BoardMark::Check(check))));
+        let compared = self.board.compared.iter().filter_map(|compared| self.comparison(compared));
+        scene
+            .marks
+            .extend(check.into_iter().chain(compared).map(|check| Mark::Board(BoardMark::Check(check))));
         if let Some(crowning) = self.view.board.and_then(|board| board.crowning) {
             self.blame(&crowning.blamed, scene);
             let half = (0.4 * self.grid.pitch).min(0.45 * (self.grid.nodes - self.grid.left)).min(24.0);

@@ -42,7 +42,7 @@ fn needs_halo(shown: Shown, scene: &Scene) -> bool {
             !scene.light.dims() && !scene.hulls().all(|hull| cue.names(Shown::Cluster(hull.cluster)))
         }
         Shown::Client(_) => !scene.light.dims(),
-        Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => false,
+        Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) | Shown::Grouped(_) => false,
     }
 }
 

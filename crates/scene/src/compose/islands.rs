@@ -1,5 +1,5 @@
-//! Draws an island below each node that does not know where it belongs. It has the colour of the node's old cluster, and its epoch
-//! if there is room.
+//! Draws an island below each node that does not know where it belongs. It has the colour and the name of the node's old cluster,
+//! and its epoch if there is room.
 
 use recraft_protocol::types::ClusterId;
 use recraft_words::t;
@@ -19,7 +19,7 @@ const SHORE: f32 = 0.26;
 /// The least distance between an island and the edge of its room, in pixels.
 const CLEAR: f32 = 2.0;
 /// Labels hang below so many islands at most. More would crowd the small stage that has no other room for them.
-const HANGING_MAX: usize = 3;
+const HANGING_MAX: usize = 6;
 
 /// Returns the islands, which belong behind the lines, and adds their labels to the scene. It must have its nodes and logs.
 pub(super) fn islands(
@@ -40,9 +40,13 @@ pub(super) fn islands(
         if let Some(room) = room_of(mark, motion) {
             // A node that has just crossed is no longer in this epoch.
             let is_labelled = node.island().is_some();
-            let words = label(subject, cluster, node, mark, scene);
+            let [full, short] = labels_of(subject, cluster, node, mark, scene);
             frame = with_log(frame, mark, scene);
-            if let Some(label) = placed(&words, mark, frame, room, subject) {
+            let mut inside = placed(&full, mark, frame, room, subject);
+            if inside.is_none() && !are_few {
+                inside = placed(&short, mark, frame, room, subject);
+            }
+            if let Some(label) = inside {
                 frame = frame.joined(&label.bounds().grown(2.0 * CLEAR));
                 if is_labelled {
                     labels.push(Mark::Words(label));
@@ -51,11 +55,11 @@ pub(super) fn islands(
                 // The term of a small node hangs over its rim.
                 let below_term = if mark.needs_term { mark.at.y + mark.radius + LEAST_LETTERS } else { 0.0 };
                 let below = |share: f32| pt(mark.at.x, frame.bottom().max(below_term) + share * ISLAND_LABEL);
-                placer.offer(
-                    Rank::Status,
+                let hanging = |words: Words| {
                     [0.35, 0.5]
-                        .map(|share| Mark::Words(Words { at: below(share), ground: true, ..words.clone() })),
-                );
+                        .map(|share| Mark::Words(Words { at: below(share), ground: true, ..words.clone() }))
+                };
+                placer.offer(Rank::Status, [full, short].into_iter().flat_map(hanging));
             }
             frame = Rect::around(&frame.corners().map(|at| room.nearest(at)));
             corner = Some(0.5 * mark.radius);
@@ -73,8 +77,14 @@ pub(super) fn islands(
     islands
 }
 
-/// The epoch of an island. Beside a large node, it also has the name of its cluster.
-fn label(subject: &Subject, cluster: ClusterId, node: &Node, mark: &NodeMark, scene: &Scene) -> Words {
+/// The name of an island's cluster, with its epoch and without it.
+fn labels_of(
+    subject: &Subject,
+    cluster: ClusterId,
+    node: &Node,
+    mark: &NodeMark,
+    scene: &Scene,
+) -> [Words; 2] {
     let ink = if scene.light.node_steps_back(node.id) {
         Ink::Muted
     } else {
@@ -82,8 +92,8 @@ fn label(subject: &Subject, cluster: ClusterId, node: &Node, mark: &NodeMark, sc
     };
     let words = |text: String| Words { bold: true, ..Words::new(text, mark.at, LEAST_LETTERS, ink) };
     let epoch = t!("epoch {epoch}", epoch = subject.epoch(cluster).unwrap_or(node.epoch));
-    let full = words(format!("{} \u{b7} {epoch}", subject.name(cluster)));
-    if full.bounds().w <= 2.0 * mark.radius { full } else { words(epoch) }
+    let name = subject.name(cluster).to_string();
+    [words(format!("{name} \u{b7} {epoch}")), words(name)]
 }
 
 /// The area that an island may take: the tile of its node, inside the outline and below the title. Only nodes in columns have one.

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use recraft_history::lesson::Kind;
+use recraft_history::lesson::{Kind, Shown, Sign};
 use recraft_protocol::types::Index;
 
 use crate::face::{CellFace, least_width};
@@ -186,7 +186,19 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
             strip.cells.push(cell);
         }
     }
+    if subject.cue.is_sparing {
+        hide_earlier_epoch(&mut strip.cells);
+    }
     Some(strip)
+}
+
+/// From the promise of a merge on, the cells of the split before it are left out. Both end with an N, and a caption means only one.
+fn hide_earlier_epoch(cells: &mut Vec<Cell>) {
+    let is = |sign| move |cell: &Cell| cell.is_meant_by(Shown::Sign(sign));
+    let Some(promise) = cells.iter().position(is(Sign::Promise)) else { return };
+    if let Some(boundary) = cells[..promise].iter().rposition(is(Sign::New)) {
+        cells.drain(..=boundary);
+    }
 }
 
 /// The places of the cells below a node. Its indexes are counted after the [skipped ones](skipped_indexes).

@@ -17,6 +17,7 @@ mod cut;
 mod decision;
 mod enclosures;
 mod flights;
+mod groups;
 mod halos;
 mod headers;
 mod hulls;
@@ -145,6 +146,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     headers::key_line(subject, view, motion, &mut scene);
     titles::titles(subject, view, motion, &mut placer);
     quorum::quorums(subject, motion, &scene, &mut placer);
+    let groups = groups::groups(&scene, &mut placer);
     let links = Links::of(subject, motion.seen());
     links.explain(&mut placer);
     bridge::bridges(subject, motion.seen(), &mut placer);
@@ -166,7 +168,7 @@ fn in_rings(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> S
     obstacles::pass(view, &mut scene);
     message_labels::place(space, view, motion.label_sides(), &mut scene);
     let lines = all_lines(subject, motion, division.as_ref(), &links, arrows, &scene);
-    scene.marks.splice(after_hulls..after_hulls, islands.into_iter().chain(lines));
+    scene.marks.splice(after_hulls..after_hulls, islands.into_iter().chain(groups).chain(lines));
     motion.show_changes(subject.now_us, view, dt_s, &mut scene);
     selection::mark(subject, view, &mut scene);
     traces::traces(subject, view, motion, &mut scene);

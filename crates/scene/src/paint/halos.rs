@@ -1,6 +1,6 @@
-//! Draws the soft edge around what a caption names.
+//! Draws the soft edge around what a caption names, and the line around a group that it counts.
 
-use crate::scene::{Halo, HaloShape};
+use crate::scene::{GroupOutline, Halo, HaloShape};
 
 use super::{Brush, Stroke};
 
@@ -13,4 +13,12 @@ pub(super) fn halo(halo: &Halo, brush: &mut dyn Brush) {
         HaloShape::Outline(outline) => brush.smooth(outline),
     }
     brush.stroke(Stroke::new(halo.ink, halo.width).alpha(halo.alpha));
+}
+
+pub(super) fn group(group: &GroupOutline, brush: &mut dyn Brush) {
+    brush.begin();
+    brush.polygon(&group.outline);
+    brush.fill(group.ink, 0.07);
+    let line = Stroke::new(group.ink, 2.5);
+    brush.stroke(if group.is_dashed { line.dashed(9.0, 6.0) } else { line });
 }

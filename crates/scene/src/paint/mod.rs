@@ -311,6 +311,7 @@ fn draw_single(scene: &Scene, mark: &Mark, brush: &mut dyn Brush) {
         Mark::Keys(keys) => headers::keys(keys, brush),
         Mark::Title(title) => headers::title(title, brush),
         Mark::Bridge(bridge) => headers::bridge(bridge, brush),
+        Mark::Group(group) => halos::group(group, brush),
         Mark::Pips(pips) => words::pips(pips, brush),
         Mark::Words(said) => words::words(said, brush),
         Mark::Broken(broken) => things::broken(broken, brush),

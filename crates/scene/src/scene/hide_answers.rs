@@ -5,7 +5,7 @@ use recraft_history::lesson::Kind;
 use super::{BoardMark, Mark, Scene, Symbol};
 
 impl Scene {
-    /// Removes votes, quorums, and the texts about what clusters wait for. Places and past events stay
+    /// Removes votes, quorums, the grey of a side that has none, and the texts about what clusters wait for. Places and past events stay
     /// visible. So do the votes of candidates and the hatching in the band, if the question names them as its evidence.
     pub fn hide_answers(&mut self) {
         let keeps_votes = self.cue.asks_for(Kind::Votes);
@@ -25,6 +25,21 @@ impl Scene {
             Mark::Words(words) => words.about.is_none() || words.bold,
             Mark::Title(title) => {
                 title.status = None;
+                true
+            }
+            Mark::Hull(hull) => {
+                hull.idle.clear();
+                true
+            }
+            Mark::Node(node) => {
+                node.idle = false;
+                true
+            }
+            Mark::Cut(cut) => {
+                for enclosure in &mut cut.enclosures {
+                    enclosure.rings.iter_mut().for_each(|ring| ring.idle = false);
+                    enclosure.necks.iter_mut().for_each(|neck| neck.idle = false);
+                }
                 true
             }
             _ => true,

@@ -67,6 +67,7 @@ fn add(signs: &mut SmallSet<Sign>, mark: &Mark) {
         | Mark::Tether(_)
         | Mark::Refusal(_)
         | Mark::Halo(_)
+        | Mark::Group(_)
         | Mark::Title(_)
         | Mark::Words(_)
         | Mark::Region(..)

@@ -25,7 +25,8 @@ fn urls(entries: Vec<Entry>) -> Vec<String> {
     let mut urls = Vec::new();
     for lecture in lectures(entries) {
         let links = lecture.source().lines().filter_map(|line| line.split_once("](")?.1.strip_suffix(')'));
-        urls.extend(links.map(str::to_owned));
+        // A link to homework is a QR code on a text slide.
+        urls.extend(links.filter(|link| option(link, "chapters").is_none()).map(str::to_owned));
     }
     urls
 }

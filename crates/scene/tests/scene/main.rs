@@ -5,6 +5,7 @@ mod back_row;
 mod ballots;
 mod board;
 mod changes;
+mod chapters;
 mod check;
 mod clips;
 mod columns;

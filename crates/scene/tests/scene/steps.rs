@@ -51,24 +51,25 @@ impl Step {
 }
 
 pub(crate) fn all() -> impl Iterator<Item = Step> {
-    of(Entry::all(), Entry::all_practice())
+    of(Entry::all(), Entry::all_templates())
 }
 
 /// The steps of these scenarios, and of questions of these kinds.
 pub(crate) fn of(told: Vec<Entry>, kinds: Vec<Entry>) -> impl Iterator<Item = Step> {
     let told = told.into_iter().filter(|entry| !entry.is_earlier());
-    let told = told.flat_map(|entry| steps(entry.name(), entry.lesson(), false));
+    let told = told.flat_map(|entry| steps(entry.name(), entry.lesson(), None));
     let asked = kinds.into_iter().flat_map(|kind| {
         let made = (0..QUESTIONS).filter_map(|seed| Some((seed, question(&kind.text(), seed)?)));
         let own = made.flat_map(|(seed, made)| {
-            steps(&format!("practice-{}-{seed}", kind.name()), &Lesson::of(script(made.report)), true)
+            steps(&format!("practice-{}-{seed}", kind.name()), &Lesson::of(script(made.report)), Some(&kind))
         });
         own.collect::<Vec<_>>()
     });
     told.chain(asked)
 }
 
-fn steps(name: &str, lesson: &Lesson, is_practice: bool) -> Vec<Step> {
+/// `template` is that of a practice question.
+fn steps(name: &str, lesson: &Lesson, template: Option<&Entry>) -> Vec<Step> {
     let script = &lesson.script;
     let (mut world, mut done) = (World::new(script.run.setup.clone()), 0);
     let mut steps = Vec::new();
@@ -83,8 +84,8 @@ fn steps(name: &str, lesson: &Lesson, is_practice: bool) -> Vec<Step> {
             }
         };
         let mut staging = Staging::of_beat(lesson, place, cue);
-        staging.terms |= is_practice;
-        let stage = View { slow: true, asks: is_practice && staging.is_question, ..View::default() };
+        staging.terms |= template.is_some_and(|template| !template.is_of_chapter());
+        let stage = View { slow: true, asks: template.is_some() && staging.is_question, ..View::default() };
         let view = staging.view(&world, &stage);
         let Staging { cue, is_question, .. } = staging;
         let name = format!("{name}.{:02}", steps.len() + 1);

@@ -74,8 +74,17 @@ fn shown(line: &mut Line<'_>) -> Read<Shown> {
             |line| words(line, "logs").map(|()| Shown::Layout(Layout::Logs)),
             |line| words(line, "ring").map(|()| Shown::Layout(Layout::Ring)),
             |line| words(line, "chances").map(|()| Shown::Layout(Layout::Chances)),
+            group,
         ],
     )
+}
+
+/// `group n2 n3 n4 of n1 to n5`
+fn group(line: &mut Line<'_>) -> Read<Shown> {
+    words(line, "group")?;
+    let nodes = nodes::subjects(line)?;
+    words(line, "of")?;
+    Ok(Shown::Group { nodes, of: nodes::subjects(line)? })
 }
 
 fn kind(line: &mut Line<'_>) -> Read<lesson::Kind> {
@@ -108,7 +117,11 @@ pub(super) fn ask(line: &mut Line<'_>) -> Read<Instruction> {
     let from = line.current_token_start();
     let mut question = Question { text: quoted(line)?, ..Question::default() };
     if has(line, "showing") {
-        question.showing = nodes::list(line, kind)?;
+        let from = line.current_token_start();
+        question.showing = nodes::list(line, shown)?;
+        if question.showing.iter().any(|shown| matches!(shown, Shown::Layout(_))) {
+            return wrong(line, from, t!("a question keeps the layout of the caption before it").into());
+        }
     }
     if has(line, "choices") {
         question.is_mixed = has(line, "in any order");

@@ -3,7 +3,7 @@
 use recraft_history::lesson;
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 
-use super::{Condition, Pick, Step, Who};
+use super::{Condition, Group, Pick, Step, Who};
 use crate::task::Task;
 
 /// A caption, and the items that it points at.
@@ -58,6 +58,11 @@ pub enum Shown {
     Index(Index),
     Kind(lesson::Kind),
     Layout(lesson::Layout),
+    /// An outline around those of these nodes that are in the list `of`.
+    Group {
+        nodes: Group,
+        of: Group,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -88,8 +93,10 @@ pub struct Question {
     pub you: Option<NodeId>,
     /// That turn, if its answer does not depend on logs.
     pub without_logs: Option<lesson::RingTurn>,
-    /// The kinds of marks that are its evidence. Empty if it needs them all.
-    pub showing: Vec<lesson::Kind>,
+    /// The kinds of marks that are its evidence, and what its answer points at. Empty if it needs all marks.
+    pub showing: Vec<Shown>,
+    /// The same after the player has found the nodes.
+    pub shows: Vec<lesson::Shown>,
 }
 
 impl Question {

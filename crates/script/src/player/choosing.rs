@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use recraft_protocol::types::NodeId;
+use recraft_sim::order::Order as _;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_telling::words::lists::all_of;
@@ -54,7 +55,7 @@ impl Player<'_> {
             chance.shuffle(&mut nodes);
         }
         nodes.truncate(count);
-        nodes.sort_unstable();
+        nodes.order_by(Ord::cmp);
         Ok(nodes)
     }
 
@@ -105,8 +106,9 @@ impl Player<'_> {
             about = order.iter().map(|&place| about[place]).collect();
         }
         let text = self.with_names(&question.text);
+        let shows = self.targets(&question.showing)?;
         let mut asked = PendingQuestion {
-            question: Question { text, choices, ..question.clone() },
+            question: Question { text, choices, shows, ..question.clone() },
             about,
             deciding_state: None,
         };
@@ -143,7 +145,7 @@ impl Player<'_> {
         if right.len() < least as usize {
             return Err(t!("there are too few nodes for these choices").into());
         }
-        right.sort_unstable();
+        right.order_by(Ord::cmp);
         Ok(right)
     }
 

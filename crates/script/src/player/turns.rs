@@ -1,6 +1,6 @@
 //! After `you are n3`, each decision of this node is a question. The run itself goes on with the right answer.
 
-use recraft_history::lesson::RingTurn;
+use recraft_history::lesson::{RingTurn, Shown};
 use recraft_telling::words::turn::{is_about_logs, label, question, reason, situation};
 use recraft_words::NUMBERS;
 
@@ -27,7 +27,7 @@ impl Player<'_> {
                 choices: turn.answers().into_iter().map(offer).collect(),
                 you: self.you,
                 without_logs: (!is_about_logs(&turn)).then(|| RingTurn::of(&turn)),
-                showing: self.scenario.kept.clone(),
+                shows: self.scenario.kept.iter().copied().map(Shown::Kind).collect(),
                 ..Question::default()
             };
             self.tell(line, Telling::Asked(asked));

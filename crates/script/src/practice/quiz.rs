@@ -2,6 +2,7 @@
 
 use recraft_words::t;
 
+use crate::chapters::{self, ChapterWork};
 use crate::library::Entry;
 
 /// The name of a quiz begins like this, in hand-ins and on the command line. In a link, `practice=` stands for it.
@@ -12,17 +13,24 @@ pub const QUESTIONS_MAX: u32 = 60;
 const LAST_UNLISTED_KIND: u32 = 17;
 
 /// `10` are ten questions of the kinds 1 to 17, and `10:1-8,12` are ten questions of the kinds with these numbers.
+/// `chapter-5` is the quiz that follows this chapter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quiz {
     pub questions: u32,
     /// The numbers of the kinds, as ranges.
     kinds: Vec<(u32, u32)>,
+    /// The number of the chapter that it follows. Then it has no numbered kinds.
+    pub chapter: Option<u32>,
 }
 
 impl Quiz {
     /// Reads what follows [`NAME`].
     #[must_use]
     pub fn read(text: &str) -> Option<Self> {
+        if let Some(ChapterWork { chapter, is_quiz: false }) = ChapterWork::named(text) {
+            let questions = chapters::templates(chapter).count() as u32;
+            return Some(Self { questions, kinds: Vec::new(), chapter: Some(chapter) });
+        }
         let range = |range: &str| {
             let (first, last) = range.split_once('-').unwrap_or((range, range));
             Some((first.parse().ok()?, last.parse().ok()?))
@@ -31,7 +39,7 @@ impl Quiz {
             Some((questions, kinds)) => (questions, kinds.split(',').map(range).collect::<Option<_>>()?),
             None => (text, vec![(1, LAST_UNLISTED_KIND)]),
         };
-        Some(Self { questions: questions.parse().ok()?, kinds })
+        Some(Self { questions: questions.parse().ok()?, kinds, chapter: None })
     }
 
     #[must_use]
@@ -41,14 +49,27 @@ impl Quiz {
 
     #[must_use]
     pub fn title(&self) -> String {
-        recraft_words::tn!(self.questions, "{count} practice question", "{count} practice questions")
+        match self.chapter {
+            Some(number) => t!("Quiz for chapter {number}", number),
+            None => {
+                recraft_words::tn!(self.questions, "{count} practice question", "{count} practice questions")
+            }
+        }
     }
 
-    /// The template of each question. `all` are the templates in the order of the course.
+    /// The template of each question. `all` are the templates in the order of the course, and those of the chapters.
     ///
     /// # Errors
     /// If there are too many questions, or no such kinds.
     pub fn templates<'a>(&self, all: &'a [Entry]) -> Result<Vec<&'a Entry>, String> {
+        if let Some(chapter) = self.chapter {
+            let named = |name| all.iter().find(|entry| entry.name() == name);
+            let found: Option<Vec<&Entry>> = chapters::templates(chapter).map(named).collect();
+            return found.ok_or_else(|| {
+                t!("The lessons could not be loaded. Check your connection and try again.").into()
+            });
+        }
+        let all: Vec<&Entry> = all.iter().filter(|entry| !entry.is_of_chapter()).collect();
         let exists = |&(first, last): &(u32, u32)| 1 <= first && first <= last && last as usize <= all.len();
         if !(1..=QUESTIONS_MAX).contains(&self.questions) || all.is_empty() || !self.kinds.iter().all(exists)
         {
@@ -59,7 +80,7 @@ impl Quiz {
             ));
         }
         let is_wanted = |number| self.kinds.iter().any(|&(first, last)| (first..=last).contains(&number));
-        let wanted = all.iter().zip(1..).filter(|&(_, number)| is_wanted(number));
+        let wanted = all.into_iter().zip(1..).filter(|&(_, number)| is_wanted(number));
         Ok(spread(&wanted.map(|(entry, _)| entry).collect::<Vec<_>>(), self.questions as usize))
     }
 
@@ -70,6 +91,16 @@ impl Quiz {
     pub fn texts(&self, all: &[Entry]) -> Result<Vec<(String, String)>, String> {
         Ok(self.templates(all)?.iter().map(|entry| (entry.name().to_owned(), entry.text())).collect())
     }
+}
+
+/// Writes ascending numbers as a link has them: `1-3,5`.
+#[must_use]
+pub fn ranges(numbers: &[u32]) -> String {
+    let ranges = numbers.chunk_by(|one, next| one + 1 == *next).map(|row| match row {
+        [first, .., last] => format!("{first}-{last}"),
+        _ => row[0].to_string(),
+    });
+    ranges.collect::<Vec<_>>().join(",")
 }
 
 /// The kind of each question. The questions are spread over all kinds. With more questions than kinds, the kinds repeat.
@@ -86,7 +117,7 @@ mod tests {
 
     #[test]
     fn a_name_says_how_many_questions_there_are_and_of_which_kinds() {
-        let all = Entry::all_practice();
+        let all = Entry::all_templates();
         let numbers = |name: &str| {
             let templates = Quiz::named(name)?.templates(&all).ok()?;
             Some(templates.iter().map(|entry| &entry.name()[..2]).collect::<Vec<_>>().join(" "))
@@ -96,10 +127,10 @@ mod tests {
         assert_eq!(numbers("practice-1").as_deref(), Some("01"));
         assert_eq!(numbers("practice-10").as_deref(), Some("01 02 04 06 07 09 11 12 14 16"));
         assert_eq!(numbers("practice-2:17-18").as_deref(), Some("17 18"));
-        for wrong in ["0", "61", "3:", "3:0", "3:4-2", "3:99", "03-winner", "03-winner-7", ""] {
+        for wrong in ["0", "61", "3:", "3:0", "3:4-2", "3:19", "chapter-7", "03-winner", "03-winner-7", ""] {
             assert_eq!(numbers(&format!("practice-{wrong}")), None, "{wrong}");
         }
-        for (entry, number) in all.iter().zip(1..) {
+        for (entry, number) in Entry::all_practice().iter().zip(1..) {
             assert!(entry.name().starts_with(&format!("{number:02}-")), "a link names it as {number}");
         }
     }

@@ -76,7 +76,7 @@ fn captions_mention_what_they_mark() {
         let has = |words: &[&str]| words.iter().any(|word| text.to_lowercase().contains(word));
         let is_named = |shown: &Shown| match shown {
             Shown::Node(node) => names_node(text, *node) || has(&["leader", "follower", "node", "computers"]),
-            Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => true,
+            Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) | Shown::Grouped(_) => true,
             Shown::Client(client) => names(text, 'k').any(|(it, _)| it == client.0) || has(&["client"]),
             Shown::Cluster(cluster) => {
                 names(text, 'c').any(|(it, _)| it == cluster.0)

@@ -44,22 +44,25 @@ fn ending(challenge: &Challenge, commands: impl IntoIterator<Item = Command>) ->
 
 #[test]
 #[ignore = "slow"]
-fn a_split_with_a_wrong_rule_breaks_only_if_the_leader_is_cut_off_with_one_node_of_its_half() {
-    for number in [0, 1] {
+fn the_first_puzzle_of_the_split_needs_two_crashes_and_the_second_one_a_cut() {
+    let crashes = |nodes: &NodeSet| nodes.iter().map(|node| Command::Crash { node }).collect();
+    let cut = |side: &NodeSet| vec![Command::Partition { groups: vec![side.clone()] }];
+    let wins = |number, most, attack: &dyn Fn(&NodeSet) -> Vec<Command>| {
         let challenge = challenge("chapter-5", number);
         let mut wins = Vec::new();
-        for side in sets(5) {
-            let cut = at(challenge.begins().at_us, [Command::Partition { groups: vec![side.clone()] }]);
-            let played = challenge.play(&cut);
+        for nodes in sets(5).into_iter().filter(|nodes| nodes.len() <= most) {
+            let actions = at(challenge.begins().at_us, attack(&nodes));
+            let played = challenge.play(&actions);
             if played.outlook.ending == Ending::Won {
                 assert!(last_world(&challenge, &played).checks().first_violation().is_some());
-                let with_rule = challenge.play_with_rules_on(&cut).outlook.ending;
-                assert_ne!(with_rule, Ending::Won, "{side:?}");
-                wins.push(numbers(&side));
+                assert_ne!(challenge.play_with_rules_on(&actions).outlook.ending, Ending::Won, "{nodes:?}");
+                wins.push(numbers(&nodes));
             }
         }
-        assert_eq!(wins, [[1, 2], [1, 3]], "puzzle {number}");
-    }
+        wins
+    };
+    assert_eq!(wins(0, 2, &crashes), [[1, 3]]);
+    assert_eq!(wins(1, 5, &cut), [[1, 2], [1, 3]]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
-use recraft_script::library::{Entry, PRACTICE, SCENARIOS};
+use recraft_script::library::{CHAPTER_QUIZZES, Entry, PRACTICE, SCENARIOS};
 use recraft_script::model::Scenario;
 use recraft_script::task::{Judge, solve};
 use recraft_script::{edition_note, parse, play, play_in_its_edition, with_edition, write};
@@ -79,7 +79,7 @@ fn work_from_before_a_correction_still_solves_its_task() {
 
 #[test]
 fn the_library_needs_no_earlier_edition() {
-    for (path, text) in SCENARIOS.iter().chain(PRACTICE) {
+    for (path, text) in SCENARIOS.iter().chain(PRACTICE).chain(CHAPTER_QUIZZES) {
         assert!(!parse(text).expect("it can be read").names_edition, "{path}");
     }
     for (path, text) in SCENARIOS.iter().filter(|(path, _)| path.starts_with("tasks/")) {

@@ -66,7 +66,7 @@ fn is_there(world: &World, shown: Shown) -> bool {
             world.lineage().get(cluster).is_some() && !world.lineage().has_ended(cluster)
         }
         Shown::Client(client) => world.client(client).is_some(),
-        Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) => true,
+        Shown::Sign(_) | Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) | Shown::Grouped(_) => true,
     }
 }
 
@@ -177,7 +177,13 @@ fn words(sentence: &str) -> usize {
 #[test]
 fn all_texts_of_a_lesson_are_short() {
     let mut long = Vec::new();
-    for lesson in all_lessons() {
+    let of_quiz = |(name, template): &(&str, &str)| {
+        let made = recraft_script::practice::question(template, 1).expect(name);
+        Rc::new(Lesson { name: (*name).into(), ..Lesson::of(recraft_script::lesson::script(made.report)) })
+    };
+    for lesson in
+        all_lessons().into_iter().chain(recraft_script::library::CHAPTER_QUIZZES.iter().map(of_quiz))
+    {
         let Lesson { name, script, about, learned, .. } = &*lesson;
         let said = script.beats.iter().flat_map(|beat| match &beat.says {
             Says::Caption { text, .. } => vec![text],
@@ -224,6 +230,7 @@ fn the_length_of_a_choice_does_not_give_the_answer_away() {
 #[test]
 fn links_in_captions_lead_to_existing_targets() {
     let (lessons, library) = (lessons(), library(Entry::all()));
+    let line_runs = line_runs(Entry::all());
     let mut links = 0;
     for lesson in all_lessons() {
         let mut own = 0;
@@ -233,7 +240,7 @@ fn links_in_captions_lead_to_existing_targets() {
                 let is_there = match link {
                     Link::Lesson(name) => lessons.iter().any(|lesson| lesson.name() == name),
                     Link::Scenario(name) | Link::SideRoad { name, .. } => {
-                        library.iter().any(|entry| entry.name() == name)
+                        library.iter().chain(&line_runs).any(|entry| entry.name() == name)
                     }
                     Link::View(name) => VIEWS.contains(&name.as_str()),
                     Link::Source { url, .. } => recraft_history::lesson::source_host(url).is_some(),

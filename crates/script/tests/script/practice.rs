@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use recraft_protocol::edition::Edition;
-use recraft_script::library::{Entry, PRACTICE};
+use recraft_script::library::{CHAPTER_QUIZZES, Entry, PRACTICE};
 use recraft_script::model::Instruction;
 use recraft_script::player::{Report, Telling};
 use recraft_script::practice::{Question, again, new_question, question, with_seed};
@@ -17,7 +17,7 @@ use crate::stories::{must_fail, must_pass};
 fn each_kind_makes_questions_that_cannot_be_guessed() {
     assert!(PRACTICE.len() >= 16);
     std::thread::scope(|scope| {
-        for (name, template) in PRACTICE {
+        for (name, template) in PRACTICE.iter().chain(CHAPTER_QUIZZES) {
             scope.spawn(move || cannot_be_guessed(name, template));
         }
     });
@@ -79,7 +79,7 @@ fn cannot_be_guessed(name: &str, template: &str) {
 #[test]
 #[ignore = "slow"]
 fn a_key_stays_the_same_if_the_next_events_come_later() {
-    for (name, template) in PRACTICE {
+    for (name, template) in PRACTICE.iter().chain(CHAPTER_QUIZZES) {
         let later: String =
             template
                 .lines()
@@ -102,7 +102,7 @@ fn a_key_stays_the_same_if_the_next_events_come_later() {
 #[test]
 #[ignore = "slow"]
 fn a_reader_does_not_get_the_same_question_twice() {
-    for (name, template) in PRACTICE {
+    for (name, template) in PRACTICE.iter().chain(CHAPTER_QUIZZES) {
         let mut seen = Vec::new();
         for nth in 0..10 {
             let Some((seed, new)) = new_question(template, nth * 1_000, &seen) else { panic!("{name}") };
@@ -116,10 +116,11 @@ fn a_reader_does_not_get_the_same_question_twice() {
 /// While everything is held, nothing depends on the random numbers of the run, or on a few more milliseconds.
 #[test]
 fn each_question_is_asked_while_everything_is_held() {
-    for kind in Entry::all_practice() {
+    for kind in Entry::all_templates() {
         let scenario = parse(&kind.text()).unwrap_or_else(|errors| panic!("{}: {}", kind.name(), errors[0]));
         let lesson = scenario.after.clone().unwrap_or_default();
-        assert!(Entry::all().iter().any(|entry| entry.name() == lesson), "{}: {lesson}", kind.name());
+        let has_lesson = Entry::all().iter().any(|entry| entry.name() == lesson);
+        assert!(has_lesson || kind.is_of_chapter(), "{}: {lesson}", kind.name());
         let Some(question) = question(&kind.text(), 1) else { panic!("{}", kind.name()) };
         let mut player = recraft_script::player::Player::new(&question.scenario);
         while player.next_step().is_some_and(|step| !matches!(step.instruction, Instruction::Ask(_))) {

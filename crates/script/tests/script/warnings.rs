@@ -2,7 +2,7 @@
 
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::types::NodeId;
-use recraft_script::library::{PRACTICE, SCENARIOS};
+use recraft_script::library::{CHAPTER_QUIZZES, PRACTICE, SCENARIOS};
 use recraft_script::model::Scenario;
 use recraft_script::parse;
 use recraft_sim::command::Command;
@@ -77,7 +77,7 @@ fn goes_wrong(start: &Setup, seed: u64) -> bool {
 #[ignore = "slow"]
 fn random_faults_from_each_start_state_of_the_library_are_safe() {
     assert!((0..40).any(|seed| goes_wrong(&scenario(TERM_TOO_LOW).setup, seed)), "these faults find nothing");
-    let seeded = PRACTICE.iter().flat_map(|&(path, text)| {
+    let seeded = PRACTICE.iter().chain(CHAPTER_QUIZZES).flat_map(|&(path, text)| {
         (1..=5).map(move |seed| {
             (path, text.replacen("recraft scenario 1\n", &format!("recraft scenario 1\nseed {seed}\n"), 1))
         })

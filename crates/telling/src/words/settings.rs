@@ -242,7 +242,7 @@ fn listed_rule(mistake: Mistake) -> &'static str {
         Mistake::MajorityOffByOne => t!("more than half must agree"),
         Mistake::ChangeBeforeCommitInTerm => t!("first commit, then change members"),
         Mistake::AddWithoutLargerQuorum => t!("add members in two steps"),
-        Mistake::ElectSplitWithOldQuorum => t!("votes from every group"),
+        Mistake::ElectSplitWithOldQuorum => t!("the AND in elections"),
         Mistake::ElectByAppendedSplitNew => t!("joint elections until N is committed"),
         Mistake::CommitJointWithOneSub => t!("a majority must have J"),
         Mistake::CarryTermAcrossBoundary => t!("start each epoch at term 0"),

@@ -1,6 +1,6 @@
 //! The page after chapter 4. It compares ReCraft's membership change with Raft's two methods.
 //!
-//! Its example is Figure 1 of the ReCraft paper. Unlike the change in the chapter, this one shows the gain as well as the cost.
+//! Its example is the change that the reader has just made.
 
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::membership::steps;
@@ -10,15 +10,16 @@ use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
-use crate::features::lessons::{Course, map};
+use crate::features::lessons::Course;
+use crate::input::Destination;
 use crate::msg::Chapter;
 use crate::page::Page;
 use crate::ui::element::{Element, div, el, p, span};
 
-use super::view::{chapters, last_page, want_more};
+use super::view::{chapters, last_page, onward, want_more};
 
-const OLD_MEMBERS: usize = 2;
-const NEW_MEMBERS: usize = 5;
+const OLD_MEMBERS: usize = 5;
+const NEW_MEMBERS: usize = 7;
 
 /// What the example takes with one method.
 #[derive(Debug, PartialEq, Eq)]
@@ -52,23 +53,23 @@ impl Cost {
     }
 }
 
-pub(super) fn methods(course: &Course, page: &Page) -> Element {
+pub(super) fn methods(course: &Course, after: &Destination, page: &Page) -> Element {
     let point = |name: &'static str, text: &'static str| {
         p("ending-point").child(el("strong").child(name)).child(signs().space).child(text)
     };
     let words = div("ending-words")
         .id("ending-words")
         .child(el("h2").child(t!("Is ReCraft's way better?")))
-        .child(p("dim").child(t!("Three safe ways to grow from two members to five")));
+        .child(p("dim").child(t!("Three safe ways to grow from five members to seven")));
     let points = div("ending-ways")
         .child(point(
             t!("Gain:"),
-            t!("At most two steps, and any four nodes will do. Joint consensus needs both old members: if one answers last, it waits for all five."),
+            t!("Any five nodes will do, while joint consensus must count two lists. And however many nodes join, two steps are enough."),
         ))
-        .child(point(t!("Cost:"), t!("It always needs four, so that one of them is an old member. The other methods can do with three.")))
+        .child(point(t!("Cost:"), t!("It always needs five, so that the nodes left over are too few to elect a leader. The other methods can do with four.")))
         .child(want_more(Chapter::Members, &page.on));
     let body = div("ending-body").child(words).child(table()).child(points);
-    last_page(body, chapters(None, course), map::named_after_next_stop(course, page), &page.on)
+    last_page(body, chapters(None, course), onward(after, course, page), &page.on)
 }
 
 fn table() -> Element {
@@ -113,10 +114,10 @@ mod tests {
 
     /// The sentences beside the table name these numbers.
     #[test]
-    fn the_example_shows_the_gain_and_the_cost() {
+    fn each_method_has_its_steps_and_its_quorums_from_five_to_seven() {
         let cost = |steps, nodes_at_best, nodes_at_worst| Cost { steps, nodes_at_best, nodes_at_worst };
-        assert_eq!(Cost::of(MembershipScheme::OneAtATime), cost(3, 3, 3));
-        assert_eq!(Cost::of(MembershipScheme::Joint), cost(2, 3, 5));
-        assert_eq!(Cost::of(MembershipScheme::ReCraft), cost(2, 4, 4));
+        assert_eq!(Cost::of(MembershipScheme::OneAtATime), cost(2, 4, 4));
+        assert_eq!(Cost::of(MembershipScheme::Joint), cost(2, 4, 5));
+        assert_eq!(Cost::of(MembershipScheme::ReCraft), cost(2, 5, 5));
     }
 }

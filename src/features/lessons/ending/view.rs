@@ -9,9 +9,11 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::activity::RulebookPage;
+use crate::features::lessons::card::hand_in;
 use crate::features::lessons::map::{self, apple};
+use crate::features::lessons::ways::name_of_work;
 use crate::features::lessons::{Course, course};
-use crate::input::Intent;
+use crate::input::{Destination, Intent};
 use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
@@ -25,15 +27,27 @@ use super::methods::methods;
 use super::{Ending, Epilogue, fruit_in_words};
 
 /// The ending, or its epilogue if the reader has gone on.
-pub fn ending(ending: &Ending, course: &Course, page: &Page) -> Element {
+pub fn ending(ending: &Ending, course: &Course, after: &Destination, page: &Page) -> Element {
     match course.epilogue() {
-        Some(Epilogue::Methods) if course.shows_epilogue => methods(course, page),
+        Some(Epilogue::Methods) if course.shows_epilogue => methods(course, after, page),
         Some(Epilogue::Finale) if course.shows_epilogue => finale(course, page),
-        _ => reward(ending, course, page),
+        _ => reward(ending, course, after, page),
     }
 }
 
-fn reward(ending: &Ending, course: &Course, page: &Page) -> Element {
+/// The main button, without its listener.
+pub(super) fn onward(after: &Destination, course: &Course, page: &Page) -> Element {
+    let name = match after {
+        Destination::Epilogue => t!("Compare the methods").to_owned(),
+        Destination::Finale => t!("Back to your cluster").to_owned(),
+        Destination::Work(work) => name_of_work(*work),
+        Destination::HandIn => t!("Hand in…").to_owned(),
+        _ => return map::named_after_next_stop(course, page),
+    };
+    button("button").child(name).child(Icon::Forward.draw())
+}
+
+fn reward(ending: &Ending, course: &Course, after: &Destination, page: &Page) -> Element {
     let chapter = ending.chapter;
     let done = if course.progress.has_finished(chapter) {
         t!("Chapter {number} is done", number = chapter.number())
@@ -45,18 +59,13 @@ fn reward(ending: &Ending, course: &Course, page: &Page) -> Element {
         .child(p("dim").id("chapter-done").child(done))
         .child(el("h2").child(ending.title()))
         .child(learned(&ending.learned));
+    let hands_in = course.homework.with(page.activity()).is_some() && *after != Destination::HandIn;
     let ways = div("ending-ways")
-        .child(buttons(ending, "ending", &page.on))
+        .child(buttons(ending, "ending", hands_in.then(|| hand_in(&page.on)), &page.on))
         .child(taught_lines(chapter, &page.on))
         .child(want_more(chapter, &page.on));
-    let named = |name: &'static str| button("button").child(name).child(Icon::Forward.draw());
-    let onward = match course.epilogue() {
-        Some(Epilogue::Methods) => named(t!("Compare the methods")),
-        Some(Epilogue::Finale) => named(t!("Back to your cluster")),
-        None => map::named_after_next_stop(course, page),
-    };
     let body = div("ending-body").child(words).child(card(ending, page)).child(ways);
-    last_page(body, chapters(Some(chapter), course), onward, &page.on)
+    last_page(body, chapters(Some(chapter), course), onward(after, course, page), &page.on)
 }
 
 /// A page in the place of the stage. `onward` becomes its main button.
@@ -118,10 +127,10 @@ pub(super) fn card_picture(card: &Scene, words: &CardWords<'_>, world: &World) -
 }
 
 /// The map lies over the ending, so the ids of its buttons begin with another word.
-pub fn buttons(ending: &Ending, ids: &str, on: &Callback<Msg>) -> Element {
+pub fn buttons(ending: &Ending, ids: &str, hand_in: Option<Element>, on: &Callback<Msg>) -> Element {
     let one =
         |id: &str, msg| button("button").id(format!("{ids}-{id}")).on_click(press(on, Msg::Lessons(msg)));
-    let mut row = div("ending-buttons");
+    let mut row = div("ending-buttons").child(hand_in);
     if !ending.is_own {
         row = row.child(one("try", LessonsMsg::TryChallenge).child(t!("Try it yourself")));
     }

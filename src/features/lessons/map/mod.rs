@@ -4,6 +4,7 @@ mod emblem;
 mod path;
 
 use recraft_scene::palette::Theme;
+use recraft_share::hand_in::Work;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -20,7 +21,7 @@ use super::{Course, course};
 pub use emblem::apple;
 
 /// The map, or a message if the lessons are not loaded.
-pub fn map(course: &Course, practice: &Practice, page: &Page) -> Html {
+pub fn map(course: &Course, practice: &Practice, works: &[Work], page: &Page) -> Html {
     let on = &page.on;
     let theme = page.device.palette();
     let map = div("map").child(el("h2").class("hidden-visually").child(t!("Learn")));
@@ -28,9 +29,9 @@ pub fn map(course: &Course, practice: &Practice, page: &Page) -> Html {
         return map.child(until_loaded(page)).into();
     }
     let chapters = Chapter::ALL.map(|chapter| chapter_button(chapter, course, theme, on));
-    map.child(head(course, page))
+    map.child(head(course, works, page))
         .child(el("ol").class("chapters").label(t!("Chapters")).children(chapters))
-        .children(Chapter::ALL.map(|chapter| path::path(chapter, course, page)))
+        .children(Chapter::ALL.map(|chapter| path::path(chapter, course, works, page)))
         .child(practice::view::start(practice, page))
         .child(p("dim small").child(t!("Your progress is saved only in this browser.")))
         .into()
@@ -52,13 +53,20 @@ fn missing(on: &Callback<Msg>) -> Element {
         .child(el("p").child(again))
 }
 
-fn head(course: &Course, page: &Page) -> Element {
+fn head(course: &Course, works: &[Work], page: &Page) -> Element {
     let done = Chapter::ALL.into_iter().filter(|chapter| course.progress.has_finished(*chapter)).count();
     let done = t!("{done} of {all} chapters done", done, all = Chapter::ALL.len());
+    let onward = match course.open_homework(works) {
+        Some(work) if course.homework.asks_for_hand_in => button("button")
+            .on_click(press(&page.on, Msg::Lessons(LessonsMsg::DoWork(work))))
+            .child(t!("Homework: {title}", title = course::title_of_work(work)))
+            .child(Icon::Forward.draw()),
+        _ => continue_button(course, page),
+    };
     div("map-head")
         .child(el("h3").child(t!("From one vote to a merge")))
         .child(span("dim").id("map-done").child(done))
-        .child(continue_button(course, page).class("primary").id("continue"))
+        .child(onward.class("primary").id("continue"))
 }
 
 /// The button that leads to what comes next.

@@ -1,16 +1,19 @@
-//! One chapter on the map: its story, the card of its ending, and its depth with tasks and practice.
+//! One chapter on the map: its story and its quiz, the card of its ending, what adds something to them, and the rest as revision.
 
 use recraft_history::lesson::Part;
 use recraft_script::library::Entry;
+use recraft_share::hand_in::Work;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{self, Home};
 use crate::features::lessons::ending::{self, Ending};
+use crate::features::lessons::homework::open_questions;
 use crate::features::lessons::progress::Reached;
 use crate::features::lessons::{Course, course};
 use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::Page;
+use crate::page::library::scenario;
 use crate::ui::element::{Element, button, div, el, p, section, span, text};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;
@@ -22,10 +25,10 @@ pub fn id(chapter: Chapter) -> String {
     format!("path-{}", chapter.number())
 }
 
-pub fn path(chapter: Chapter, course: &Course, page: &Page) -> Element {
+pub fn path(chapter: Chapter, course: &Course, works: &[Work], page: &Page) -> Element {
     let story = item(course::story(chapter), course, page);
-    let depth = course::depth(chapter).iter().map(|name| stop(name, course, page));
-    let mut main = div("path-main").child(div("path-stops").child(story));
+    let mut main =
+        div("path-main").child(div("path-stops").child(story).child(quiz(chapter, works, &page.on)));
     if let Some(ending) = &course.ending_on_map
         && ending.chapter == chapter
     {
@@ -33,29 +36,62 @@ pub fn path(chapter: Chapter, course: &Course, page: &Page) -> Element {
     }
     // The lab as one file has no other page beside it.
     let has_essay = chapter == Chapter::Split && browser::home() == Home::Folder;
+    let fresh = course::fresh(chapter);
+    let more = el("ul")
+        .class("stops")
+        .children(fresh.iter().map(|name| stop(name, course, page)))
+        .child(course::famous_failure(chapter).and_then(|name| famous(name, &page.on)));
+    let others = course::material(chapter).filter(|name| !fresh.contains(name));
+    let revision = el("details")
+        .class("path-revision")
+        .child(el("summary").id(format!("revision-{}", chapter.number())).child(t!("Revision")))
+        .child(
+            el("ul")
+                .class("stops")
+                .children(others.map(|name| stop(name, course, page)))
+                .child(practice(chapter, &page.on)),
+        )
+        .child(has_essay.then(essay));
     section("path")
         .id(id(chapter))
         .label(course::title(chapter))
         .attr("hidden", chapter != course.open_chapter)
         .child(main)
         .child(el("h4").class("path-more").child(t!("Want more?")))
-        .child(el("ol").class("stops").children(depth).child(practice(chapter, &page.on)))
-        .child(has_essay.then(essay))
+        .child(more)
+        .child(revision)
+}
+
+fn quiz(chapter: Chapter, works: &[Work], on: &Callback<Msg>) -> Element {
+    let is_done = open_questions(chapter.quiz(), works) == 0;
+    let about =
+        el("small").class("stop-about").child(t!("Predict what happens in runs that you have not seen."));
+    let state = is_done.then(|| span("reached hidden-visually").child(t!("Done")));
+    let words = words(t!("Quiz").to_owned(), t!("Three new cases")).child(about).child(state);
+    stop_button(if is_done { Icon::Check.draw() } else { text("?") }, words)
+        .id(format!("quiz-{}", chapter.number()))
+        .class_if("done", is_done)
+        .on_click(press(on, Msg::Lessons(LessonsMsg::DoWork(chapter.quiz()))))
+}
+
+fn famous(name: &str, on: &Callback<Msg>) -> Option<Element> {
+    let entry = scenario(name)?;
+    let about = el("small").class("stop-about").child(entry.about());
+    let opens = stop_button(text("!"), words(t!("Famous failure").to_owned(), entry.title()).child(about))
+        .id(format!("lesson-{name}"))
+        .title(entry.about())
+        .on_click(press(on, Msg::OpenScenario(name.to_owned())));
+    Some(el("li").child(opens))
 }
 
 fn kept(ending: &Ending, page: &Page) -> Element {
     div("path-card")
         .child(ending::view::card(ending, page))
-        .child(ending::view::buttons(ending, "map", &page.on))
+        .child(ending::view::buttons(ending, "map", None, &page.on))
 }
 
 fn stop(name: &str, course: &Course, page: &Page) -> Element {
-    let tasks = course::tasks(name);
-    let below = tasks.iter().map(|task| el("li").child(item(task, course, page)));
-    el("li")
-        .class_if("done", course.progress.is_done(name))
-        .child(item(name, course, page))
-        .child((!tasks.is_empty()).then(|| el("ul").class("stop-tasks").children(below)))
+    el("li").class_if("done", course.progress.is_done(name)).child(item(name, course, page))
 }
 
 /// The button of a stop or a task.
@@ -69,11 +105,10 @@ fn item(name: &str, course: &Course, page: &Page) -> Option<Element> {
         None => Icon::Ring.draw(),
         Some(Part::Levels) => el("b").child("n3").into(),
         Some(Part::Puzzles) => text("?"),
-        Some(Part::Tasks) => Html::default(),
-        Some(Part::Raft | Part::Recraft) => text(number(&entry).to_owned()),
+        Some(Part::Tasks) => Icon::Pen.draw(),
+        Some(Part::Raft | Part::Recraft) => Icon::Rows.draw(),
     };
-    let about =
-        (entry.part() != Some(Part::Tasks)).then(|| el("small").class("stop-about").child(entry.about()));
+    let about = el("small").class("stop-about").child(entry.about());
     let state = course
         .progress
         .of(name)
@@ -88,10 +123,6 @@ fn item(name: &str, course: &Course, page: &Page) -> Option<Element> {
     )
 }
 
-fn number(lesson: &Entry) -> &str {
-    lesson.name().split('-').next().unwrap_or_default().trim_start_matches('0')
-}
-
 fn kind(entry: &Entry) -> String {
     let minutes = entry.minutes();
     match entry.part() {
@@ -99,7 +130,7 @@ fn kind(entry: &Entry) -> String {
         Some(Part::Levels) => t!("You are n3").to_owned(),
         Some(Part::Tasks) => t!("Task").to_owned(),
         Some(Part::Raft | Part::Recraft | Part::Puzzles) => {
-            t!("Lesson {number}, {minutes} min", number = number(entry), minutes)
+            t!("Lesson, {minutes} min", minutes)
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use recraft_history::lesson::Cue;
+use recraft_history::lesson::{Cue, Shown};
 use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::types::NodeId;
 use recraft_sim::client::ClientView;
@@ -27,7 +27,7 @@ pub(super) fn followed<'a>(facts: &Facts<'a>, cue: &'a Cue) -> Vec<Client<'a>> {
     all.order_by_key(|says| Reverse(says.request.since_us));
     let asking = requests.filter_map(|press| about_to_ask(facts, &press.command));
     let placed = facts.world.placements().iter().filter_map(|(clients, node)| idle(facts, clients, node));
-    for client in asking.chain(all.iter().map(|says| client(facts, says))).chain(placed) {
+    for client in asking.chain(all.iter().map(|says| client(facts, says, cue))).chain(placed) {
         if clients.iter().all(|other| other.id != client.id) {
             clients.push(client);
         }
@@ -85,10 +85,11 @@ pub(super) fn all<'a>(facts: &Facts<'a>) -> Vec<AnyClient<'a>> {
     facts.clients.iter().map(any).collect()
 }
 
-fn client<'a>(facts: &Facts, says: &Says<'a>) -> Client<'a> {
+fn client<'a>(facts: &Facts, says: &Says<'a>, cue: &Cue) -> Client<'a> {
     let request = says.request;
     let partner = partner(facts, says);
     let is_write_done = request.operation.is_write() && request.answer.is_some();
+    let must_wait = cue.is_answer && cue.names(Shown::Client(says.client)) && request.answer.is_none();
     let mut parts = question(facts, &request.operation, partner);
     if let Some(answer) = &request.answer {
         parts.extend(response(facts, &request.operation, &answer.response));
@@ -104,7 +105,7 @@ fn client<'a>(facts: &Facts, says: &Says<'a>) -> Client<'a> {
         speech: Some(Speech {
             parts,
             waited_us: says.waited_us,
-            is_late: says.is_late,
+            is_late: says.is_late || must_wait,
             is_cut_off: facts.world.leader_out_of_reach(says.client).is_some(),
             is_wrong: says.fault.is_some(),
             fault: says.fault.map(Fault::word),

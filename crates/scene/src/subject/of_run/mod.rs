@@ -133,6 +133,16 @@ impl<'a> RunSource<'a> {
                 }
             }
         }
+        // In the quiz of a chapter, a request that only set up the case would pass for the one in the question.
+        if view.asks && cue.is_sparing {
+            subject.clients.retain(|client| client.is_waiting);
+        }
+        // Outlines count the nodes in the caption's way. Grey sides would be a second count in the same picture.
+        if !cue.groups.is_empty() {
+            for cluster in &mut subject.clusters {
+                cluster.without_quorum.clear();
+            }
+        }
         if cue.shows_quorum() {
             for cluster in &mut subject.clusters {
                 cluster.quorum = quorum::in_numbers(world, cluster.id);

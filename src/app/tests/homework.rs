@@ -1,0 +1,209 @@
+//! Chapters as homework: from the teacher's link through stories and quizzes to the marks.
+
+use recraft_script::chapters::{ChapterWork, Chapters};
+use recraft_script::library::{Entry, course};
+use recraft_share::hand_in::{Answer, Work, read};
+use recraft_worker::Piece;
+
+use crate::browser;
+use crate::features::tasks::work::Works;
+use crate::keep::Merged;
+use crate::msg::{Dialog, HandInMsg, MarksMsg, Msg};
+use crate::page::library::scenarios;
+use crate::session::{Action, LessonStep, ReaderState};
+
+use super::lab::Lab;
+
+/// One hand-in for each chapter, from a page that named chapters by their titles. They are in English, Spanish and Chinese.
+const EARLIER_HAND_INS: &str = include_str!("../../../crates/cli/tests/chapter-hand-ins.txt");
+
+fn on_stage(lab: &Lab) -> String {
+    lab.app.page.activity().chapter_work().map(ChapterWork::name).unwrap_or_default()
+}
+
+/// Chooses an answer to the open question.
+fn answer(lab: &mut Lab, is_right: bool) {
+    let card = lab.session().lesson().unwrap();
+    let choice = (0..).find(|&choice| card.lesson.script.is_right(card.place, choice) == is_right).unwrap();
+    lab.run(&format!("#choice-{choice}"));
+}
+
+/// Follows the main button until `is_there`, and answers each question on the way.
+fn follow(lab: &mut Lab, is_right: bool, is_there: impl Fn(&Lab) -> bool) {
+    for _ in 0..400 {
+        if is_there(lab) {
+            return;
+        }
+        match lab.session().reader_state() {
+            ReaderState::Question => answer(lab, is_right),
+            // After a wrong decision, a node must decide again.
+            ReaderState::Turn { .. } => answer(lab, true),
+            _ => {}
+        }
+        lab.run("Enter");
+    }
+    panic!("the reader is stuck at {}", lab.page_text());
+}
+
+fn hands_in(lab: &Lab) -> bool {
+    lab.app.page.places.dialog == Some(Dialog::HandIn)
+}
+
+/// The code in the open dialog. Empty if it offers none.
+fn code(lab: &mut Lab, name: &str) -> String {
+    lab.send(Msg::HandIn(HandInMsg::Name(name.into())));
+    lab.send(Msg::HandIn(HandInMsg::Id(name.into())));
+    lab.app.hand_in.code().to_owned()
+}
+
+/// A teacher's page with the marks for these codes.
+fn marks(codes: &[&str]) -> Lab {
+    let mut teacher = Lab::open("?preset=three");
+    teacher.send(Msg::Marks(MarksMsg::Unpacking));
+    teacher.wait();
+    let piece = |(text, nth): (&&str, u32)| Piece::Text {
+        place: format!("{nth}.txt"),
+        sender: String::new(),
+        text: (*text).to_owned(),
+    };
+    teacher.send(Msg::Marks(MarksMsg::Unpacked(Ok(codes.iter().zip(1..).map(piece).collect()))));
+    teacher.wait();
+    teacher
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_link_with_chapters_leads_to_a_marked_class_list() {
+    for (link, points) in [("1-3", [4, 5, 6]), ("4-6", [3, 7, 6])] {
+        let url = format!("?chapters={link}&ask=number");
+        let mut ada = Lab::open(&url);
+        follow(&mut ada, true, hands_in);
+        assert!(!ada.text("hand-in-works").contains("more question"), "{}", ada.text("hand-in-works"));
+        let all_right = code(&mut ada, "Ada");
+
+        // Ben gets the first quiz wrong, and gives up.
+        let mut ben = Lab::open(&url);
+        follow(&mut ben, true, |lab| on_stage(lab).starts_with("practice"));
+        follow(&mut ben, false, |lab| !on_stage(lab).starts_with("practice"));
+        ben.open_dialog(Dialog::HandIn);
+        assert!(ben.text("hand-in-works").contains(&format!("Answer {} more questions", points[1])));
+        let partly = code(&mut ben, "Ben");
+
+        let teacher = marks(&[&all_right, &partly]);
+        let table = teacher.text("marks-table");
+        let (of_ada, of_ben) = table.split_once("Ben").expect(&table);
+        for most in points {
+            assert!(of_ada.contains(&format!("{most} of {most}")), "{table}");
+        }
+        assert_eq!(of_ada.matches("Quiz for chapter").count(), 3, "{table}");
+        assert!(!of_ada.contains("0 of"), "{table}");
+        assert_eq!(of_ben.matches("0 of").count(), 5, "{table}");
+        assert_eq!(teacher.text("marks-hardest").matches("1 of 2 wrong in “Quiz for chapter").count(), 3);
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn whatever_can_be_handed_in_can_be_marked() {
+    let lessons = course(Entry::all()).into_iter().map(|entry| format!("?lesson={}", entry.name()));
+    let examples = scenarios().into_iter().map(|entry| format!("?scenario={}", entry.name()));
+    let quizzes = Chapters::ALL.numbers().map(|chapter| format!("?practice=chapter-{chapter}"));
+    let mut marked = 0;
+    for url in lessons.chain(examples).chain(quizzes).chain(["?practice=2:3-4".into()]) {
+        let mut student = Lab::open(&url);
+        if url.contains("practice") {
+            student.run("#choice-0 Enter");
+        }
+        student.open_dialog(Dialog::HandIn);
+        let code = code(&mut student, "Ada");
+        if !code.is_empty() {
+            let teacher = marks(&[&code]);
+            assert!(teacher.text("marks-table").contains("Ada"), "{url}: {}", teacher.text("marks"));
+            marked += 1;
+        }
+    }
+    assert!(marked > 70, "{marked}");
+}
+
+#[test]
+fn a_hand_in_that_names_its_chapter_by_a_spanish_title_is_marked() {
+    let teacher = marks(&[EARLIER_HAND_INS.lines().nth(4).unwrap()]);
+    assert!(teacher.text("marks-table").contains(" of 7"), "{}", teacher.text("marks"));
+}
+
+#[test]
+fn answers_that_are_stored_under_a_title_count_for_the_chapter() {
+    Lab::open("?preset=three");
+    let answers = vec![Answer::choice(1), Answer::choice(0), Answer::Nothing];
+    let work = Work { of: "变更成员".into(), answers, ..Work::default() };
+    Merged::<Works>::stored().change(|works| works.note(work.clone()));
+    let mut lab = Lab::in_tab(1, "?chapters=4&ask=name");
+    lab.open_dialog(Dialog::HandIn);
+    lab.send(Msg::HandIn(HandInMsg::Everything(true)));
+    let works = read(&code(&mut lab, "Ada")).remove(0).unwrap().works;
+    assert_eq!(works[0], Work { of: "chapter-4".into(), ..work });
+    assert_eq!(works.len(), 2, "the story and its quiz");
+}
+
+#[test]
+fn a_question_of_a_chapter_waits_for_an_answer_only_in_homework() {
+    for (url, place) in [
+        ("?scenario=chapter-5", 3),
+        ("?scenario=chapter-5&ask=number", 2),
+        ("?chapters=5&ask=name", 2),
+        ("?chapters=5", 3),
+    ] {
+        let mut lab = Lab::open(url);
+        lab.run("n n n");
+        assert_eq!(lab.session().lesson().unwrap().place, place, "{url}");
+    }
+}
+
+#[test]
+fn homework_continues_at_the_first_question_without_an_answer() {
+    let mut reader = Lab::open("?scenario=chapter-4");
+    reader.send(Msg::Act(Action::Lesson(LessonStep::To(12))));
+    reader.wait();
+    let mut student = Lab::in_tab(1, "?chapters=4-6&ask=number");
+    assert!(student.session().needs_choice() || student.session().reader_state() == ReaderState::Question);
+    assert_eq!(student.session().lesson().unwrap().place, 3);
+    answer(&mut student, true);
+    student.run("Enter reload");
+    assert_eq!(browser::place(), "?scenario=chapter-4&chapters=4-6&ask=number");
+    student.open_dialog(Dialog::HandIn);
+    assert!(student.text("hand-in-works").contains("Change members Answer 2 more questions"));
+    student.run("#hand-in-open-practice-chapter-6");
+    assert_eq!(on_stage(&student), "practice-chapter-6");
+}
+
+#[test]
+fn a_wrong_answer_leads_to_the_step_that_teaches_it_and_back() {
+    let mut lab = Lab::open("?practice=chapter-5&chapters=5&ask=name");
+    answer(&mut lab, true);
+    lab.run("Enter");
+    assert!(!lab.has("review"));
+    lab.run("Enter");
+    answer(&mut lab, false);
+    let question = lab.app.page.activity().question().unwrap();
+    let (_, step) = question.teaching_step().unwrap();
+    lab.run("Enter #review");
+    assert_eq!((on_stage(&lab).as_str(), lab.session().lesson().unwrap().place + 1), ("chapter-5", step));
+    lab.run("#lesson-return");
+    assert_eq!(lab.text("quiz"), "Question 2 of 3 in your quiz.");
+    lab.run("Enter");
+    assert_eq!(lab.text("quiz"), "Question 3 of 3 in your quiz.");
+}
+
+#[test]
+fn the_epoch_scene_leads_to_its_line_of_the_rulebook_and_back() {
+    let mut lab = Lab::open("?scenario=chapter-5&step=17");
+    lab.run("#see-rule");
+    assert_eq!(browser::place(), "?rules=epoch-votes");
+    lab.run("#run-switch #lesson-return");
+    assert_eq!((on_stage(&lab).as_str(), lab.session().lesson().unwrap().place), ("chapter-5", 16));
+}
+
+#[test]
+fn a_link_with_a_chapter_that_does_not_exist_says_which_ones_do() {
+    Lab::open("?chapters=5-7").assert_says("the chapters must be numbers from 1 to 6");
+}

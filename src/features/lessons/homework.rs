@@ -1,0 +1,119 @@
+//! The way through the stories and the quizzes of the chapters, for a reader on the path and for a student with homework.
+
+use recraft_history::lesson::Says;
+use recraft_script::chapters::{self, ChapterWork, Chapters};
+use recraft_share::hand_in::{Answer, Work};
+
+use crate::activity::Activity;
+use crate::input::Destination;
+use crate::msg::Chapter;
+use crate::page::Page;
+use crate::page::library::scenario;
+
+use super::ending::Epilogue;
+use super::{Course, course};
+
+/// What the link of a teacher asks for.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Homework {
+    /// Without a hand-in, these are only where the reader begins.
+    pub chapters: Option<Chapters>,
+    /// Whether it asks for a hand-in. If the link names no chapters, the one on the stage is the homework.
+    pub asks_for_hand_in: bool,
+}
+
+impl Homework {
+    /// The chapters that are handed in together with this activity. `None` if it is no homework.
+    pub fn with(self, activity: &Activity) -> Option<Chapters> {
+        let chapter = activity.chapter_work()?.chapter;
+        let chapters = self.chapters.unwrap_or(Chapters::NONE.with(chapter, true));
+        if self.asks_for_hand_in && chapters.contains(chapter) { Some(chapters) } else { None }
+    }
+}
+
+/// How many questions of a story or a quiz the reader can still answer.
+pub fn open_questions(work: ChapterWork, works: &[Work]) -> usize {
+    let name = work.name();
+    let stored = works.iter().find(|stored| stored.of == name);
+    if work.is_quiz {
+        let answered = stored.map_or(0, |stored| stored.practised.len());
+        return chapters::templates(work.chapter).count().saturating_sub(answered);
+    }
+    match stored {
+        Some(stored) => stored.answers.iter().filter(|answer| **answer == Answer::Nothing).count(),
+        None => questions_of(&name).len(),
+    }
+}
+
+/// The beat of each question in a story.
+fn questions_of(story: &str) -> Vec<usize> {
+    let Some(story) = scenario(story) else { return Vec::new() };
+    let beats = story.lesson().script.beats.iter().enumerate();
+    beats.filter(|(_, beat)| matches!(beat.says, Says::Question { .. })).map(|(place, _)| place).collect()
+}
+
+/// The beat of the first question in a story that has no answer.
+pub(super) fn first_open_question(story: &str, works: &[Work]) -> Option<usize> {
+    let answers = works.iter().find(|work| work.of == story).map_or(&[][..], |work| &work.answers);
+    for (index, place) in questions_of(story).into_iter().enumerate() {
+        if answers.get(index).is_none_or(|answer| *answer == Answer::Nothing) {
+            return Some(place);
+        }
+    }
+    None
+}
+
+impl Course {
+    /// Whether the answers to the story on the stage count: a teacher or a learning platform has asked for its chapter.
+    pub fn is_set_chapter(&self, page: &Page) -> bool {
+        let is_set = self.is_assigned || self.homework.with(page.activity()).is_some();
+        is_set && page.embedded.is_none() && page.activity().chapter_work().is_some_and(|work| !work.is_quiz)
+    }
+
+    fn is_open(&self, work: ChapterWork, works: &[Work]) -> bool {
+        let is_unread = !work.is_quiz && !self.progress.is_done(&work.name());
+        is_unread || open_questions(work, works) > 0
+    }
+
+    /// The first story or quiz of the link's chapters in which something is left to do.
+    pub fn open_homework(&self, works: &[Work]) -> Option<ChapterWork> {
+        self.homework.chapters?.works().find(|work| self.is_open(*work, works))
+    }
+
+    /// Where the page at the end of a chapter leads.
+    pub fn after_ending(&self, page: &Page, works: &[Work]) -> Destination {
+        match self.epilogue() {
+            Some(Epilogue::Methods) if !self.shows_epilogue => Destination::Epilogue,
+            Some(Epilogue::Finale) if self.shows_epilogue => Destination::Sandbox,
+            _ => self.after_chapter_work(page, works).unwrap_or(Destination::Path),
+        }
+    }
+
+    /// What follows the story or the quiz on the stage. `None` if there is neither, and in a figure or a lecture.
+    pub fn after_chapter_work(&self, page: &Page, works: &[Work]) -> Option<Destination> {
+        let done = page.activity().chapter_work()?;
+        if page.embedded.is_some() || !page.activities.counts() {
+            return None;
+        }
+        if let Some(chapters) = self.homework.with(page.activity()) {
+            // The hand-in names what the student has left open before.
+            let next = chapters.works().find(|work| *work > done && self.is_open(*work, works));
+            return Some(next.map_or(Destination::HandIn, Destination::Work));
+        }
+        let chapter = Chapter::of(done);
+        // A friend's link to the last challenge does not finish the story, so no quiz follows it.
+        let has_read = self.progress.is_done(course::story(chapter));
+        if !done.is_quiz && (has_read || self.is_assigned) && self.is_open(chapter.quiz(), works) {
+            return Some(Destination::Work(chapter.quiz()));
+        }
+        if self.is_assigned {
+            let set = self.homework.chapters.unwrap_or(Chapters::ALL);
+            let next = set.works().find(|work| work.chapter > done.chapter);
+            return Some(next.map_or(Destination::Map, Destination::Work));
+        }
+        if has_read && Epilogue::of(chapter) == Some(Epilogue::Finale) {
+            return Some(Destination::Finale);
+        }
+        Some(Destination::Path)
+    }
+}
