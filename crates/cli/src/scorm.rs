@@ -223,3 +223,22 @@ fn zipped(files: &[(String, Vec<u8>)]) -> zip::result::ZipResult<Vec<u8>> {
     }
     Ok(zip.finish()?.into_inner())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_chapters_of_a_module_are_told_which_chapters_it_has() {
+        let item = |name: &str| Item {
+            name: name.into(),
+            title: String::new(),
+            address: format!("?{name}"),
+            points: 0,
+        };
+        let mut items = ["chapter-2", "stop-a-cluster", "chapter-5"].map(item);
+        stay_within_chapters(&mut items);
+        let addresses = items.map(|item| item.address);
+        assert_eq!(addresses, ["?chapter-2&chapters=2,5", "?stop-a-cluster", "?chapter-5&chapters=2,5"]);
+    }
+}

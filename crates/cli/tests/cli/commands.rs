@@ -125,6 +125,12 @@ fn link_and_embed_print_a_link_and_an_html_figure() {
 }
 
 #[test]
+fn a_link_to_chapters_sets_them_as_homework() {
+    let link = out(&recraft(&["link", "chapters-4-6", "--lab", "https://lab.example/"]));
+    assert_eq!(link, "https://lab.example/?chapters=4-6&ask=name\n");
+}
+
+#[test]
 fn a_run_that_is_too_long_for_a_link_is_linked_by_its_text() {
     let link_to = |lines: &str| {
         let text = format!(
