@@ -236,7 +236,7 @@ def run_node(pipe, blocks, site):
     command = [shutil.which("node"), str(pipe)]
     drawn = subprocess.run(command, input=request, capture_output=True, encoding="utf-8", errors="replace", check=False)
     if drawn.returncode != 0:
-        problem = f"the film cannot be drawn. Use Node 20 or later, and copy the lab again.\n{drawn.stderr.strip()}"
+        problem = f"the film cannot be drawn. Use Node 26 or later, and copy the lab again.\n{drawn.stderr.strip()}"
         return [plain_figure(attributes, problem) for attributes in blocks]
     return json.loads(drawn.stdout)
 
@@ -363,7 +363,7 @@ def on_config(config):
     if script not in config.extra_javascript:
         config.extra_javascript.append(script)
     if (LAB / PIPE).is_file() and not shutil.which("node"):
-        log.info("recraft-lab: Node was not found, so each figure loads the whole lab. For light figures, install Node 20 or later.")
+        log.info("recraft-lab: Node was not found, so each figure loads the whole lab. For light figures, install Node 26 or later.")
 
 
 def on_page_markdown(_markdown, page, **_):

@@ -169,7 +169,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           # Trusted publishing needs npm 11.5.1 or later, which comes with this version.
-          node-version: 24
+          node-version: 26
       - name: Make sure that the package has the version of the tag
         run: |
           version=$(tar -xOf recraft-lab.tgz package/package.json | jq --raw-output .version)

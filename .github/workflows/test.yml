@@ -77,7 +77,7 @@ jobs:
       - uses: ./.github/actions/rust
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: sudo apt-get update && sudo apt-get install --yes hugo
       - run: cargo xtask test sites
 

@@ -23,7 +23,7 @@ impl App {
         let card = match (&self.panels.task, &self.panels.you, &self.panels.lesson) {
             (Some(card), ..) => self.task(card, heading, &context),
             (None, Some(card), level) => {
-                let steps = level.as_ref().map(|level| self.steps(level)).unwrap_or_default();
+                let steps = level.as_ref().map_or_default(|level| self.steps(level));
                 you::card::card(
                     card,
                     level.as_ref(),

@@ -454,6 +454,6 @@ impl App {
         if self.page.shows_lines() {
             return Html::default();
         }
-        banner(&self.page).map(Html::from).unwrap_or_default()
+        banner(&self.page).map_or_default(Html::from)
     }
 }

@@ -50,7 +50,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     let mut session = session(&start);
     let is_plain = embedded.is_none() && problems.is_empty() && asks_for_nothing(&start, &query);
     session.origin.awaits_client = is_plain;
-    let embedding = embedded.as_ref().map(|options| Embedding::new(options, on)).unwrap_or_default();
+    let embedding = embedded.as_ref().map_or_default(|options| Embedding::new(options, on));
     let places = Places::new(start.panels, start.present);
     let mut page = Page::new(session, places, embedded, on.clone());
     page.places.logs = start.logs;

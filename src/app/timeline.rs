@@ -42,7 +42,7 @@ impl App {
         });
         let body = div("timeline-body")
             .class_if("fixed", level.is_some())
-            .style(level.map(|_| format!("--content:{:.0}px", frame::height_px(page))).unwrap_or_default())
+            .style(level.map_or_default(|_| format!("--content:{:.0}px", frame::height_px(page))))
             .child(has_lanes.then(|| self.lanes()))
             .child(level.map(|level| self.veiled().unwrap_or_else(|| self.content_of(level))));
         section("timeline")

@@ -69,10 +69,9 @@ impl App {
         };
         match view.clone() {
             View::Charts(charts) => self.charts_pane(&charts),
-            View::SpaceTime(_) => self
-                .diagram_props()
-                .map(|props| memo(space_time::view::space_time, props))
-                .unwrap_or_default(),
+            View::SpaceTime(_) => {
+                self.diagram_props().map_or_default(|props| memo(space_time::view::space_time, props))
+            }
             View::Quorums(quorums) => self.memo_view(quorums::view::quorums, quorums),
             View::Data(data) => self.memo_view(data::view::data, data),
             View::Checks(checked_properties) => self.memo_view(checks::view::checks, checked_properties),

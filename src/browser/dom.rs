@@ -74,7 +74,7 @@ fn take_root_attribute(name: &str) -> Option<String> {
 
 /// The title of the page, which tabs and bookmarks show.
 pub fn title() -> String {
-    document().map(|document| document.title()).unwrap_or_default()
+    document().map_or_default(|document| document.title())
 }
 
 pub fn set_title(title: &str) {

@@ -28,8 +28,7 @@ pub fn guard_double_clicks() -> Option<Listener> {
             return;
         }
         let control = target::<Element>(&event).and_then(|element| element.closest("button, a").ok()?);
-        let click =
-            Click { meaning: control.as_ref().map(meaning).unwrap_or_default(), at_ms: event.time_stamp() };
+        let click = Click { meaning: control.as_ref().map_or_default(meaning), at_ms: event.time_stamp() };
         let acts_once = control.is_some_and(|control| control.has_attribute("data-once"));
         // A double click can begin before the program has started.
         let is_stray = counted.as_ref().map_or(count > 1, |first| {

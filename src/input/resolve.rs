@@ -64,7 +64,7 @@ fn at_cover(intent: &Intent, source: Source, cover: Cover, context: &InputContex
         _ => return Effect::Ignore,
     };
     let other_item = if onward { Effect::NextItem } else { Effect::PreviousItem };
-    let overflow = context.lecture.map(|lecture| lecture.overflow).unwrap_or_default();
+    let overflow = context.lecture.map_or_default(|lecture| lecture.overflow);
     let has_more_text = if onward { overflow.below } else { overflow.above };
     match cover {
         // Whatever the lecturer has opened with the mouse, the clicker must not be stuck behind it.

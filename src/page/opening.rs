@@ -223,8 +223,7 @@ impl Page {
         self.flaws.clear();
         // A task is read out when it opens.
         let heard = self.session.world().last_seq();
-        self.narrator =
-            self.session.task().map(|task| Narrator::saying(heard, task.text)).unwrap_or_default();
+        self.narrator = self.session.task().map_or_default(|task| Narrator::saying(heard, task.text));
         self.frames.request();
     }
 

@@ -378,7 +378,7 @@ mod tests {
     fn playing_follows_the_present_again_except_after_a_manual_pan() {
         let mut session = session();
         session.act(Action::TogglePlay);
-        let first = session.world().events().next().map(|event| event.seq).unwrap_or_default();
+        let first = session.world().events().next().map_or_default(|event| event.seq);
         session.act(Action::Select(Some(Selection::Event(first))));
         assert!(!session.past().window.follows(), "the event is shown");
         session.act(Action::TogglePlay);

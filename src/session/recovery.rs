@@ -51,7 +51,7 @@ impl Session {
         let names = self.names();
         let source = world.recovery_source(cluster, survivors).map_err(|error| complaint(&error, names))?;
         let cost = world.checks().recovery_cost(cluster, source.log());
-        let mut warnings = cost.as_ref().map(unconfirmed).unwrap_or_default();
+        let mut warnings = cost.as_ref().map_or_default(unconfirmed);
         if world.recovery_drops_plan(cluster) {
             warnings.push(t!("The unfinished split or merge of this cluster will be dropped.").into());
         }

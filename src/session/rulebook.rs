@@ -23,7 +23,7 @@ impl Session {
 
     /// The lines that the code of the run switches off or replaces.
     pub fn code_lines(&self) -> LineSet {
-        let book = self.world().changed_rules().map(|code| code.rulebook()).unwrap_or_default();
+        let book = self.world().changed_rules().map_or_default(|code| code.rulebook());
         book.off.union(book.edited)
     }
 

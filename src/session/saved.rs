@@ -246,7 +246,7 @@ impl Session {
             unfinished: self.unfinished(),
             has_drawn_cut: self.requests.has_drawn_cut,
             attempted_rule: self.origin.attempted_rule.map(|rule| rule.name().to_owned()),
-            postponed: home.or(player).map(|player| player.postponed.clone().into_vec()).unwrap_or_default(),
+            postponed: home.or(player).map_or_default(|player| player.postponed.clone().into_vec()),
         }
     }
 
@@ -262,7 +262,7 @@ impl Session {
         let start = self.task.as_ref().map(|task| task.judge.start());
         let run = start.or_else(|| Some(&self.player.as_ref()?.lesson.script.run));
         let mut hasher = StableHasher::default();
-        hasher.write(&run.map(|run| write_run(&run.without_names())).unwrap_or_default());
+        hasher.write(&run.map_or_default(|run| write_run(&run.without_names())));
         hasher.finish()
     }
 

@@ -144,7 +144,7 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
         return Ok(Verdict::Skipped("it needs Node.js and npm".into()));
     }
     if part == Part::Sites && !setup::generators::has_new_node() {
-        return Ok(Verdict::Skipped("it needs Node.js 24 or later".into()));
+        return Ok(Verdict::Skipped("it needs Node.js 26 or later".into()));
     }
     match part {
         Part::Format => process::run(cargo().args(["fmt", "--all", "--check"]))?,

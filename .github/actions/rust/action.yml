@@ -5,7 +5,7 @@ inputs:
   version:
     # A fixed version, because warnings are errors here, and a new release of Rust often brings new ones.
     description: The toolchain. The default is the oldest version that Cargo.toml allows
-    default: 1.95.0
+    default: 1.100.1
   cache-key:
     description: Separates the caches of the jobs in a matrix
     default: ""

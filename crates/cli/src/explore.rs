@@ -136,13 +136,13 @@ impl Options {
 
     /// The options that select the same kind of runs.
     fn kind_of_runs(&self) -> String {
-        let mistake = self.mistake.map(|mistake| format!(" --mistake {mistake}")).unwrap_or_default();
+        let mistake = self.mistake.map_or_default(|mistake| format!(" --mistake {mistake}"));
         let baseline = if self.baseline { " --baseline" } else { "" };
         let pauses = if self.no_pauses { " --no-pauses" } else { "" };
         let rules = self.rules.as_ref().map(|file| format!(" --rules '{}'", file.display()));
         let recovery = if self.recovery { " --recovery" } else { "" };
         let waits = if self.waits { " --waits" } else { "" };
-        let edition = self.edition.map(|edition| format!(" --edition {edition}")).unwrap_or_default();
+        let edition = self.edition.map_or_default(|edition| format!(" --edition {edition}"));
         let disks = if self.disks { " --disks" } else { "" };
         let chance = if self.chance == Chance::Keyed { " --chance keyed" } else { "" };
         mistake

@@ -75,7 +75,7 @@ fn way_to(change: &Change) -> Option<String> {
 /// Logs with / between them are typed, and not copied from a slide. So a first log that counts up is a log.
 fn typed(logs: &str) -> String {
     let text = logs.replace('/', "\n");
-    let readings = Slide::read(&text).map(|slide| slide.readings).unwrap_or_default();
+    let readings = Slide::read(&text).map_or_default(|slide| slide.readings);
     for reading in readings {
         if let Reading::Indexes { at, is_guess: true } = reading
             && logs.contains('/')

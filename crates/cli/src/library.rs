@@ -102,7 +102,7 @@ pub(crate) fn full_name(path: &Path) -> Option<&'static str> {
 /// The earlier texts of a lesson of the lab. An unchanged copy of its file has them, too.
 pub(crate) fn earlier_texts(name: &str, scenario: &Scenario) -> Vec<(Edition, String)> {
     let entry = Entry::all().into_iter().find(|entry| entry.name() == name && entry.scenario() == scenario);
-    entry.map(|entry| entry.earlier_texts().to_vec()).unwrap_or_default()
+    entry.map_or_default(|entry| entry.earlier_texts().to_vec())
 }
 
 /// The quiz that this names, such as `practice-10`.

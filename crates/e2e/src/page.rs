@@ -330,7 +330,7 @@ impl Page {
             parameters["startNodes"] = json!([element.argument()]);
         }
         let found = self.command_here("browsingContext.locateNodes", parameters)?;
-        let nodes = found["nodes"].as_array().map(Vec::as_slice).unwrap_or_default();
+        let nodes = found["nodes"].as_array().map_or_default(Vec::as_slice);
         Ok(nodes.iter().filter_map(|node| Some(Element::new(self, node["sharedId"].as_str()?))).collect())
     }
 

@@ -11,7 +11,7 @@ impl Design {
     pub fn title_of(&self, quantity: Quantity) -> String {
         match quantity {
             Quantity::LongestGap => t!("Longest gap").into(),
-            Quantity::TimeUntil => self.until.as_ref().map(|until| until.title.clone()).unwrap_or_default(),
+            Quantity::TimeUntil => self.until.as_ref().map_or_default(|until| until.title.clone()),
             Quantity::WithoutLeader => t!("Without a leader").into(),
             Quantity::Elections => t!(in "measure": "Elections").into(),
             Quantity::Latency50 => t!("Median latency").into(),

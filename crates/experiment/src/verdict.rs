@@ -39,7 +39,7 @@ pub(crate) fn verdict(design: &Design, chart: &Chart) -> String {
         )
     }));
     lines.extend(in_worst_row(chart, |row| row.unrecovered.map_or(0, |runs| runs.count), &|row| {
-        row.unrecovered.map(|runs| unrecovered(design, chart, runs)).unwrap_or_default()
+        row.unrecovered.map_or_default(|runs| unrecovered(design, chart, runs))
     }));
     if let Some(real) = &chart.real {
         let first = &chart.rows[0];

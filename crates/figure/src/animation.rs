@@ -85,7 +85,7 @@ impl<'a> AnimationRecorder<'a> {
     fn new(report: &'a Report, from_us: u64, style: Style, captions: &[Caption]) -> Self {
         let mut world = World::new(report.run.setup.clone());
         let done = report.run.play_to(&mut world, 0, moment_at(report, from_us));
-        let cue = captions.first().map(|first| first.staging.cue.clone().playing()).unwrap_or_default();
+        let cue = captions.first().map_or_default(|first| first.staging.cue.clone().playing());
         let layout = report.layout_at(moment_at(report, from_us));
         let staging = Staging { cue, layout, ..Staging::of_lesson(&lesson_of(report)) };
         let view = style.view();
@@ -213,7 +213,7 @@ impl<'a> AnimationRecorder<'a> {
     fn write_below(&self, scene: &mut Scene) {
         let top = scene.height;
         scene.height += band(self.lines);
-        let said = self.said.map(|caption| lines(caption, &self.view)).unwrap_or_default();
+        let said = self.said.map_or_default(|caption| lines(caption, &self.view));
         let place = (MARGIN, top + 0.6 * LETTERS);
         scene.marks.extend(time_and_text(self.world.now_us(), said, place, LETTERS));
     }

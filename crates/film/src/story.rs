@@ -183,7 +183,7 @@ impl Story {
     }
 
     pub(crate) fn presses(&self, place: usize) -> &[Press] {
-        self.beat(place).map(Beat::presses).unwrap_or_default()
+        self.beat(place).map_or_default(Beat::presses)
     }
 
     pub(crate) fn layout_at(&self, place: usize) -> Layout {

@@ -154,11 +154,7 @@ fn rows_with_best_separator(text: &str) -> Vec<Row> {
         let cells: usize = rows.iter().map(|row| row.len().min(width)).sum();
         (clear_heads, cells)
     };
-    [b',', b';', b'\t']
-        .map(|separator| parse_rows(text, separator))
-        .into_iter()
-        .max_by_key(fit)
-        .unwrap_or_default()
+    b",;\t".map(|separator| parse_rows(text, separator)).into_iter().max_by_key(fit).unwrap_or_default()
 }
 
 /// The columns that say who a student is.

@@ -160,7 +160,7 @@ pub fn text(course: &Course, marks: &Marks) -> String {
     let rows = cells(course, marks);
     let width = |column: usize| rows.iter().map(|row| columns(&row[column])).max().unwrap_or(0);
     let widths: Vec<usize> = (0..rows[0].len()).map(width).collect();
-    let mut text = marks.warning().map(|warning| warning + "\n").unwrap_or_default();
+    let mut text = marks.warning().map_or_default(|warning| warning + "\n");
     for row in &rows {
         let cells = row.iter().zip(&widths).map(|(cell, &width)| format!("{cell}{}", padding(cell, width)));
         text += cells.collect::<Vec<_>>().join("  ").trim_end();

@@ -40,7 +40,7 @@ impl Staging {
             cue,
             layout: script.layout_at(index),
             terms: script.shows_terms_at(index),
-            presses: beat.map(Beat::presses).unwrap_or_default().to_vec(),
+            presses: beat.map_or_default(Beat::presses).to_vec(),
             has_text: true,
             is_question: beat.is_some_and(|beat| matches!(beat.says, Says::Question { .. })),
             ..Self::of_lesson(lesson)

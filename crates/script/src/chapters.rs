@@ -180,7 +180,8 @@ mod tests {
         let mut files: Vec<String> = Vec::new();
         for template in Entry::all_templates().iter().filter(|template| template.is_of_chapter()) {
             for right in 0..4 {
-                let (chapter, step) = teaching_step(template.name(), right).expect(template.name());
+                let (chapter, step) = teaching_step(template.name(), right)
+                    .unwrap_or_else(|| panic!("no step teaches {}", template.name()));
                 let story = stories.iter().find(|story| story.name() == ChapterWork::story(chapter).name());
                 assert!(step <= story.unwrap().lesson().script.beats.len(), "{}", template.name());
             }

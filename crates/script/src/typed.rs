@@ -17,7 +17,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, usize> {
         if !bytes.len().is_multiple_of(2) {
             return Err(1);
         }
-        let units = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]]));
+        let units = bytes.as_chunks::<2>().0.iter().copied().map(unit);
         let read: Result<String, _> = char::decode_utf16(units).collect();
         read.map_err(|_| 1)
     };

@@ -163,7 +163,7 @@ impl Environment {
     #[must_use]
     pub fn link(&self, from: &Site, to: &Site) -> LinkSetup {
         let link = self.links.iter().find(|link| link.from == *from && link.to == *to);
-        link.map(|link| link.setup).unwrap_or_default()
+        link.map_or_default(|link| link.setup)
     }
 
     /// How the network behaves for a message. Each value comes from the most specific link that has it: two nodes, a

@@ -5,7 +5,7 @@
 #[must_use]
 pub fn plain(bytes: Vec<u8>) -> String {
     let wide = |unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]])).collect();
+        let units: Vec<u16> = bytes.as_chunks::<2>().0.iter().copied().map(unit).collect();
         String::from_utf16_lossy(&units)
     };
     let text = match bytes[..] {

@@ -171,7 +171,7 @@ impl Trace {
 
     #[must_use]
     pub fn leadership(&self) -> &Leadership {
-        self.leadership.get_or_init(|| self.analyse.map(|analyse| analyse(self)).unwrap_or_default())
+        self.leadership.get_or_init(|| self.analyse.map_or_default(|analyse| analyse(self)))
     }
 
     /// The elections, in the order in which they began.

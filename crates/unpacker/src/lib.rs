@@ -9,7 +9,7 @@ use std::io::{self, Cursor, Read, Seek};
 
 use calamine::Reader;
 use mail_parser::mailbox::mbox::{Message, MessageIterator};
-use mail_parser::{Address, MessageParser, PartType};
+use mail_parser::{MessageParser, MessagePart, PartFlags, PartKind};
 use recraft_marks::{ClassList, Piece, Reading};
 use recraft_words::t;
 
@@ -123,18 +123,12 @@ impl<'a> Unpacker<'a> {
                 self.fail(&place, t!("This email cannot be read. Save the code as a text file."));
                 continue;
             };
-            let from =
-                mail.from().and_then(Address::first).and_then(|from| from.address()).unwrap_or_default();
-            let parts: Vec<Vec<u8>> = mail
-                .parts
-                .iter()
-                .filter_map(|part| match &part.body {
-                    PartType::Text(text) | PartType::Html(text) => Some(text.as_bytes().to_vec()),
-                    PartType::Binary(bytes) | PartType::InlineBinary(bytes) => Some(bytes.to_vec()),
-                    PartType::Message(mail) => Some(mail.raw_message.to_vec()),
-                    PartType::Multipart(_) => None,
-                })
-                .collect();
+            // The parser has limits of its own, and does not decode what lies beyond them.
+            if mail.root().parts().any(|part| part.flags().contains(PartFlags::LIMIT_REACHED)) {
+                self.fail(&place, t!("This email cannot be read. Save the code as a text file."));
+            }
+            let from = mail.from().and_then(|from| from.first()?.address()).unwrap_or_default();
+            let parts = mail.root().parts().filter_map(content_of).collect();
             self.unpack_parts(&place, from, parts, depth);
         }
     }
@@ -213,8 +207,7 @@ impl<'a> Unpacker<'a> {
 
 /// The names of the files in a zip. Those that are not UTF-8 are from one system, so they have one encoding.
 fn names_in(zip: &zip::ZipArchive<impl Read + Seek>) -> Vec<String> {
-    let raw_name =
-        |number| zip.by_index_data(number).map(|file| file.name_raw().to_vec()).unwrap_or_default();
+    let raw_name = |number| zip.by_index_data(number).map_or_default(|file| file.name_raw().to_vec());
     let is_utf8 = |name: &[u8]| str::from_utf8(name).is_ok();
     let others: Vec<Vec<u8>> = (0..zip.len()).map(raw_name).filter(|name| !is_utf8(name)).collect();
     let encoding = encoding::of_zip_names(&others.join(&b'\n'));
@@ -288,6 +281,16 @@ fn is_media(name: &str) -> bool {
 fn is_of_system(place: &str) -> bool {
     let name = place.rsplit(['/', '\\']).next().unwrap_or(place);
     name.starts_with('.') || name == "Thumbs.db" || name == "desktop.ini" || place.contains("__MACOSX")
+}
+
+/// The decoded content of a part of a mail. A part that only groups other parts has none.
+fn content_of(part: MessagePart<'_>) -> Option<Vec<u8>> {
+    match part.kind() {
+        PartKind::Text | PartKind::Html => Some(part.text()?.into_owned().into_bytes()),
+        PartKind::Binary | PartKind::InlineBinary => Some(part.decoded().into_owned()),
+        PartKind::Message(mail) => Some(mail.raw().to_vec()),
+        PartKind::Multipart => None,
+    }
 }
 
 /// Whether it is a mail that contains something in another coding. Other mails are read as text.

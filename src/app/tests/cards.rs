@@ -28,7 +28,7 @@ fn after_a_split() -> Lab {
 /// The value in the row of a variable, without its name and gloss.
 fn value(lab: &Lab, name: &str) -> String {
     let row = lab.text(&format!("variable-{name}"));
-    row.rsplit_once('.').map(|(_, value)| value.to_owned()).unwrap_or_default()
+    row.rsplit_once('.').map_or_default(|(_, value)| value.to_owned())
 }
 
 #[test]

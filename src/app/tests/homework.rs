@@ -18,7 +18,7 @@ use super::lab::Lab;
 const EARLIER_HAND_INS: &str = include_str!("../../../crates/cli/tests/chapter-hand-ins.txt");
 
 fn on_stage(lab: &Lab) -> String {
-    lab.app.page.activity().chapter_work().map(ChapterWork::name).unwrap_or_default()
+    lab.app.page.activity().chapter_work().map_or_default(ChapterWork::name)
 }
 
 /// Chooses an answer to the open question.

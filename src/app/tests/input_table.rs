@@ -72,7 +72,7 @@ fn observe(lab: &Lab) -> Vec<(&'static str, String)> {
     let page = &lab.app.page;
     let world = page.session.world();
     let controls = lab.controls();
-    let text = |id: &str| controls.get(id).map(|control| control.text.clone()).unwrap_or_default();
+    let text = |id: &str| controls.get(id).map_or_default(|control| control.text.clone());
     let flag = |is_set: bool| String::from(if is_set { "yes" } else { "" });
     let answers = lab.app.stage.answers(page);
     vec![
@@ -90,7 +90,7 @@ fn observe(lab: &Lab) -> Vec<(&'static str, String)> {
         ("safe", flag(answers.safe)),
         ("logs explained", flag(lab.app.start_logs.question() == Some(true))),
         ("selected", flag(page.session.selection().is_some())),
-        ("dialog", page.places.dialog.map(|dialog| format!("{dialog:?}")).unwrap_or_default()),
+        ("dialog", page.places.dialog.map_or_default(|dialog| format!("{dialog:?}"))),
         ("notice", text("notice") + &text("lecture-note")),
     ]
 }

@@ -93,7 +93,7 @@ impl Lab {
 
     /// The text of the element with this id. Empty if there is none.
     pub fn text(&self, id: &str) -> String {
-        self.controls().remove(id).map(|control| control.text).unwrap_or_default()
+        self.controls().remove(id).map_or_default(|control| control.text)
     }
 
     pub fn has(&self, id: &str) -> bool {
@@ -113,13 +113,13 @@ impl Lab {
 
     /// The text in the field with this id. Empty if there is none.
     pub fn value(&self, id: &str) -> String {
-        self.controls().remove(id).map(|control| control.value).unwrap_or_default()
+        self.controls().remove(id).map_or_default(|control| control.value)
     }
 
     /// Replaces the text in a field, leaves the field, and waits.
     #[track_caller]
     pub fn fill(&mut self, id: &str, text: &str) {
-        let listeners = self.controls().remove(id).map(|control| control.on_typing).unwrap_or_default();
+        let listeners = self.controls().remove(id).map_or_default(|control| control.on_typing);
         assert!(!listeners.is_empty(), "the page has no field {id}");
         BROWSER.with_borrow_mut(|browser| browser.typed = text.to_owned());
         for listener in listeners {

@@ -253,7 +253,7 @@ fn in_a_task_with_forms_time_stops_where_the_next_action_is_due() {
     for name in ["split-without-a-pause", "leave-a-cluster-waiting"] {
         let mut lab = Lab::open(&format!("?lesson={name}"));
         let entry = Entry::all().into_iter().find(|entry| entry.name() == name).unwrap();
-        let (solved, _) = recraft_script::task::solve(&entry.scenario()).unwrap().unwrap();
+        let (solved, _) = recraft_script::task::solve(entry.scenario()).unwrap().unwrap();
         let given = lab.session().task_begins().unwrap().given;
         for timed in &solved.run.commands[given..] {
             lab.send(Msg::Act(Action::Do(timed.command.clone())));

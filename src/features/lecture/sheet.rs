@@ -80,7 +80,7 @@ fn empty_sheet(title: &str) -> Element {
 }
 
 fn sheet(lectures: &Lectures) -> Element {
-    let title = lectures.item().map(|item| lectures.formatting.plain(&item.title)).unwrap_or_default();
+    let title = lectures.item().map_or_default(|item| lectures.formatting.plain(&item.title));
     empty_sheet(&title).child(heading(lectures))
 }
 

@@ -160,7 +160,7 @@ fn list(lectures: &Lectures, page: &Page) -> Element {
 
 fn row(index: usize, item: &LectureItem, lectures: &Lectures, page: &Page) -> Element {
     let on = &page.on;
-    let summary = lectures.formatting.document(index).map(summary).unwrap_or_default();
+    let summary = lectures.formatting.document(index).map_or_default(summary);
     let warnings =
         lectures.warnings(index).into_iter().map(|warning| el("small").class("bad").child(warning));
     let about = match about(item, &page.library) {
@@ -236,7 +236,7 @@ pub(super) fn about(item: &LectureItem, library: &Library) -> Result<String, Str
 /// The room does not see the notes of the editor, so the list says which lines are no nodes.
 fn about_logs(text: &str) -> String {
     let mut about = shortened(&text.replace('\n', " / "));
-    let readings = Slide::read(text).map(|slide| slide.readings).unwrap_or_default();
+    let readings = Slide::read(text).map_or_default(|slide| slide.readings);
     for reading in readings.iter().filter(|reading| reading.leaves_out()) {
         about += " · ";
         about += &reading.words();

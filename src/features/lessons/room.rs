@@ -80,7 +80,7 @@ fn of_script(script: &Script, challenges: &Challenges, has_links: bool) -> Vec<R
 /// A lost attempt with the longest hint and the longest result, and a win.
 fn of_challenge(challenge: &Challenge, caption: &Room) -> Vec<Room> {
     let task = challenge.task();
-    let shown = |text: Option<&String>| text.map(|text| read_links(text).0).unwrap_or_default();
+    let shown = |text: Option<&String>| text.map_or_default(|text| read_links(text).0);
     let goal = shown(longest(task.goals.iter().map(|goal| &goal.text)));
     let hint = longest(&task.hints).map(|hint| format!("{}{}", t!("Hint: "), shown(Some(hint))));
     let otherwise = task.goals.iter().filter_map(|goal| goal.otherwise.as_ref());

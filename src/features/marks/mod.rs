@@ -284,7 +284,7 @@ impl Marks {
         let request = Request::Mark(Marking {
             subjects: self.counted().map(|one| (one.name.clone(), one.subject.clone())).collect(),
             pieces: self.pieces.clone(),
-            class: self.class.as_ref().map(ClassFile::candidates).unwrap_or_default(),
+            class: self.class.as_ref().map_or_default(ClassFile::candidates),
             chosen: self.chosen.clone(),
             column: self.column.clone(),
             thresholds: self.thresholds.iter().flatten().copied().collect(),

@@ -229,7 +229,7 @@ fn column(gradebook: &Gradebook, thresholds: &[Option<u32>], on: &Callback<Msg>)
             .attr("type", "number")
             .attr("min", "0")
             .attr("max", "100")
-            .first_value(typed.map(|percent| percent.to_string()).unwrap_or_default())
+            .first_value(typed.map_or_default(|percent| percent.to_string()))
             .on_change(on.reform(change));
         row = row.child(el("label").class("row").child(t!("“{word}” from (%)", word)).child(input));
     }

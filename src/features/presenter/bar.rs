@@ -27,7 +27,7 @@ pub fn bar(page: &Page) -> Element {
     let session = &page.session;
     let on = &page.on;
     let selected = if let Some(Selection::Node(node)) = session.selection() { Some(node) } else { None };
-    let acts = selected.map(|node| session.acts(Some(Selection::Node(node)))).unwrap_or_default();
+    let acts = selected.map_or_default(|node| session.acts(Some(Selection::Node(node))));
     let play =
         if page.playback().is_playing() { (Icon::Pause, t!("Pause")) } else { (Icon::Play, t!("Play")) };
     let open = |id: &'static str, icon, name: &'static str, msg| {

@@ -58,7 +58,7 @@ impl Hands {
             .attr("autocomplete", "off")
             .attr("placeholder", t!("hands"))
             .label(t!("Raised hands for “{answer}”", answer = &card.choices()[answer]))
-            .value(hands.map(|hands| hands.to_string()).unwrap_or_default())
+            .value(hands.map_or_default(|hands| hands.to_string()))
             .on_input(typed)
             .on_key_down(keys);
         let bar = |percent: u32| {

@@ -30,10 +30,10 @@ pub(super) fn make_link(page: &Page, number: u32) {
     let made = move |link| on.emit(Msg::Sharing(SharingMsg::ForStudents(number, link)));
     match page.activity().handout(&page.session) {
         Some(Handout::Option(option)) => {
-            made(format!("{address}?{option}{}", asks.map(|asks| format!("&{asks}")).unwrap_or_default()));
+            made(format!("{address}?{option}{}", asks.map_or_default(|asks| format!("&{asks}"))));
         }
         Some(Handout::Scenario { text, edition }) => {
-            let address = address + &asks.map(|asks| format!("?{asks}")).unwrap_or_default();
+            let address = address + &asks.map_or_default(|asks| format!("?{asks}"));
             NewLink::scenario(text, edition).pack(move |link| made(format!("{address}#{link}")));
         }
         None => {}

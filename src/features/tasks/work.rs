@@ -120,7 +120,7 @@ impl Works {
 
     /// The work together with what was stored of the same lesson. The first answer to a question counts.
     pub fn with_earlier(&self, mut work: Work) -> Work {
-        let earlier = self.of(&work.of).map(|earlier| earlier.answers.as_slice()).unwrap_or_default();
+        let earlier = self.of(&work.of).map_or_default(|earlier| earlier.answers.as_slice());
         for (answer, earlier) in work.answers.iter_mut().zip(earlier) {
             if *earlier != Answer::Nothing {
                 answer.clone_from(earlier);

@@ -201,7 +201,7 @@ impl Session {
 
     fn name_of_branch(&self, id: BranchId) -> String {
         let item = branches(&self.history).into_iter().find(|item| item.id == id);
-        item.map(|item| item.name).unwrap_or_default()
+        item.map_or_default(|item| item.name)
     }
 }
 

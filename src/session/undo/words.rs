@@ -38,7 +38,7 @@ pub(super) fn run_change(what: &RunChange, names: &NodeNames) -> String {
 }
 
 fn note_change(before: Option<&Note>, after: Option<&Note>) -> String {
-    let note = after.or(before).map(beginning).unwrap_or_default();
+    let note = after.or(before).map_or_default(beginning);
     match (before, after) {
         (None, _) => t!("add the note “{note}”", note),
         (_, None) => t!("remove the note “{note}”", note),

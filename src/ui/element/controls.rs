@@ -65,7 +65,7 @@ fn listener(parts: &Parts, kind: &ListenerKind) -> Option<Rc<dyn Listener>> {
 pub fn text(html: &Html) -> String {
     match html {
         Html::VText(own) => own.text.to_string(),
-        Html::VTag(tag) => tag.children().map(text).unwrap_or_default(),
+        Html::VTag(tag) => tag.children().map_or_default(text),
         Html::VList(list) => list.iter().map(text).collect(),
         _ => String::new(),
     }

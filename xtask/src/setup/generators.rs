@@ -26,10 +26,10 @@ pub fn installed(generator: &str) -> PathBuf {
     project::tools().join("sites").join(generator)
 }
 
-/// Astro needs a later Node.js than the lab does.
+/// Whether Node.js is new enough for the npm package, which the generators install.
 pub fn has_new_node() -> bool {
     let version = output(command("node").args(["--print", "process.versions.node"]));
-    version.is_some_and(|version| version_numbers(&version).first() >= Some(&24))
+    version.is_some_and(|version| version_numbers(&version).first() >= Some(&26))
 }
 
 /// The packages of Debian that bring Python's own installer, if it is missing.

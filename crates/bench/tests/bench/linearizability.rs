@@ -23,7 +23,7 @@ impl SequentialSpec for Key {
             Operation::Get { .. } => return Response::Value(self.0.clone()),
             Operation::Put { value, .. } => self.0 = Some(value.into()),
             Operation::Append { value, .. } => {
-                let before = self.0.take().map(|before| before.text()).unwrap_or_default();
+                let before = self.0.take().map_or_default(|before| before.text());
                 self.0 = Some(format!("{before}{value}").as_str().into());
             }
             Operation::Delete { .. } => self.0 = None,

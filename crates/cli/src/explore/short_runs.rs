@@ -25,7 +25,7 @@ pub(super) fn pass(rules: &str, seed: u64, directory: Option<&Path>) -> bool {
     let what = match &find.what {
         Found::Lost(what) | Found::Stuck(what) => what.clone(),
         Found::Violated(_) | Found::Shown(_) => {
-            violation.map(|violation| violations::with_name(violation, NUMBERS)).unwrap_or_default()
+            violation.map_or_default(|violation| violations::with_name(violation, NUMBERS))
         }
     };
     eprintln!("a short run with {} nodes fails: {what}", world.everyone().len());

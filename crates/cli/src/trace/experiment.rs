@@ -54,7 +54,7 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
     let all = incidents(trace);
     let place = choose(analysis, &all, options.outage.as_deref())?;
     let incident = &all[place];
-    let when = beginning(analysis, incident).map(|time| format!(", at {time}")).unwrap_or_default();
+    let when = beginning(analysis, incident).map_or_default(|time| format!(", at {time}"));
     let what = crate::files::printable(&no_leader(trace, &incident.gap));
     eprintln!("outage {} of {}{when}: {what}", place + 1, all.len());
 

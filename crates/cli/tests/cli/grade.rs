@@ -106,23 +106,6 @@ fn hand_ins_are_found_in_everything_that_students_save() {
     assert!(table.contains("empty/essay.txt") && table.contains("no hand-in code"), "{table}");
 }
 
-/// Base64 in lines, as mails have it.
-fn base64(bytes: &[u8]) -> String {
-    const LETTERS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut text = String::new();
-    for (place, part) in bytes.chunks(3).enumerate() {
-        let bits =
-            part.iter().fold(0_u32, |bits, byte| bits << 8 | u32::from(*byte)) << (8 * (3 - part.len()));
-        let letters = (0..4).map(|nth| LETTERS[(bits >> (18 - 6 * nth) & 63) as usize] as char);
-        text.extend(letters.take(part.len() + 1));
-        text.push_str(&"=".repeat(3 - part.len()));
-        if place % 19 == 18 {
-            text.push('\n');
-        }
-    }
-    text
-}
-
 /// A zip with these files. The names of some can say that they have a password.
 pub(crate) fn zip(files: &[(&str, &[u8])], locked: &str) -> Vec<u8> {
     let mut zip = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
@@ -144,43 +127,6 @@ pub(crate) fn zip(files: &[(&str, &[u8])], locked: &str) -> Vec<u8> {
         }
     }
     bytes
-}
-
-#[test]
-fn codes_in_mails_and_workbooks_are_found_and_their_other_parts_are_no_students() {
-    let folder = folder("grade-containers");
-    let code = |name: &str| code(name, vec![work("stop-a-cluster", SOLVED)]);
-    // Real mails have this many fields before the sender.
-    let servers = "Received: from one.example by other.example\r\n\twith SMTP\r\n".repeat(200);
-    let head = format!("{servers}From: Z <zoe@u.example>\r\nMIME-Version: 1.0\r\n");
-    let body = base64(format!("Grüße! {}", code("Body")).as_bytes());
-    let text = format!(
-        "{head}Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n{body}"
-    );
-    let attached = format!(
-        "{head}Content-Type: multipart/mixed; boundary=xx\r\n\r\n--xx\r\nContent-Type: text/plain\r\n\r\nSee there\r\n\
-         --xx\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: base64\r\n\r\n{}\r\n--xx--\r\n",
-        base64(code("Attached").as_bytes())
-    );
-    let cells =
-        format!("<?xml version=\"1.0\"?><sst><si><t>Code</t></si><si><t>{}</t></si></sst>", code("Excel"));
-    let workbook = zip(
-        &[
-            ("[Content_Types].xml", b"<?xml version=\"1.0\"?><Types/>"),
-            ("xl/workbook.xml", b"<?xml version=\"1.0\"?><workbook/>"),
-            ("xl/sharedStrings.xml", cells.as_bytes()),
-            ("xl/media/image1.png", b"\x89PNG"),
-        ],
-        "",
-    );
-    for (name, bytes) in
-        [("body.eml", text.as_bytes()), ("attached.eml", attached.as_bytes()), ("marks.xlsx", &workbook)]
-    {
-        fs::write(folder.join(name), bytes).expect("it can be written");
-    }
-    let table = out(&recraft(&["grade", "stop-a-cluster", folder.to_str().expect("a path")]));
-    let rows: Vec<&str> = table.lines().skip(1).filter(|row| !row.starts_with("The same run")).collect();
-    assert!(rows.len() == 3 && rows.iter().all(|row| row.contains("yes     3")), "{table}");
 }
 
 #[test]

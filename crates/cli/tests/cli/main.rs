@@ -10,6 +10,7 @@ mod exam;
 mod grade;
 mod json;
 mod lessons;
+mod mails;
 mod names;
 mod node_names;
 mod open;

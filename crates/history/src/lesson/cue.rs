@@ -279,8 +279,7 @@ impl Script {
             Some(Says::Caption { shows, .. }) => shows.clone(),
             Some(Says::Answer { .. }) => {
                 let is_question = |beat: &&Beat| matches!(beat.says, Says::Question { .. });
-                let asked =
-                    self.beats[..place].iter().rfind(is_question).map(Beat::shows).unwrap_or_default();
+                let asked = self.beats[..place].iter().rfind(is_question).map_or_default(Beat::shows);
                 asked.iter().copied().filter(|shown| shown.is_for_answer()).collect()
             }
             Some(Says::Question { .. }) | None => Vec::new(),
@@ -310,7 +309,7 @@ impl Script {
         let mut before = self.beats.iter().take(place.saturating_add(1)).rev();
         let beat = before.find(|beat| !matches!(beat.says, Says::Answer { .. }));
         let Marks::Named(kept) = &self.marks else {
-            let shows = beat.map(Beat::shows).unwrap_or_default();
+            let shows = beat.map_or_default(Beat::shows);
             return Kinds::ALL.union(shows.iter().copied().filter_map(Shown::kind).collect());
         };
         let Some(beat) = beat else {

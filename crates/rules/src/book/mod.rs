@@ -43,7 +43,7 @@ impl Rulebook {
     /// What really applies in a run with these settings and this code. A function overrides most mistakes, even if it is correct.
     #[must_use]
     pub fn of(settings: &Settings, code: Option<&ChangedRules>) -> Self {
-        let mut book = code.map(ChangedRules::rulebook).unwrap_or_default();
+        let mut book = code.map_or_default(ChangedRules::rulebook);
         let is_replaced = |line: Line| match (line.function(), code) {
             (Some(rule), Some(code)) => code.rules().any(|replaced| replaced == rule),
             _ => false,

@@ -100,7 +100,7 @@ fn thinned(points: &[f32]) -> (Form, Vec<f32>) {
     /// With fewer corners, the curves cut more of each. To move the corners outward by this share makes up for it.
     const OUTWARD: f32 = 3.0 / 16.0;
     let kept: Vec<Point> =
-        points[2..].chunks_exact(4).step_by(2).map(|curve| pt(curve[0], curve[1])).collect();
+        points[2..].as_chunks::<4>().0.iter().step_by(2).map(|curve| pt(curve[0], curve[1])).collect();
     let moved = |place: usize| {
         let own = kept[place];
         let neighbours = [kept[(place + kept.len() - 1) % kept.len()], kept[(place + 1) % kept.len()]];
@@ -200,7 +200,7 @@ mod tests {
     fn thinned_corners(outline: &[Point]) -> Vec<Point> {
         let curves = outline.iter().flat_map(|corner| [corner.x, corner.y, 0.0, 0.0]);
         let points: Vec<f32> = [0.0, 0.0].into_iter().chain(curves).collect();
-        thinned(&points).1[2..].chunks_exact(4).map(|curve| pt(curve[0], curve[1])).collect()
+        thinned(&points).1[2..].as_chunks::<4>().0.iter().map(|curve| pt(curve[0], curve[1])).collect()
     }
 
     #[test]

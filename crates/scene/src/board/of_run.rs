@@ -43,7 +43,7 @@ pub fn leader_among(world: &World, targets: &[Target]) -> Option<NodeId> {
 impl<'a> Board<'a> {
     pub(crate) fn of_run(world: &World, facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Self {
         let mut board = Self {
-            sides: facts.partition.map(<[_]>::to_vec).unwrap_or_default(),
+            sides: facts.partition.map_or_default(<[_]>::to_vec),
             cut_links: facts.cut_links.clone(),
             check: selected_flight(facts, view).and_then(check_of),
             compared: super::comparison::compared(world, cue),

@@ -25,7 +25,7 @@ pub(super) fn halos(pulse: f32, scene: &mut Scene) {
     }
     scene.add_to_ground(halos);
 
-    for (shape, ink) in scene.cue.pointed.map(|shown| shapes(shown, scene)).unwrap_or_default() {
+    for (shape, ink) in scene.cue.pointed.map_or_default(|shown| shapes(shown, scene)) {
         let halo = Halo { shape, ink, width: width * (0.6 + 0.8 * pulse), alpha: 0.6 - 0.25 * pulse };
         scene.marks.push(Mark::Halo(halo));
     }

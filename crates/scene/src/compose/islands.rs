@@ -112,7 +112,7 @@ fn room_of(mark: &NodeMark, motion: &Motion) -> Option<Rect> {
 
 fn with_log(mut frame: Rect, node: &NodeMark, scene: &Scene) -> Rect {
     let log = scene.marks.iter().find(|mark| matches!(mark, Mark::Strip(strip) if strip.node == node.id));
-    for area in log.map(Mark::areas).unwrap_or_default() {
+    for area in log.map_or_default(Mark::areas) {
         let half = (node.at.x - area.x).max(area.right() - node.at.x) + 3.0 * CLEAR;
         frame = frame.joined(&Rect::new(node.at.x - half, area.y, 2.0 * half, area.h + CLEAR));
     }

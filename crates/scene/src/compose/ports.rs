@@ -118,7 +118,7 @@ impl Departures {
         let known = self.before.taken.get(&departure.id).copied();
         let is_settled =
             self.before.now_us <= self.ports.now_us && known.is_some_and(|(_, at)| at == departure.sender.at);
-        let mut port = known.map(|(port, _)| port).unwrap_or_default();
+        let mut port = known.map_or_default(|(port, _)| port);
         if !is_settled && needs_room && self.symbols.len() < MESSAGES_MAX {
             let space = self.space.take().unwrap_or_else(space);
             port = self.best(departure, port, &space);

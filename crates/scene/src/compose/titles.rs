@@ -103,7 +103,7 @@ impl Heading<'_> {
     /// This title with each form and place of its status.
     fn with_status(&self, title: &Title) -> Vec<Title> {
         let mut choices = Vec::new();
-        for text in self.cluster.doing.as_ref().map(Doing::texts).unwrap_or_default() {
+        for text in self.cluster.doing.as_ref().map_or_default(Doing::texts) {
             for status in self.statuses(title, &text) {
                 choices.push(Title { status: Some(status), ..title.clone() });
             }
@@ -135,7 +135,7 @@ impl Heading<'_> {
             cluster: cluster.id,
             at,
             name: clip(&cluster.name, size, (0.75 * self.outline.frame.w).max(4.0 * size)),
-            epoch: cluster.epoch.map(|epoch| t!("epoch {epoch}", epoch)).unwrap_or_default(),
+            epoch: cluster.epoch.map_or_default(|epoch| t!("epoch {epoch}", epoch)),
             is_stacked: false,
             status: None,
             hue: cluster.hue,

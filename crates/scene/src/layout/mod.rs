@@ -390,7 +390,7 @@ pub(crate) fn plan(subject: &Subject, view: &View) -> Plan {
     let clients = || subject.clients.iter();
     let is_named = |client: &&Client| subject.cue.names(Shown::Client(client.id));
     let by_importance = clients().filter(is_named).chain(clients().filter(|client| !is_named(client)));
-    let mut regions = subject.environment.map(|around| regions::of(around, &groups)).unwrap_or_default();
+    let mut regions = subject.environment.map_or_default(|around| regions::of(around, &groups));
     let caption = if view.captions { CAPTION * LEAST_LETTERS } else { 0.0 };
     if groups.len() > 1 && view.height < (regions::LEAST_BAND + caption) * groups.len() as f32 {
         regions.clear();

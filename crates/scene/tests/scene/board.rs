@@ -44,7 +44,7 @@ fn name(cell: &BoardCell) -> String {
     match (cell.kind, cell.term) {
         (CellKind::Fold { .. }, _) => format!("{}–{}", cell.indexes.0, cell.indexes.1),
         (_, Some(term)) => term.to_string(),
-        _ => cell.notes.first().map(|note| note.text.clone()).unwrap_or_default(),
+        _ => cell.notes.first().map_or_default(|note| note.text.clone()),
     }
 }
 

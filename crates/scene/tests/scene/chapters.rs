@@ -82,9 +82,7 @@ fn the_logs_of_a_merge_do_not_show_the_split_before_it() {
 fn the_board_shows_which_entries_the_nodes_compare() {
     let notes = |scene: Scene| -> Vec<String> {
         let note = |mark: &Mark| match mark {
-            Mark::Board(BoardMark::Check(check)) => {
-                Some(check.note.clone().map(|note| note.text).unwrap_or_default())
-            }
+            Mark::Board(BoardMark::Check(check)) => Some(check.note.clone().map_or_default(|note| note.text)),
             _ => None,
         };
         scene.marks.iter().filter_map(note).collect()

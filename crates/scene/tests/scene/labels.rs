@@ -177,7 +177,7 @@ fn a_node_of_any_size_keeps_the_part_in_which_the_names_differ() {
         let scene = still(&world, &view(size));
         for (node, digit) in (1..).zip(['0', '1', '2', '3']) {
             let texts = painted(&scene, |mark| matches!(mark, Mark::Node(own) if own.id.0 == node)).texts;
-            let name = texts.first().map(|(text, ..)| text.as_str()).unwrap_or_default();
+            let name = texts.first().map_or_default(|(text, ..)| text.as_str());
             assert!(name.ends_with(digit), "{name:?} at {size:?}");
         }
     }

@@ -223,8 +223,7 @@ pub(super) fn check_chance(world: &World, names: Scope<'_>, server: &Server, fac
         }
         NodeFact::NeedsSnapshot(from) => {
             let from = the_node(world, names, from)?;
-            let base =
-                world.server(from).map(|server| server.node_or_disk().log().base()).unwrap_or_default();
+            let base = world.server(from).map_or_default(|server| server.node_or_disk().log().base());
             if chances::has(node.log(), base) {
                 Err(t!(
                     "{id} has every entry that {from} has replaced by a snapshot",

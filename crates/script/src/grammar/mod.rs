@@ -140,7 +140,7 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
                     },
                     Statement::Draw(Drawing::SwapNames(nodes)) => {
                         *notes.swapped.borrow_mut() =
-                            book.chooser.as_mut().map(|chooser| chooser.names(&nodes)).unwrap_or_default();
+                            book.chooser.as_mut().map_or_default(|chooser| chooser.names(&nodes));
                     }
                     said => book.take(number, line, said),
                 }

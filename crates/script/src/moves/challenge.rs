@@ -105,7 +105,7 @@ impl Challenge {
     /// The same for a text, in this edition of the protocol.
     #[must_use]
     pub fn all_of_text(text: &str, edition: Edition) -> Vec<Self> {
-        parse(text).map(|scenario| Self::all(scenario.in_edition(edition))).unwrap_or_default()
+        parse(text).map_or_default(|scenario| Self::all(scenario.in_edition(edition)))
     }
 
     /// The first challenge of the same scenario, with another setup. A saved run can have the setup of an earlier version.

@@ -210,11 +210,7 @@ impl Player<'_> {
         let (world, names) = self.state_for(asked);
         let choices = || asked.question.choices.iter().zip(&asked.about);
         let own = |(choice, about): (&Choice, &Option<NodeId>)| {
-            choice
-                .when
-                .as_ref()
-                .map(|when| reasons(world, &self.world, names, *about, when))
-                .unwrap_or_default()
+            choice.when.as_ref().map_or_default(|when| reasons(world, &self.world, names, *about, when))
         };
         let why = |(choice, about): (&Choice, &Option<NodeId>)| {
             let is_rest = choice.when == Some(Condition::Otherwise);

@@ -187,7 +187,7 @@ fn with_changed_lines(
     for (row, _) in rows.iter().zip(before).filter(|(row, old)| row != old) {
         let Some(line) = lines.get_mut(row.line - 1) else { continue };
         let old = line.take().unwrap_or_default();
-        let comment = comment_start(&old).map(|start| format!(" {}", &old[start..])).unwrap_or_default();
+        let comment = comment_start(&old).map_or_default(|start| format!(" {}", &old[start..]));
         let new = rewrite(row);
         *line = match row.part {
             Part::Text if row.written.is_empty() => None,

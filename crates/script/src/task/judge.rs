@@ -117,8 +117,7 @@ impl Judge {
                 &shown(self.task().goals.first().map_or("", |goal| &goal.text)),
             );
         }
-        let mut verdict =
-            history.watcher::<Progress>().map(|progress| progress.verdict.clone()).unwrap_or_default();
+        let mut verdict = history.watcher::<Progress>().map_or_default(|progress| progress.verdict.clone());
         verdict.missing = self.task().goals.get(verdict.reached.len()).map(|goal| Missing {
             goal: verdict.reached.len(),
             text: shown(&goal.text),

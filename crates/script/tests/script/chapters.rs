@@ -50,7 +50,7 @@ fn the_first_puzzle_of_the_split_needs_two_crashes_and_the_second_one_a_cut() {
     let wins = |number, most, attack: &dyn Fn(&NodeSet) -> Vec<Command>| {
         let challenge = challenge("chapter-5", number);
         let mut wins = Vec::new();
-        for nodes in sets(5).into_iter().filter(|nodes| nodes.len() <= most) {
+        for nodes in sets(5).filter(|nodes| nodes.len() <= most) {
             let actions = at(challenge.begins().at_us, attack(&nodes));
             let played = challenge.play(&actions);
             if played.outlook.ending == Ending::Won {

@@ -21,7 +21,7 @@ const RECORDED: &str = "#> ";
 fn summarise(sentences: impl Iterator<Item = Sentence>) -> Vec<String> {
     let mut groups: Vec<(String, String, Vec<String>)> = Vec::new();
     for Sentence { text, nodes, .. } in sentences {
-        let node = nodes.first().map(ToString::to_string).unwrap_or_default();
+        let node = nodes.first().map_or_default(ToString::to_string);
         let deed = text.replacen(&node, "", 1);
         match groups.iter_mut().find(|(known, ..)| *known == deed) {
             Some((.., nodes)) => nodes.push(node),

@@ -48,7 +48,7 @@ fn knobs_for_listed(mistake: Mistake) -> Knobs {
 /// The knobs with which changed rules are likely to have an effect, if they are wrong.
 #[must_use]
 pub fn knobs_for_rules(text: &str) -> Knobs {
-    let rules = ChangedRules::read(text).map(|rules| rules.rules().collect::<Vec<_>>()).unwrap_or_default();
+    let rules = ChangedRules::read(text).map_or_default(|rules| rules.rules().collect::<Vec<_>>());
     let knobs = match rules[..] {
         [rule] => knobs_for_rule(rule),
         _ => Knobs::default().without_pauses(),
@@ -83,7 +83,7 @@ pub(super) fn knobs_for_rule(rule: Rule) -> Knobs {
 /// How many runs with [`knobs_for_rules`] are enough to find the usual mistakes in these rules.
 #[must_use]
 pub fn runs_for_rules(text: &str) -> u64 {
-    let rules = ChangedRules::read(text).map(|rules| rules.rules().collect::<Vec<_>>()).unwrap_or_default();
+    let rules = ChangedRules::read(text).map_or_default(|rules| rules.rules().collect::<Vec<_>>());
     let runs = |rule: &Rule| match rule {
         Rule::MayReconfigure => 1_500,
         Rule::Commits | Rule::Acknowledges | Rule::LearnsCommit | Rule::PullsUpTo => 800,

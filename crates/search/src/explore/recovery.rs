@@ -121,7 +121,7 @@ impl Explorer {
 
     /// Two new machines replace the other members. Then all spare machines are switched off.
     fn replace_all_but(&mut self, cluster: ClusterId, dead: NodeId) -> Progress {
-        let members = self.world.cluster(cluster).map(|view| view.configuration.members).unwrap_or_default();
+        let members = self.world.cluster(cluster).map_or_default(|view| view.configuration.members);
         let old: Vec<NodeId> = members.iter().filter(|&node| node != dead).collect();
         let new = [self.new_machine(), self.new_machine()];
         self.replace(&old, &new, ENDLESS)?;

@@ -267,7 +267,7 @@ impl Tracks {
 
     /// The phases of a cluster in a time, up to the end of the cluster.
     pub fn phases(&self, cluster: ClusterId, time: &Range<u64>) -> Vec<Span<Phase>> {
-        let mut phases = self.phases.get(&cluster).map(|track| track.spans(time)).unwrap_or_default();
+        let mut phases = self.phases.get(&cluster).map_or_default(|track| track.spans(time));
         phases.retain(|span| span.value != Phase::Ended);
         phases
     }
@@ -306,7 +306,7 @@ impl Tracks {
     }
 
     pub fn states(&self, node: NodeId, time: &Range<u64>) -> Vec<Span<NodeState>> {
-        self.states.get(&node).map(|track| track.spans(time)).unwrap_or_default()
+        self.states.get(&node).map_or_default(|track| track.spans(time))
     }
 
     /// The latest term in which a node has led up to this time.
@@ -318,7 +318,7 @@ impl Tracks {
     /// The times in which cuts separate a node from a majority of its cluster.
     #[must_use]
     pub fn cut_offs(&self, node: NodeId, time: &Range<u64>) -> Vec<Range<u64>> {
-        let spans = self.cut_offs.get(&node).map(|track| track.spans(time)).unwrap_or_default();
+        let spans = self.cut_offs.get(&node).map_or_default(|track| track.spans(time));
         spans.into_iter().filter(|span| span.value).map(|span| span.from_us..span.until_us).collect()
     }
 

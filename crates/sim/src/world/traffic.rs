@@ -159,7 +159,7 @@ impl World {
 
     pub(super) fn set_timer(&mut self, node: NodeId, timer: Timer, delay: Option<Delay>) {
         if let Some(delay) = delay {
-            let at = self.servers.get(node).map(|server| server.node.at()).unwrap_or_default();
+            let at = self.servers.get(node).map_or_default(|server| server.node.at());
             let min_us = self.by_clock(node, delay.min_us);
             let after_us = draw(delay, self.dice.for_timer(node, timer, at, self.now_us, min_us));
             return self.run_timer(node, timer, self.by_clock(node, after_us));

@@ -45,9 +45,9 @@ fn a_cluster_splits_into_three_and_two_subclusters_merge() {
         let keys = |node: u32| {
             let server =
                 merged.server(recraft_protocol::types::NodeId(node)).and_then(|server| server.node());
-            server
-                .map(|node| node.machine().data.keys().map(ToString::to_string).collect::<Vec<_>>())
-                .unwrap_or_default()
+            server.map_or_default(|node| {
+                node.machine().data.keys().map(ToString::to_string).collect::<Vec<_>>()
+            })
         };
         assert_eq!(keys(5), ["apple", "banana", "cherry", "kiwi", "lemon", "mango"]);
         assert_eq!(keys(8), ["plum", "quince", "raspberry"]);

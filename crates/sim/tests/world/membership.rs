@@ -13,7 +13,7 @@ fn change(add: impl Into<NodeSet>, remove: impl Into<NodeSet>) -> Command {
 }
 
 fn members(world: &World) -> NodeSet {
-    world.cluster(c(1)).map(|view| view.nodes).unwrap_or_default()
+    world.cluster(c(1)).map_or_default(|view| view.nodes)
 }
 
 #[test]

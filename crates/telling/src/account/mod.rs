@@ -137,7 +137,7 @@ impl<'a> Cluster<'a> {
     fn new(world: &'a World, id: ClusterId, is_stuck: bool) -> Self {
         let members = match speaker(world, id) {
             Some(node) => node.configuration().members.clone(),
-            None => world.lineage().get(id).map(|record| record.members.clone()).unwrap_or_default(),
+            None => world.lineage().get(id).map_or_default(|record| record.members.clone()),
         };
         Self { world, id, phase: Phase::of(world, id), leader: latest_leader(world, id), members, is_stuck }
     }

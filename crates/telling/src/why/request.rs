@@ -264,7 +264,7 @@ impl Attempts {
             return if is_late { cause::of_slow_network(world) } else { causes };
         }
         let leader = running(node, world).filter(|node| node.is_leader());
-        let of_leader = leader.map(|leader| cause::of_leader(leader, world)).unwrap_or_default();
+        let of_leader = leader.map_or_default(|leader| cause::of_leader(leader, world));
         if matches!(wait, Wait::Commit | Wait::Confirmation) {
             // A leader that has accepted the request goes on with it, even if it accepts no further ones.
             // If it has lost its quorum meanwhile, the acknowledgements came in time.

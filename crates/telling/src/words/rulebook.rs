@@ -151,7 +151,7 @@ pub fn short_name(line: Line) -> &'static str {
         Line::OneChange => t!("one change at a time"),
         Line::OwnSide => t!("one subcluster commits N"),
         Line::AllYes => t!("wait for every answer"),
-        _ => line.mistake().map(missing_rule).unwrap_or_default(),
+        _ => line.mistake().map_or_default(missing_rule),
     }
 }
 

@@ -235,7 +235,7 @@ fn cut_links(run: &mut Run, some: &[u32], others: &[u32]) {
 }
 
 fn waits(run: &Run) -> String {
-    waiting_for(&run.world, ClusterId(1)).map(|waiting| waiting.text).unwrap_or_default()
+    waiting_for(&run.world, ClusterId(1)).map_or_default(|waiting| waiting.text)
 }
 
 #[test]

@@ -235,7 +235,7 @@ fn asked(parts: &Parts<'_>) -> What {
 }
 
 fn answered(parts: &Parts<'_>) -> What {
-    let id = parts.body.get("in_reply_to").map(as_text).unwrap_or_default();
+    let id = parts.body.get("in_reply_to").map_or_default(as_text);
     let ok = Some(parts.body["type"] != "error");
     let value = parts.body.get("value").map(|value| (!value.is_null()).then(|| as_text(value)));
     What::Answered(Box::new(Response { client: parts.dest.into(), id, ok, value }))

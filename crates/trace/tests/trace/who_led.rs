@@ -23,7 +23,7 @@ fn story(files: &[&str]) -> Vec<String> {
     let one = |(_, period)| match period {
         Period::Leader(election, node) => {
             let why = election.replaced.map(|(old, reason)| leaders::reason(trace.name(old), reason));
-            let why = why.map(|why| format!(": {why}")).unwrap_or_default();
+            let why = why.map_or_default(|why| format!(": {why}"));
             leaders::leader(&trace, election, node) + &why
         }
         Period::Rival(election, node) => leaders::also_leads(&trace, node, election.term),

@@ -58,7 +58,7 @@ fn placement(card: &ClientCard, names: &NodeNames, on: &Callback<Msg>) -> Elemen
             Some(node) => t!("beside {node}", node = names.of(node)),
             None => t!(in "pin": "anywhere").into(),
         };
-        let value = node.map(|node| node.0.to_string()).unwrap_or_default();
+        let value = node.map_or_default(|node| node.0.to_string());
         let is_selected = node == card.beside;
         // A browser ignores the attribute of an option that the user has chosen, so a change needs a new element.
         el("option")

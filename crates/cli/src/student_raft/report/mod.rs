@@ -213,7 +213,7 @@ impl<'a> Report<'a> {
         let with_trace = self.tested.iter().filter(|tested| tested.trace.is_some());
         let path = with_trace.min_by_key(|tested| tested.result)?.trace.as_ref()?;
         let link = self.options.lab.lab.as_ref().and_then(|lab| open::link_to_log(lab, path));
-        let link = link.map(|link| format!("In your lab: {link}\n")).unwrap_or_default();
+        let link = link.map_or_default(|link| format!("In your lab: {link}\n"));
         let path = path.display().to_string();
         let is_plain = path.chars().all(|c| c.is_alphanumeric() || "/\\:._-".contains(c));
         let path = if is_plain { path } else { format!("\"{path}\"") };

@@ -136,7 +136,7 @@ impl Tested {
             findings: found,
             questions,
             not_checked: unknown.map(|finding| finding.rule).collect(),
-            output: failure.map(|failure| failure.output.clone()).unwrap_or_default(),
+            output: failure.map_or_default(|failure| failure.output.clone()),
             next_steps,
         }
     }

@@ -81,14 +81,13 @@ impl Process {
     /// The beginning of the first report of a data race in its error output. Empty if there is none.
     pub(super) fn race(&self) -> Vec<String> {
         self.wait_for_errors();
-        self.kept.lock().map(|kept| kept.race.report().to_vec()).unwrap_or_default()
+        self.kept.lock().map_or_default(|kept| kept.race.report().to_vec())
     }
 
     /// The last lines of its error output.
     pub(super) fn last_errors(&self) -> Vec<String> {
         self.wait_for_errors();
-        let bytes: Vec<u8> =
-            self.kept.lock().map(|kept| kept.tail.iter().copied().collect()).unwrap_or_default();
+        let bytes: Vec<u8> = self.kept.lock().map_or_default(|kept| kept.tail.iter().copied().collect());
         let lines: Vec<String> = String::from_utf8_lossy(&bytes).trim_end().lines().map(printable).collect();
         lines[lines.len().saturating_sub(TAIL_LINES)..].to_vec()
     }

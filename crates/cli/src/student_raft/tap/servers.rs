@@ -45,7 +45,7 @@ pub(super) fn outdated(root: &Path, here: &Path, arguments: &[String]) -> Option
         Ok(depth) => format!(" -C {}", vec![".."; depth].join("/")),
         Err(_) => format!(" -C \"{}\"", root.display()),
     };
-    let run = pattern(arguments).map(|pattern| format!(" RUN=\"-run {pattern}\"")).unwrap_or_default();
+    let run = pattern(arguments).map_or_default(|pattern| format!(" RUN=\"-run {pattern}\""));
     Some(format!(
         "these tests start the program {server}, which {trouble}. Only make builds it, so use this command:\n    \
          recraft test -- make{folder}{run} {}",

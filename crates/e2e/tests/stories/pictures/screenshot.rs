@@ -134,7 +134,9 @@ fn encode(frames: &[Frame], words: String) -> Result<Vec<u8>, EncodingError> {
 /// The frame with its unchanged pixels made transparent, which compresses much better.
 fn changed_pixels(previous: &Frame, frame: &Frame) -> Vec<u8> {
     let mut rgba = frame.rgba.clone();
-    for (pixel, before) in rgba.chunks_exact_mut(4).zip(previous.rgba.chunks_exact(4)) {
+    let (pixels, _) = rgba.as_chunks_mut::<4>();
+    let (pixels_before, _) = previous.rgba.as_chunks::<4>();
+    for (pixel, before) in pixels.iter_mut().zip(pixels_before) {
         if pixel == before {
             pixel.fill(0);
         }

@@ -53,7 +53,7 @@ pub(super) fn choices(
         Exchange::Refusal { .. } => bubble(t!("No"), "", size, Ink::You),
         Exchange::Data { message, .. } => {
             let message = subject.messages.iter().find(|own| own.id == *message);
-            let things = message.map(|message| (message.contents)().things).unwrap_or_default();
+            let things = message.map_or_default(|message| (message.contents)().things);
             return vec![in_a_row(things, arrow.path.at(0.5), 0.8 * ways.unit)];
         }
     };

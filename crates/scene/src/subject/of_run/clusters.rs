@@ -74,7 +74,7 @@ pub(super) fn merges(facts: &Facts) -> Vec<Merge> {
         match &cluster.configuration.stage {
             Stage::MergePrepared(plan) if plan.coordinator == cluster.id => {
                 let leader = cluster.leader.and_then(|leader| facts.node(leader)?.node);
-                let yes = leader.map(yes_votes).unwrap_or_default();
+                let yes = leader.map_or_default(yes_votes);
                 // Only a leader asks, and only after its own promise is committed.
                 if leader.is_none() || !has_promised(facts, cluster) {
                     continue;

@@ -62,11 +62,7 @@ fn sections_of(facts: &Facts, cluster: ClusterId, nodes: NodeSet) -> Vec<Section
         record.iter().flat_map(|record| &record.parents).filter_map(|parent| facts.lineage.get(*parent));
     let (ended, pending): (Vec<_>, Vec<_>) = parents.partition(|parent| parent.ended_us.is_some());
     if pending.is_empty() {
-        return vec![Section {
-            cluster,
-            nodes,
-            keys: record.map(|record| record.ranges.clone()).unwrap_or_default(),
-        }];
+        return vec![Section { cluster, nodes, keys: record.map_or_default(|record| record.ranges.clone()) }];
     }
     let members: Vec<NodeSet> = ended.iter().map(|parent| facts.checks.members().of(parent)).collect();
     let mut sections = Vec::new();

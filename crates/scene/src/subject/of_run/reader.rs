@@ -114,7 +114,7 @@ fn decision(me: &Node, right: Option<Answer>, election: Option<&Election>) -> De
         || me.exchange().is_some()
         || matches!(stage, Stage::MergePrepared(_) | Stage::MergeLeaving(_));
     let own = election.filter(|election| election.candidate() == Some(me.id()));
-    let mut nodes = own.map(Election::given).unwrap_or_default();
+    let mut nodes = own.map_or_default(Election::given);
     nodes.insert(me.id());
     Decision {
         nodes,

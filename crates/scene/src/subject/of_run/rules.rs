@@ -17,7 +17,7 @@ pub(crate) fn switched_off(world: &World, view: &View) -> Vec<&'static str> {
     let by_code = match view.rule_notes {
         RuleNotes::Hidden => return Vec::new(),
         RuleNotes::Functions => return of_mistakes(made_mistakes(world)),
-        RuleNotes::Lines => world.changed_rules().map(|code| code.rulebook().off).unwrap_or_default(),
+        RuleNotes::Lines => world.changed_rules().map_or_default(|code| code.rulebook().off),
     };
     by_code.iter().map(short_name).chain(of_mistakes(made_mistakes(world))).take(RULES_MAX).collect()
 }

@@ -52,7 +52,7 @@ fn as_known<'a>(node: &Node, facts: &Facts) -> Node<'a> {
     let unknown = Node::named(node.id, node.name.clone());
     let Some(cluster) = node.member_of else { return Node { role: Role::Spare, ..unknown } };
     let mut things = Vec::new();
-    for (key, held) in facts.node(node.id).map(|own| facts.held(own, &facts.asked)).unwrap_or_default() {
+    for (key, held) in facts.node(node.id).map_or_default(|own| facts.held(own, &facts.asked)) {
         let is_own = facts.lineage.get(cluster).is_some_and(|record| record.ranges.contains(key));
         if is_own && matches!(held, Held::Kept(_)) {
             things.push(Thing::held(facts.requests, key, &held));

@@ -187,7 +187,7 @@ impl RuleCheck {
     }
 
     fn changed(&self) -> Vec<Rule> {
-        ChangedRules::read(&self.rules).map(|rules| rules.rules().collect()).unwrap_or_default()
+        ChangedRules::read(&self.rules).map_or_default(|rules| rules.rules().collect())
     }
 
     fn series(&self) -> Vec<Series> {

@@ -280,7 +280,7 @@ pub(super) fn voters(cluster: ClusterId, world: &World) -> NodeSet {
     let latest = world.nodes_in(cluster).max_by_key(|node| node.log().last());
     match latest_leader(world, cluster).or(latest) {
         Some(node) => node.commit_quorum().voters().union(&node.election_quorum().voters()),
-        None => world.lineage().get(cluster).map(|record| record.members.clone()).unwrap_or_default(),
+        None => world.lineage().get(cluster).map_or_default(|record| record.members.clone()),
     }
 }
 
