@@ -1,5 +1,6 @@
 //! The rules of Raft and ReCraft, as programs that a node asks.
 
+use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 use recraft_protocol::rules::{Append, Decision, Fact, Me, NoAnswer, Rule, Rules};
@@ -91,7 +92,6 @@ struct Fields {
 }
 
 /// Rules that replace those of the protocol. Rules that the text does not contain stay as they are.
-#[derive(Debug)]
 pub struct ChangedRules {
     text: Arc<str>,
     pub(crate) program: Program,
@@ -102,6 +102,13 @@ pub struct ChangedRules {
     pub(crate) compared: OnceLock<Vec<(Rule, Likeness)>>,
     /// What the text does to the lines of the rulebook. Each picture of a run asks for it.
     pub(crate) lines: OnceLock<Rulebook>,
+}
+
+/// Shows only the text, from which the rest follows. Code that prints the syntax tree would be part of every page.
+impl fmt::Debug for ChangedRules {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("ChangedRules").field(&self.text).finish()
+    }
 }
 
 impl ChangedRules {
