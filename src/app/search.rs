@@ -285,7 +285,7 @@ impl App {
 
     fn actions(&self) -> Vec<Entry> {
         let session = &self.page.session;
-        let playing = session.playback().is_playing();
+        let playing = session.is_running();
         let mut all = vec![
             act(if playing { t!("Pause") } else { t!("Play") }, "", Action::TogglePlay),
             act(t!("Next event"), "", Action::NextEvent),

@@ -86,6 +86,11 @@ impl Page {
         self.watched().playback
     }
 
+    /// Whether Play is Pause.
+    pub fn is_running(&self) -> bool {
+        self.playback().is_playing() || self.session.is_running()
+    }
+
     /// Why the last action failed, if it did.
     pub fn complaint(&self) -> Option<&str> {
         self.watched().complaint

@@ -73,14 +73,14 @@ impl Session {
         self.playback.is_playing() || (self.playback.is_moving() && self.has_task())
     }
 
-    /// Plays or pauses. A lesson plays only up to the next beat.
+    /// Plays or pauses. A lesson plays only up to the next beat, and a task up to the next action.
     pub(super) fn toggle_play(&mut self) {
         let stops = self.has_more_beats() && !self.captions_pass();
         if self.is_running() || (self.playback.is_moving() && stops) {
             self.playback.pause();
         } else if stops {
             self.play_to_next_beat();
-        } else {
+        } else if !self.resume_task() {
             self.playback.play();
         }
     }

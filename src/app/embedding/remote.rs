@@ -318,7 +318,7 @@ impl App {
             // A step that is on its way stops, too.
             self.page.session.pause();
         }
-        if self.page.playback().is_playing() == plays {
+        if self.page.is_running() == plays {
             return Ok(());
         }
         self.attempt(Action::TogglePlay)

@@ -249,6 +249,38 @@ fn in_a_task_with_forms_time_runs_after_each_action() {
 }
 
 #[test]
+fn after_a_pause_a_task_with_forms_stops_at_the_same_place() {
+    let mut undisturbed = Lab::open("?lesson=split-without-a-pause");
+    undisturbed.run("#offer-split");
+    undisturbed.wait();
+    let stop_us = undisturbed.session().world().now_us();
+    assert!(undisturbed.session().world().now_us() > undisturbed.session().task_begins().unwrap().at_us);
+
+    // With reduced motion, too, Play comes before time has started.
+    for has_started in [false, true] {
+        let mut lab = Lab::open("?lesson=split-without-a-pause");
+        let split = undisturbed.session().history().last_command().unwrap().command.clone();
+        lab.send(Msg::Act(Action::Do(split)));
+        if has_started {
+            while !lab.session().is_running() {
+                lab.play_frames(1);
+            }
+            lab.play_frames(3);
+            lab.send(Msg::Act(Action::TogglePlay));
+        }
+        assert!(!lab.session().is_running() && lab.session().world().now_us() < stop_us);
+        lab.send(Msg::Act(Action::TogglePlay));
+        lab.wait();
+        assert!(!lab.session().is_running());
+        assert_eq!(lab.session().world().now_us(), stop_us);
+
+        // From there, Play is an ordinary Play.
+        lab.send(Msg::Act(Action::TogglePlay));
+        assert!(lab.session().playback().is_playing());
+    }
+}
+
+#[test]
 fn in_a_task_with_forms_time_stops_where_the_next_action_is_due() {
     for name in ["split-without-a-pause", "leave-a-cluster-waiting"] {
         let mut lab = Lab::open(&format!("?lesson={name}"));

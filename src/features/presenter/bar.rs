@@ -28,8 +28,7 @@ pub fn bar(page: &Page) -> Element {
     let on = &page.on;
     let selected = if let Some(Selection::Node(node)) = session.selection() { Some(node) } else { None };
     let acts = selected.map_or_default(|node| session.acts(Some(Selection::Node(node))));
-    let play =
-        if page.playback().is_playing() { (Icon::Pause, t!("Pause")) } else { (Icon::Play, t!("Play")) };
+    let play = if page.is_running() { (Icon::Pause, t!("Pause")) } else { (Icon::Play, t!("Play")) };
     let open = |id: &'static str, icon, name: &'static str, msg| {
         icon_button(icon, name, name).id(id).on_click(press(on, msg))
     };

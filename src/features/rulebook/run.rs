@@ -241,8 +241,7 @@ fn ways(shown: RulebookPage, run: LineRun, card: &LessonCard, on: &Callback<Msg>
 /// What is happening in a run that has no captions, and the controls of its time.
 fn without_captions(shown: RulebookPage, now: &str, page: &Page) -> Element {
     let on = &page.on;
-    let (icon, name) =
-        if page.playback().is_playing() { (Icon::Pause, t!("Pause")) } else { (Icon::Play, t!("Play")) };
+    let (icon, name) = if page.is_running() { (Icon::Pause, t!("Pause")) } else { (Icon::Play, t!("Play")) };
     let play = button("button").id("play").on_click(intend(on, Intent::Play)).child(icon.draw()).child(name);
     let step = button("button").id("next-step").on_click(intend(on, Intent::NextStep)).child(t!("Next step"));
     let follows_only_code = shown.beside == Beside::Code && shown.off != page.session.rulebook().off;

@@ -105,14 +105,19 @@ impl Session {
         self.expect(Outlook::of(history, &player.judge));
     }
 
+    /// Whether the reader's latest action came from a form of an open task. The editor of rules has its own runs.
+    fn has_acted_by_form(&self) -> bool {
+        let (Some(begins), Some(last)) = (self.task_begins(), self.history.last_command()) else {
+            return false;
+        };
+        let is_own = self.history.moment().given > begins.given;
+        let is_rule = ActionKind::of(&last.command) == ActionKind::Rules;
+        is_own && !is_rule && !self.is_task_by_hand() && self.can_act_in_task()
+    }
+
     /// Lets time start soon after a command from a form, as it does after a press. `given` is the number of commands before it.
     pub(in crate::session) fn follow_form_in_task(&mut self, given: usize) {
-        if self.is_task_by_hand() || !self.can_act_in_task() || self.history.moment().given <= given {
-            return;
-        }
-        // The editor of rules has its own runs.
-        if self.history.last_command().is_some_and(|last| ActionKind::of(&last.command) == ActionKind::Rules)
-        {
+        if !self.has_acted_by_form() || self.history.moment().given <= given {
             return;
         }
         if self.playback.glides_to().is_some() {
@@ -124,28 +129,48 @@ impl Session {
         }
     }
 
+    /// Plays on to the place where time would have stopped by itself, so that a pause costs no attempt. Returns whether that
+    /// place is still ahead.
+    pub(in crate::session) fn resume_task(&mut self) -> bool {
+        if !self.has_acted_by_form() {
+            return false;
+        }
+        if self.outlook().is_none() {
+            let Some(outlook) = self.outlook_of_task() else { return false };
+            self.expect(outlook);
+        }
+        let is_ahead = self.outlook().is_some_and(|outlook| outlook.end_us > self.world().now_us());
+        if is_ahead {
+            self.run_to_end();
+        }
+        is_ahead
+    }
+
     pub(super) fn run_task(&mut self) {
         if self.playback.is_moving() {
             return self.playback.pause();
         }
-        let Some(player) = &self.task else { return };
-        if self.can_act_in_task() && player.verdict.faults.is_empty() {
-            let outlook = Outlook::of(self.history.clone(), &player.judge);
-            let can_act_again = player.judge.task().actions_left(&player.verdict) != Some(0);
-            // Nobody can fill in a form within milliseconds, so time stops where the next action is due.
-            let stops = !self.is_task_by_hand() && can_act_again && outlook.ending != Ending::Won;
-            match outlook.cue_us {
-                Some(cue_us) if stops && cue_us < outlook.end_us => {
-                    self.expect(Outlook {
-                        busy_until_us: cue_us,
-                        end_us: cue_us,
-                        ending: Ending::Rests,
-                        ..outlook
-                    });
-                }
-                _ => self.expect(outlook),
-            }
+        if let Some(outlook) = self.outlook_of_task() {
+            self.expect(outlook);
             self.run_to_end();
+        }
+    }
+
+    /// How far time runs from here. `None` if the task is over.
+    fn outlook_of_task(&self) -> Option<Outlook> {
+        let player = self.task.as_ref()?;
+        if !self.can_act_in_task() || !player.verdict.faults.is_empty() {
+            return None;
+        }
+        let outlook = Outlook::of(self.history.clone(), &player.judge);
+        let can_act_again = player.judge.task().actions_left(&player.verdict) != Some(0);
+        // Nobody can fill in a form within milliseconds, so time stops where the next action is due.
+        let stops = !self.is_task_by_hand() && can_act_again && outlook.ending != Ending::Won;
+        match outlook.cue_us {
+            Some(cue_us) if stops && cue_us < outlook.end_us => {
+                Some(Outlook { busy_until_us: cue_us, end_us: cue_us, ending: Ending::Rests, ..outlook })
+            }
+            _ => Some(outlook),
         }
     }
 }
