@@ -22,11 +22,7 @@ const QUIZZES: [[(&str, &[usize]); 3]; LAST as usize] = [
     [("chapter-3-power", &[5, 3, 4]), ("chapter-3-repeated", &[11]), ("chapter-3-read", &[19])],
     [("chapter-4-quorum", &[11]), ("chapter-4-cut", &[11]), ("chapter-4-steps", &[17])],
     [("chapter-5-votes", &[5]), ("chapter-5-hollow", &[19, 19, 20, 10]), ("chapter-5-pull", &[20])],
-    [
-        ("chapter-6-clients", &[9]),
-        ("chapter-6-crashes", &[3, 20, 20]),
-        ("chapter-6-snapshots", &[16, 16, 20]),
-    ],
+    [("chapter-6-clients", &[9, 9, 11]), ("chapter-6-crashes", &[3]), ("chapter-6-snapshots", &[16])],
 ];
 
 /// Earlier hand-ins name a story by its title, in the student's language. These must stay if a title changes.
