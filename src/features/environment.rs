@@ -207,11 +207,9 @@ fn one_region(region: &Region, session: &Session, on: &Callback<Msg>) -> Element
                 .label(t!("Move a node to {name}", name)),
         )
         .children(acts.iter().zip(["crash", "cut"]).map(|(act, id)| {
-            acting(
-                button("button").id(format!("{id}-{name}")).label(act.title.clone()).child(&act.name),
-                act,
-                on,
-            )
+            // The label begins with the visible words, because people who use voice control say these.
+            let label = with_colon(&act.name, name);
+            acting(button("button").id(format!("{id}-{name}")).label(label).child(&act.name), act, on)
         }))
 }
 

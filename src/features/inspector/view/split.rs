@@ -94,7 +94,7 @@ fn members(
             .key(format!("{node}"))
             .id(format!("home-{node}"))
             .attr("data-home", own.to_string())
-            .label(t!(
+            .title(t!(
                 "{node} goes to {cluster}. Press to move it to {next}",
                 node = names.of(node),
                 cluster = own,
