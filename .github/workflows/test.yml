@@ -101,7 +101,7 @@ jobs:
       - uses: ./.github/actions/rust
       - uses: taiki-e/install-action@v2
         with:
-          tool: trunk@0.21.14
+          tool: trunk@0.22.1
       - run: cargo xtask test trunk
 
   # The part `scripts` has an older actionlint, from npm. This one also checks the inputs of actions and runs ShellCheck.

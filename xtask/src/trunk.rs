@@ -46,6 +46,10 @@ fn read(folder: &Path) -> Outcome<Files> {
     let mut found = Files::new();
     for file in &files {
         let name = file.strip_prefix(folder).unwrap_or(file).to_string_lossy().replace('\\', "/");
+        // Trunk keeps this file for itself, and no visitor loads it.
+        if name == ".trunk-lock" {
+            continue;
+        }
         // It is made of the hashes of the other files, which differ in names and spaces.
         if name == offline::FILE {
             found.insert(name, Vec::new());
