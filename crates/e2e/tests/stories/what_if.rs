@@ -29,7 +29,7 @@ fn a_region_fails_in_hundreds_of_runs_and_the_worst_one_opens() {
         page.find("#disk")?.choose("1–2 ms")?;
         page.find("#regions")?.choose("3 regions")?;
         page.find("#crash-east")?.click()?;
-        page.by_role("button", "Restart the region east")?;
+        page.by_role("button", "Restart region: east")?;
         page.expect_accessible("regions, links and disks")?;
         page.press(key::ESCAPE)?;
         page.open_tool("What if?")?;
