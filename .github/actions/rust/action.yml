@@ -4,7 +4,7 @@ description: Installs Rust for the rest of the job, and restores the compiled de
 inputs:
   version:
     # A fixed version, because warnings are errors here, and a new release of Rust often brings new ones.
-    description: The toolchain. The default is the oldest version that Cargo.toml allows
+    description: The toolchain. The default is the latest patch of the oldest version that Cargo.toml allows
     default: 1.100.1
   cache-key:
     description: Separates the caches of the jobs in a matrix

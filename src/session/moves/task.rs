@@ -164,7 +164,7 @@ impl Session {
         }
         let outlook = Outlook::of(self.history.clone(), &player.judge);
         let can_act_again = player.judge.task().actions_left(&player.verdict) != Some(0);
-        // Nobody can fill in a form within milliseconds, so time stops where the next action is due.
+        // Readers cannot fill in a form within milliseconds, so time stops where the next action is due.
         let stops = !self.is_task_by_hand() && can_act_again && outlook.ending != Ending::Won;
         match outlook.cue_us {
             Some(cue_us) if stops && cue_us < outlook.end_us => {

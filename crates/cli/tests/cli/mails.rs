@@ -2,24 +2,15 @@
 
 use std::fs;
 
+use base64ct::{Base64, Encoding};
+
 use super::grade::{SOLVED, code, folder, work, zip};
 use super::{out, recraft};
 
 /// Base64 in lines, as mails have it.
 fn base64(bytes: &[u8]) -> String {
-    const LETTERS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut text = String::new();
-    for (place, part) in bytes.chunks(3).enumerate() {
-        let bits =
-            part.iter().fold(0_u32, |bits, byte| bits << 8 | u32::from(*byte)) << (8 * (3 - part.len()));
-        let letters = (0..4).map(|nth| LETTERS[(bits >> (18 - 6 * nth) & 63) as usize] as char);
-        text.extend(letters.take(part.len() + 1));
-        text.push_str(&"=".repeat(3 - part.len()));
-        if place % 19 == 18 {
-            text.push('\n');
-        }
-    }
-    text
+    const BYTES_PER_LINE: usize = 57;
+    bytes.chunks(BYTES_PER_LINE).map(Base64::encode_string).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
