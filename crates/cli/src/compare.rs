@@ -7,9 +7,10 @@ use clap::{Args, ValueEnum};
 use recraft_history::measure::Summary;
 use recraft_protocol::settings::Delay;
 use recraft_script::time_text;
-use recraft_search::compare::{AFTER_US, CHANGE_US, Change, DATA_MAX, Means, Measurement, Trial, rounded_ms};
+use recraft_search::compare::{AFTER_US, CHANGE_US, Change, Means, Measurement, Trial, rounded_ms};
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::setup::NetworkSetup;
+use recraft_sim::stage::DATA_MAX;
 use serde::Serialize;
 
 use crate::files::print;

@@ -12,10 +12,10 @@ use recraft_protocol::node::Node;
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClusterId, NodeId, TxId};
 use recraft_protocol::value::Value;
-use recraft_search::explore::settle::restless;
 use recraft_sim::flight::{Endpoint, Fate, Flight};
 use recraft_sim::order::Order;
 use recraft_sim::server::Server;
+use recraft_sim::settled::why_unsettled;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_telling::words::rules::wrong_rule;
@@ -169,7 +169,7 @@ fn is_met(world: &World, names: Scope<'_>, condition: &Condition) -> Met {
         Condition::NewClustersServe => {
             Err(t!("not every new cluster has a leader that has committed an entry").into())
         }
-        Condition::Settled => restless(world).map_or(Ok(()), Err),
+        Condition::Settled => why_unsettled(world).map_or(Ok(()), Err),
         Condition::Rule(rule) => match world.changed_rules().and_then(|rules| rules.likeness(*rule)) {
             // Like all reasons here, it has no full stop at the end.
             Some(likeness) => {

@@ -3,8 +3,8 @@
 use recraft_protocol::edition::Edition;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{Index, NodeId};
-use recraft_search::compare::data;
 use recraft_sim::setup::Setup;
+use recraft_sim::stage::data;
 use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX};
 
 /// What a scenario says about the start states. The edition decides how the data joins them.

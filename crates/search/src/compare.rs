@@ -12,15 +12,12 @@
 
 use recraft_history::measure::{Meter, Series, Silence, Summary};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
-use recraft_protocol::machine::Operation;
-use recraft_protocol::table::Table;
-use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::command::{Command, Part, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::setup::{ClusterSetup, NetworkSetup, Setup};
-use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX, StagedEntry};
+use recraft_sim::stage::data;
 use recraft_sim::world::World;
 use serde::{Deserialize, Serialize};
 
@@ -37,10 +34,6 @@ const PHASE_US: u64 = 3_000_000;
 const DURING_US: u64 = 2_000_000;
 /// How often the trial checks whether the change is complete, in microseconds.
 const LOOK_EVERY_US: usize = 5_000;
-/// The size of each value in the initial data, in bytes.
-const VALUE_BYTES: u64 = 10_000;
-/// The maximum amount of initial data, in bytes.
-pub const DATA_MAX: u64 = STAGED_ENTRIES_MAX as u64 * VALUE_BYTES;
 /// The border between the two halves of the keys. Clients use both halves equally.
 pub const BORDER: &str = "i";
 
@@ -199,33 +192,6 @@ impl Trial {
             violations: world.checks().violations().count() as u64,
         }
     }
-}
-
-/// Logs with this much data, spread over the keys.
-#[must_use]
-pub fn data(clusters: &[ClusterSetup], bytes: u64) -> Table<NodeId, NodeStage> {
-    const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyz0123456789";
-    let value = Text::from("d".repeat(VALUE_BYTES as usize));
-    let entry = |nth: usize| {
-        let key = format!("{}d{nth}", char::from(LETTERS[nth % LETTERS.len()]));
-        Operation::Put { key: key.into(), value: value.clone() }
-    };
-    let values = (bytes.min(DATA_MAX) / VALUE_BYTES) as usize;
-    let mut stage = Table::new();
-    if values == 0 {
-        return stage;
-    }
-    for cluster in clusters {
-        let log: Vec<StagedEntry> = (0..values)
-            .map(entry)
-            .filter(|operation| cluster.ranges.contains(operation.key()))
-            .map(|operation| StagedEntry { term: 1, operation: Some(operation) })
-            .collect();
-        let commit = log.len() as u64;
-        let node = NodeStage { term: 1, vote: None, log, commit, leads: false };
-        stage.extend(cluster.members.iter().map(|id| (id, node.clone())));
-    }
-    stage
 }
 
 #[cfg(test)]

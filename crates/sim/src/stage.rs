@@ -20,6 +20,7 @@ use recraft_protocol::machine::{Command, Operation};
 use recraft_protocol::node::Node;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::table::Table;
+use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, Term};
 use serde::{Deserialize, Serialize};
 
@@ -32,6 +33,10 @@ pub const fn staged_client(cluster: ClusterId) -> ClientId {
     ClientId(if cluster.0 == 1 { 0 } else { u32::MAX - cluster.0 })
 }
 pub const STAGED_ENTRIES_MAX: usize = 1_000;
+/// The size of each value in the initial data, in bytes.
+const VALUE_BYTES: u64 = 10_000;
+/// The maximum amount of initial data, in bytes.
+pub const DATA_MAX: u64 = STAGED_ENTRIES_MAX as u64 * VALUE_BYTES;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct NodeStage {
@@ -191,6 +196,33 @@ pub fn node(
     disk.voted_for = stage.vote;
     let node = Node::from_disk(id, disk, settings).knowing_committed(stage.commit);
     if stage.leads { node.in_office() } else { node }
+}
+
+/// Logs with this much data, spread over the keys.
+#[must_use]
+pub fn data(clusters: &[ClusterSetup], bytes: u64) -> Table<NodeId, NodeStage> {
+    const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyz0123456789";
+    let value = Text::from("d".repeat(VALUE_BYTES as usize));
+    let entry = |nth: usize| {
+        let key = format!("{}d{nth}", char::from(LETTERS[nth % LETTERS.len()]));
+        Operation::Put { key: key.into(), value: value.clone() }
+    };
+    let values = (bytes.min(DATA_MAX) / VALUE_BYTES) as usize;
+    let mut stage = Table::new();
+    if values == 0 {
+        return stage;
+    }
+    for cluster in clusters {
+        let log: Vec<StagedEntry> = (0..values)
+            .map(entry)
+            .filter(|operation| cluster.ranges.contains(operation.key()))
+            .map(|operation| StagedEntry { term: 1, operation: Some(operation) })
+            .collect();
+        let commit = log.len() as u64;
+        let node = NodeStage { term: 1, vote: None, log, commit, leads: false };
+        stage.extend(cluster.members.iter().map(|id| (id, node.clone())));
+    }
+    stage
 }
 
 #[cfg(test)]

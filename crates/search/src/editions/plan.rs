@@ -16,11 +16,11 @@ use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::server::Server;
 use recraft_sim::setup::{ClusterSetup, Setup};
+use recraft_sim::stage::data;
 use recraft_sim::world::{World, losable_entries};
 
 use super::measure::Meter;
 use super::{Circumstance, Circumstances, Measured};
-use crate::compare::data;
 
 const MS: u64 = 1_000;
 const SECOND: u64 = 1_000_000;

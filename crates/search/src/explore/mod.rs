@@ -3,7 +3,7 @@
 //! A run has two phases, one for safety and one for liveness. The *stormy* phase is random. Nodes crash and
 //! restart, or are paused, links fail, and clusters split, merge and change their members, while clients
 //! write and read. The safety checks look at every step. In the *quiet* phase, all faults end. The run must
-//! then settle in a limited time: see [`settle`]. In some runs, a third phase checks that the clusters keep going while
+//! then settle in a limited time: see [`settled`]. In some runs, a third phase checks that the clusters keep going while
 //! nodes are away or gone: see `progress`. With pipelining, a long catch-up follows it: see `backlog`. On request, a phase
 //! with merges takes their place: see `recovery`. Or one with slow snapshots and long timers: see `waits`.
 //!
@@ -26,7 +26,6 @@ mod recovery;
 mod report;
 pub mod rule_check;
 mod scatter;
-pub mod settle;
 pub mod shrink;
 mod storm;
 pub mod summary;
@@ -40,6 +39,7 @@ use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::environment::{Change, Environment};
 use recraft_sim::rng::{Rng, split_mix};
 use recraft_sim::run::Run;
+use recraft_sim::settled;
 use recraft_sim::setup::{NetworkSetup, Setup};
 use recraft_sim::world::World;
 use recraft_words::t;
@@ -288,8 +288,8 @@ impl Explorer {
         let began_us = self.world.now_us();
         while self.goes_on() {
             let late = self.world.now_us() - began_us > QUIET_LIMIT_US - LOAD_GOES_ON_US;
-            match settle::restless(&self.world) {
-                None => return settle::lost_or_doubled(&self.world).map(Failure::Lost),
+            match settled::why_unsettled(&self.world) {
+                None => return settled::lost_or_doubled(&self.world).map(Failure::Lost),
                 Some(what) if late => return Some(Failure::Stuck(what)),
                 Some(_) => self.go_on_to(self.world.now_us() + LOOK_EVERY_US),
             };

@@ -8,12 +8,12 @@ use recraft_protocol::io::Timer;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{Index, NodeId, NodeSet};
 use recraft_search::explore::Campaign;
-use recraft_search::explore::settle::restless;
 use recraft_sim::command::{Command, CommandError};
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::server::Server;
+use recraft_sim::settled::why_unsettled;
 use recraft_sim::world::World;
 
 use crate::stage::{
@@ -179,7 +179,7 @@ fn with_random_losses(run: &Run, mut rng: Rng) -> (World, Vec<&'static str>) {
     let until_us = world.now_us() + 60 * SECOND;
     while world.now_us() < until_us
         && world.checks().first_violation().is_none()
-        && restless(&world).is_some()
+        && why_unsettled(&world).is_some()
     {
         world.run_until(world.now_us() + SECOND / 4);
     }
@@ -211,7 +211,7 @@ fn random_runs_with_lost_entries_recover_or_show_their_harm() {
             if let Contradiction::NoQuorum { lost_by, .. } = &*violation.what {
                 assert!(!lost_by.is_empty(), "run {nth}: {violation:?}");
             }
-        } else if let Some(what) = restless(&world) {
+        } else if let Some(what) = why_unsettled(&world) {
             assert!(has_lost_a_configuration(&world), "run {nth}: {what}");
         } else {
             recovered += 1;

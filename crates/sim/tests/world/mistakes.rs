@@ -4,12 +4,12 @@
 use recraft_checks::Property;
 use recraft_protocol::mistakes::Mistake;
 use recraft_search::explore::mistakes::{knobs_for, only_delays, runs_for};
-use recraft_search::explore::settle::{lost_or_doubled, restless};
 use recraft_search::explore::shrink::{Limits, shrink};
 use recraft_search::explore::{Campaign, ExploredRun, Failure, Kind};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::run::Run;
+use recraft_sim::settled::{lost_or_doubled, why_unsettled};
 
 /// The first run of a series in which the mistake has an effect, and its number.
 fn find(mistake: Mistake, seed: u64) -> Option<(u64, ExploredRun)> {
@@ -34,7 +34,7 @@ fn replay(run: &Run, until_us: u64) -> Option<Failure> {
     let world = run.play(until_us);
     let violation = world.checks().first_violation().cloned().map(Failure::Unsafe);
     violation
-        .or_else(|| restless(&world).map(Failure::Stuck))
+        .or_else(|| why_unsettled(&world).map(Failure::Stuck))
         .or_else(|| lost_or_doubled(&world).map(Failure::Lost))
 }
 

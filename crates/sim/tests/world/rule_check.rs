@@ -112,8 +112,8 @@ fn other_wrong_rules_for_elections_are_refuted_with_three_nodes() {
     violates(survives, Property::NoDoubleVote, three_nodes(1, 6));
     let forgets = "function forgetsVote(me, message) { return message.term >= me.term; }";
     violates(forgets, Property::NoDoubleVote, three_nodes(1, 4));
-    let restless = plain_example("function restartsTimer(event) { return false; }", three_nodes(2, 3));
-    assert!(matches!(restless.what, Found::Stuck(what) if what.ends_with("n1 does not stay leader")));
+    let unstable = plain_example("function restartsTimer(event) { return false; }", three_nodes(2, 3));
+    assert!(matches!(unstable.what, Found::Stuck(what) if what.ends_with("n1 does not stay leader")));
 }
 
 #[test]

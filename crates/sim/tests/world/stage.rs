@@ -4,9 +4,9 @@ use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
-use recraft_search::explore::settle::{lost_or_doubled, restless};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::event::What;
+use recraft_sim::settled::{lost_or_doubled, why_unsettled};
 use recraft_sim::setup::{ClusterSetup, Setup};
 use recraft_sim::world::World;
 
@@ -75,7 +75,7 @@ pub(crate) fn leader(world: &World, cluster: u32) -> NodeId {
 /// Runs until the world has settled, for at most `within_us` microseconds. Nothing may be violated or lost.
 pub(crate) fn settle(world: &mut World, within_us: u64) {
     let until_us = world.now_us() + within_us;
-    while let Some(what) = restless(world) {
+    while let Some(what) = why_unsettled(world) {
         assert!(world.now_us() < until_us, "{what}");
         world.run_until(world.now_us() + 50_000);
     }

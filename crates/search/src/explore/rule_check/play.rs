@@ -13,13 +13,13 @@ use recraft_sim::command::{Command, Part};
 use recraft_sim::flight::{Cargo, Endpoint, Flight};
 use recraft_sim::run::Run;
 use recraft_sim::server::Server;
+use recraft_sim::settled;
 use recraft_words::punctuation::two_sentences;
 use recraft_words::t;
 
-use crate::explore::hunt::{Find, Found, Goal};
-use crate::explore::{Explorer, settle};
-
 use super::sketch::{FIRST_LEADER, HOP_US, Sketch, Step};
+use crate::explore::Explorer;
+use crate::explore::hunt::{Find, Found, Goal};
 
 /// How long a majority has for its progress, in seconds. A correct cluster needs less than one. The rest is for rules that
 /// are only slow, and for a long row of split votes.
@@ -244,12 +244,12 @@ impl Player {
         let elected_before = self.explorer.world.statistics().elections;
         // By then, each timer has run out once. But the client has not sent its request to a leader again.
         let shown_after_us = PATIENCE_US - HOP_US;
-        let mut restless = Stall { at_us: began_us, what: String::new() };
+        let mut stall = Stall { at_us: began_us, what: String::new() };
         while self.now_us() - began_us < PROGRESS_WITHIN_S * 1_000_000 && self.explorer.goes_on() {
             self.wait(LOOK_EVERY_HOPS);
-            let what = settle::restless(&self.explorer.world)?;
-            if what != restless.what {
-                restless = Stall { at_us: self.now_us(), what };
+            let what = settled::why_unsettled(&self.explorer.world)?;
+            if what != stall.what {
+                stall = Stall { at_us: self.now_us(), what };
             }
         }
         let world = &self.explorer.world;
@@ -264,8 +264,8 @@ impl Player {
                 t!("But a client gets no response to “{operation}” in {seconds} seconds", operation, seconds);
             return Some(self.stall(began_us + shown_after_us, &what));
         }
-        let what = t!("But after {seconds} seconds, {what}", seconds, what = restless.what);
-        Some(self.stall(self.now_us().min(restless.at_us + shown_after_us), &what))
+        let what = t!("But after {seconds} seconds, {what}", seconds, what = stall.what);
+        Some(self.stall(self.now_us().min(stall.at_us + shown_after_us), &what))
     }
 
     /// Without any fault, the heartbeats of a leader must prevent all elections.

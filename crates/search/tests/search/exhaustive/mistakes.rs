@@ -5,7 +5,7 @@ use recraft_checks::Property;
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_search::exhaustive::recraft::{Bounds, Recraft, Scope, Trace, worlds};
 use recraft_search::exhaustive::search::Search;
-use recraft_search::explore::settle::restless;
+use recraft_sim::settled::why_unsettled;
 
 /// The maximum number of states for a search in these tests.
 const STATES_MAX: usize = 400_000;
@@ -167,9 +167,13 @@ fn deleting_boundary_data_early_leaves_a_node_behind_forever() {
     assert_eq!((property, trace.actions.len()), (Property::NothingLost, 10), "{trace}");
     let mut run = trace.run(&scope).expect("the simulated world can be led along this way");
     let end_us = run.last_command_us() + QUIET_US;
-    assert!(restless(&run.play(end_us)).is_some(), "everybody has come across after\n{trace}");
+    assert!(why_unsettled(&run.play(end_us)).is_some(), "everybody has come across after\n{trace}");
     run.setup.settings.mistakes = Mistakes::NONE;
-    assert_eq!(restless(&run.play(end_us)), None, "somebody is left behind without the mistake\n{trace}");
+    assert_eq!(
+        why_unsettled(&run.play(end_us)),
+        None,
+        "somebody is left behind without the mistake\n{trace}"
+    );
 }
 
 #[test]

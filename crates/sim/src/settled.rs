@@ -12,14 +12,15 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_protocol::value::Value;
-use recraft_sim::baseline::{JobId, Phase};
-use recraft_sim::client::{ClientView, Outstanding};
-use recraft_sim::event::What;
-use recraft_sim::server::Server;
-use recraft_sim::view::ClusterView;
-use recraft_sim::world::World;
 use recraft_words::punctuation::signs;
 use recraft_words::{NodeNames, t, tn};
+
+use crate::baseline::{JobId, Phase};
+use crate::client::{ClientView, Outstanding};
+use crate::event::What;
+use crate::server::Server;
+use crate::view::ClusterView;
+use crate::world::World;
 
 /// The first reason why the run has not settled, or `None` if it has.
 ///
@@ -33,7 +34,7 @@ use recraft_words::{NodeNames, t, tn};
 ///
 /// Nodes that are down are ignored.
 #[must_use]
-pub fn restless(world: &World) -> Option<String> {
+pub fn why_unsettled(world: &World) -> Option<String> {
     let mut views = world.clusters();
     views.retain(|view| !view.ended || !counted(world, &view.nodes).is_empty());
     let paused = world.servers().find(|server| world.is_paused(server.id()));
@@ -50,9 +51,9 @@ pub fn restless(world: &World) -> Option<String> {
     paused
         .map(|server| t!("{node} is paused", node = world.names().of(server.id())))
         .or_else(|| ended().map(left))
-        .or_else(|| views.iter().find_map(|view| restless_cluster(world, view)))
-        .or_else(|| world.servers().find_map(|server| restless_node(world, server.node_or_disk())))
-        .or_else(|| restless_ranges(world, &views))
+        .or_else(|| views.iter().find_map(|view| unsettled_cluster(world, view)))
+        .or_else(|| world.servers().find_map(|server| unsettled_node(world, server.node_or_disk())))
+        .or_else(|| unsettled_ranges(world, &views))
         .or_else(|| world.manager().unfinished().map(unfinished))
         .or_else(|| world.clients().find_map(|client| unanswered(client, world.names())))
 }
@@ -86,7 +87,7 @@ fn unanswered(client: &ClientView, names: &NodeNames) -> Option<String> {
     ))
 }
 
-fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
+fn unsettled_cluster(world: &World, view: &ClusterView) -> Option<String> {
     let cluster = view.cluster;
     let Some(leader) = view.leader else { return Some(t!("{cluster} has no leader", cluster)) };
     let config = &view.configuration;
@@ -156,7 +157,7 @@ fn restless_cluster(world: &World, view: &ClusterView) -> Option<String> {
     None
 }
 
-fn restless_node(world: &World, node: &Node) -> Option<String> {
+fn unsettled_node(world: &World, node: &Node) -> Option<String> {
     let names = world.names();
     if !counts(world, node.id()) {
         return None;
@@ -181,7 +182,7 @@ fn restless_node(world: &World, node: &Node) -> Option<String> {
     })
 }
 
-fn restless_ranges(world: &World, views: &[ClusterView]) -> Option<String> {
+fn unsettled_ranges(world: &World, views: &[ClusterView]) -> Option<String> {
     let live: Vec<_> = world.lineage().live().map(|record| record.cluster).collect();
     let shown: Vec<_> = views.iter().map(|view| view.cluster).collect();
     if live != shown {
