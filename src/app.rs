@@ -39,7 +39,7 @@ mod views;
 
 use std::cell::Cell;
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_scene::hand::{Phase, Pointer};
 use yew::prelude::*;
 

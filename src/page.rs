@@ -16,7 +16,7 @@ pub mod places;
 pub mod public_url;
 mod watched;
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_worker::{Flaw, Request};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Where a link leads inside its activity: the step, the moment, and the node that the reader is.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_protocol::types::NodeId;
 use recraft_words::t;
 

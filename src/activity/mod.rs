@@ -21,7 +21,7 @@ mod stored;
 mod tests;
 mod way_back;
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_protocol::edition::Edition;
 use recraft_script::chapters::{ChapterWork, teaching_step};
 use recraft_script::rulebook::LineRun;

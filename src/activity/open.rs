@@ -1,15 +1,14 @@
 //! The only door to the stage. It never has to ask, because it keeps what it replaces.
 
-use recraft_history::lesson::{Beat, Link, Says};
+use recraft_lesson::{Beat, Link, Says};
 use recraft_script::library::Entry;
 use recraft_words::punctuation::signs;
-
-use crate::session::log::name_of_pasted;
-use crate::session::{Action, LogSession, Session};
 
 use super::opening::Begun;
 use super::way_back::PendingReturn;
 use super::{Activity, Arrival, Event, Kept, Opening, Setting};
+use crate::session::log::name_of_pasted;
+use crate::session::{Action, LogSession, Session};
 
 /// The activity on the stage, and those that were there before. The run of the present one is the page's [`Session`].
 pub struct Activities {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Lesson, Part, Script};
+use recraft_lesson::{Lesson, Part, Script};
 use recraft_protocol::edition::Edition;
 use recraft_rules::book::{LineSet, Protocol};
 use recraft_script::lesson::script;
@@ -16,9 +16,8 @@ use recraft_sim::run::Run;
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
 
-use crate::session::{Action, LogSession, Preset, Selection, Session, Solution, TaskPlayer};
-
 use super::{Activity, Asker, Beside, Question, RulebookPage, Written};
+use crate::session::{Action, LogSession, Preset, Selection, Session, Solution, TaskPlayer};
 
 /// A moment can be this much later than the end of its scenario, in microseconds.
 const AHEAD_US: u64 = 60_000_000;

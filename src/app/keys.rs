@@ -1,7 +1,7 @@
 //! The shortcuts of the page. The keys that lead through a run or a lesson go to [`crate::input`], and those that act on the
 //! selected item are in the table of acts ([`acts`]). `crate::features::help` lists all keys.
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_protocol::types::NodeId;
 
 use crate::app::App;

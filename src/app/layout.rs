@@ -7,11 +7,13 @@ mod stage_notes;
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Layout, Spot};
+use recraft_lesson::{Layout, Spot};
 use recraft_telling::outline::Outline;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::tabs::HeaderTab;
+use super::{App, header};
 use crate::activity::{Activity, Asker};
 use crate::features::first_screen::view::first_screen;
 use crate::features::introductions;
@@ -38,9 +40,6 @@ use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
 use crate::ui::press::leave_presenter_view;
-
-use super::tabs::HeaderTab;
-use super::{App, header};
 
 impl App {
     pub fn layout(&self) -> Html {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::Extensions;

@@ -3,7 +3,7 @@
 use recraft_experiment::Quantity;
 use recraft_experiment::export::Format;
 use recraft_experiment::outage::Fault;
-use recraft_history::lesson::Shown;
+use recraft_lesson::Shown;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;

@@ -330,7 +330,7 @@ impl Dialog {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::VIEWS;
+    use recraft_lesson::VIEWS;
 
     use super::Tab;
 

@@ -1,13 +1,11 @@
 //! Whether the stage shows rings or the board, and whether it has a caption. The lesson or scenario decides, unless the reader
 //! has chosen.
 
-use recraft_history::lesson::Layout;
-
-use crate::activity::Activity;
-
-use crate::msg::Dialog;
+use recraft_lesson::Layout;
 
 use super::Page;
+use crate::activity::Activity;
+use crate::msg::Dialog;
 
 impl Page {
     pub fn layout(&self) -> Layout {

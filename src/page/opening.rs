@@ -1,22 +1,21 @@
 //! What the page does when another activity comes onto the stage: the keyboard focus, the dialog, and what it says. The
 //! activity itself is in [`crate::activity`].
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_script::library::Entry;
 use recraft_sim::chance::Chance;
 use recraft_words::t;
 use recraft_worker::PlayedScenario;
 
+use super::Page;
+use super::library::{named_scenarios, scenario};
+use super::narrator::Narrator;
 use crate::activity::{Activity, Asker, Opened, Opening, Returned, RulebookPage, Shelves, StartAt, Written};
 use crate::browser;
 use crate::msg::{Msg, WhatIfMsg};
 use crate::session::Preset;
 use crate::session::link::{Start, chance_of_new_runs};
 use crate::ui::notice::HOME;
-
-use super::Page;
-use super::library::{named_scenarios, scenario};
-use super::narrator::Narrator;
 
 /// The button of a lesson that goes on.
 pub const FORWARD: &str = "lesson-next";

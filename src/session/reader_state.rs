@@ -1,6 +1,6 @@
 //! What the reader is doing. The state is computed from the session and never stored, so it cannot be out of date.
 
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 
 use super::{Session, YouCard};
 

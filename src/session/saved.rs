@@ -6,9 +6,9 @@
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use recraft_history::lesson::Script;
 use recraft_history::undo::UndoStack;
 use recraft_history::{BranchId, History, Note, Restoring, SavedHistory};
+use recraft_lesson::Script;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
 use recraft_sim::code::{Codec, Reader, Unreadable, write_run};

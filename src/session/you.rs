@@ -28,8 +28,8 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Says};
 use recraft_history::{BranchId, Kinds, Moment, StopReason};
+use recraft_lesson::{Beat, Says};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::view::{self, Sees};
 use recraft_script::harm::{Finding, Harm};

@@ -6,7 +6,7 @@
 //! The text of a caption has the numbers of its nodes. They give the colours, and only here do they become the names of the run.
 //! So the sentences that the lab writes for a caption use [`NUMBERS`](recraft_words::NUMBERS), as authors do.
 
-use recraft_history::lesson::{Emphasis, Phrase, Shown, nodes_by_name, pieces, read_links};
+use recraft_lesson::{Emphasis, Phrase, Shown, nodes_by_name, pieces, read_links};
 use recraft_scene::name_look::{self, Look};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_script::lesson::is_long_caption;

@@ -1,6 +1,6 @@
 //! What an experiment compares and measures.
 
-use recraft_history::lesson::nodes_by_name;
+use recraft_lesson::nodes_by_name;
 use recraft_protocol::edition::Edition;
 use recraft_script::model::{ClusterFact, Condition, Instruction, Quantity, Scenario};
 use recraft_script::player::Player;

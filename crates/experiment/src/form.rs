@@ -15,7 +15,7 @@ mod variations;
 
 use std::ops::Range;
 
-use recraft_history::lesson::nodes_by_name;
+use recraft_lesson::nodes_by_name;
 use recraft_protocol::settings::Delay;
 use recraft_script::model::Instruction;
 use recraft_script::source::{self, Block, CASES_MAX, Line, Origin, RUNS_MAX, Source, SpanKind, Statement};

@@ -3,7 +3,7 @@
 //! At a guided move, the targets glow as in the lab, and a mouse presses them.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Spot;
+use recraft_lesson::Spot;
 use recraft_scene::animate::Animation;
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::motion::Motion;
@@ -230,7 +230,7 @@ fn band(lines: usize) -> f32 {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::Shown;
+    use recraft_lesson::Shown;
     use recraft_protocol::types::NodeId;
     use recraft_script::{parse, play};
     use recraft_sim::server::Server;

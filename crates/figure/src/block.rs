@@ -1,7 +1,7 @@
 //! A scenario in a document: this checks it, and runs it.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Marks;
+use recraft_lesson::Marks;
 use recraft_protocol::edition::Edition;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::escape;

@@ -16,7 +16,7 @@ mod strip;
 mod time;
 
 use recraft_experiment::{Experiment, PlayOptions, export};
-use recraft_history::lesson::{Cue, Lesson, Part};
+use recraft_lesson::{Cue, Lesson, Part};
 use recraft_scene::animate::Animation;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;

@@ -1,7 +1,7 @@
 //! The moments of a run that are important enough for a picture.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Cue, Lesson, Says, Shown, with_node_names};
+use recraft_lesson::{Cue, Lesson, Says, Shown, with_node_names};
 use recraft_scene::staging::Staging;
 use recraft_script::Report;
 use recraft_script::player::Telling;

@@ -1,6 +1,6 @@
 //! The first captions of a story, as a film for the lab's own page. `assets/story-film.js` plays it while the program loads.
 
-use recraft_history::lesson::{Beat, Says, Spot};
+use recraft_lesson::{Beat, Says, Spot};
 use recraft_script::lesson::pages_before;
 use recraft_script::library::Entry;
 

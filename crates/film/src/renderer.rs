@@ -1,7 +1,7 @@
 //! Draws the way from one caption to the next, in slow motion. It leaves out the time in which nothing happens.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_scene::animate::Animation;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;

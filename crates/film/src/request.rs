@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_scene::palette::Theme;
 use serde::Deserialize;
 

@@ -1,7 +1,7 @@
 //! The sizes of a figure, in CSS pixels. The card below the stage is as high as its longest caption needs, and the stage gets
 //! the rest. `assets/element/film-styles.js` lays out the card with the same numbers.
 
-use recraft_history::lesson::Spot;
+use recraft_lesson::Spot;
 use recraft_scene::text::wrap;
 
 use crate::stop;

@@ -1,6 +1,6 @@
 //! What stands beside the picture where the film stops: the same words and buttons as in the card of the lab.
 
-use recraft_history::lesson::{Beat, Piece, Press, Says, Shown, Spot};
+use recraft_lesson::{Beat, Piece, Press, Says, Shown, Spot};
 use recraft_scene::board::in_words;
 use recraft_scene::icons;
 use recraft_scene::name_look::{self, Look};

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use recraft_history::lesson::{Beat, Layout, Lesson, Press, Says, with_node_names};
+use recraft_lesson::{Beat, Layout, Lesson, Press, Says, with_node_names};
 use recraft_scene::view::{Sees, You};
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;

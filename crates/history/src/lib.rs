@@ -1,6 +1,6 @@
 //! The history of a run: you can return to every moment, and try something different.
 //!
-//! [`measure`] is what clients notice of a run. [`lesson`] is a run with captions and questions.
+//! [`measure`] is what clients notice of a run.
 //!
 //! # The idea
 //!
@@ -62,7 +62,6 @@ pub mod edit;
 mod fate;
 mod forecast;
 mod fork;
-pub mod lesson;
 mod marks;
 pub mod measure;
 mod measurement;

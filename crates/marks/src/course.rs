@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_protocol::edition::Edition;
 use recraft_script::chapters::present_name;
 use recraft_script::lesson::script;

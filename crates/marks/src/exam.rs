@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use recraft_history::Moment;
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_scene::compose::still;
 use recraft_scene::kin::hue_of_first;
 use recraft_scene::palette::Theme;

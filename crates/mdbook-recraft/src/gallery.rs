@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use recraft_figure::{Style, data_address, picture};
 use recraft_history::Moment;
-use recraft_history::lesson::{Beat, Lesson, Part, Says};
+use recraft_lesson::{Beat, Lesson, Part, Says};
 use recraft_scene::svg::escape;
 use recraft_script::library::{Entry, course, library};
 use recraft_script::play;

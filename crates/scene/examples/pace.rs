@@ -5,7 +5,7 @@
 use std::hint::black_box;
 use std::time::Instant;
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_scene::compose::frame;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::motion::Motion;

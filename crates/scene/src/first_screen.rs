@@ -1,6 +1,6 @@
 //! The picture of the first screen. The page draws it, and the build draws the picture that stands there while the page loads.
 
-use recraft_history::lesson::{Cue, Kind, Kinds};
+use recraft_lesson::{Cue, Kind, Kinds};
 
 use crate::view::{Covered, Labels, View};
 

@@ -1,6 +1,6 @@
 //! The icons in the signs of moves, for the page and for films. Each is an SVG path on a grid of 16 units.
 
-use recraft_history::lesson::Verb;
+use recraft_lesson::Verb;
 
 pub const POWER: &str = "M8 2v5.6M4.8 4.2a5.1 5.1 0 1 0 6.4 0";
 pub const REDO: &str = "M10.4 3l2.8 2.8-2.8 2.8M13 5.8H6.8a3.7 3.7 0 0 0 0 7.4H10";

@@ -27,7 +27,7 @@
 //! - [`compose`] makes the marks. [`paint`] defines how each mark looks, for every renderer: [`svg`] and the
 //!   page's canvas. [`hit`] finds the item under a pointer, and [`camera`] zooms. [`hand`] turns gestures
 //!   into commands, and [`cutting`] turns lines into partitions.
-//! - A lesson gives each step a [`Cue`](recraft_history::lesson::Cue). The kinds of marks that it does not show are never made.
+//! - A lesson gives each step a [`Cue`](recraft_lesson::Cue). The kinds of marks that it does not show are never made.
 //!   [`Light`](scene::Light) says what its caption names, and all else is painted faintly.
 //! - [`staging`] turns a step of a lesson into its picture, for the page and for all exports.
 //! - [`thumbnail`] draws such a step with so few marks that it can be small.

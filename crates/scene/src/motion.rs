@@ -12,7 +12,7 @@ mod detours;
 mod hulls;
 mod islands;
 
-use recraft_history::lesson::{Cue, Shown};
+use recraft_lesson::{Cue, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId};
 use recraft_sim::client::is_of_load;

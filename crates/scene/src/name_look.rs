@@ -1,6 +1,6 @@
 //! How the names in a caption look. Each has the colour of its thing on the stage.
 
-use recraft_history::lesson::{self, Kind, Phrase, Piece, Shown};
+use recraft_lesson::{self as lesson, Kind, Phrase, Piece, Shown};
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::ClusterId;

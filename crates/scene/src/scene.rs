@@ -22,15 +22,15 @@ pub use light::Light;
 pub(crate) use room::BOLD;
 pub use you::{Arrow, Bubble, Tag, TagLook, YouMark};
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, Term};
 use recraft_sim::flight::{Endpoint, FlightId};
+use recraft_telling::glyph::Glyph;
 
 use crate::face::CellFace;
 use crate::geometry::{Bow, Point, Rect};
 use crate::palette::{Ink, Theme};
 use crate::thing::Thing;
-use recraft_telling::glyph::Glyph;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {

@@ -1,7 +1,7 @@
 //! The one way from a step of a lesson to its picture. The page, films, strips, animations and stills all use it, so they agree on
 //! what a step shows and hides. What the page saves or records starts from its own view.
 
-use recraft_history::lesson::{Beat, Cue, Layout, Lesson, MoveCue, Press, Says, Spot};
+use recraft_lesson::{Beat, Cue, Layout, Lesson, MoveCue, Press, Says, Spot};
 use recraft_sim::world::World;
 
 use crate::compose::frame;

@@ -1,6 +1,6 @@
 //! A small picture by which a reader recognises a scenario: its clusters, nodes, cuts and harm, without the small print.
 
-use recraft_history::lesson::{Cue, Kinds, Lesson};
+use recraft_lesson::{Cue, Kinds, Lesson};
 
 use crate::palette::Theme;
 use crate::scene::{Mark, Scene};

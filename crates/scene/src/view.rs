@@ -1,6 +1,6 @@
 //! The settings of the picture: its size, the selection, and the number of labels.
 
-use recraft_history::lesson::{Layout, Shown};
+use recraft_lesson::{Layout, Shown};
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
@@ -124,7 +124,7 @@ pub struct You {
 pub enum Sees {
     /// Only what this node knows.
     OwnNode,
-    /// What the answer to the [turn of the cue](recraft_history::lesson::Cue::turn) has led to. All else steps back.
+    /// What the answer to the [turn of the cue](recraft_lesson::Cue::turn) has led to. All else steps back.
     Answer,
     Everything,
 }

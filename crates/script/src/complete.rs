@@ -178,7 +178,7 @@ mod tests {
             {
                 let named = parse(&format!("{HEAD}let {word} be n1"));
                 // Older scenarios can have given the word for a kind of marks to a node. Then it means the node.
-                let is_kind = recraft_history::lesson::Kind::WORDS.iter().any(|(kind, _)| kind == word);
+                let is_kind = recraft_lesson::Kind::WORDS.iter().any(|(kind, _)| kind == word);
                 assert!(named.is_err() || is_kind || MAY_BE_NAMES.contains(&word.as_str()), "{line}{word}");
             }
         }

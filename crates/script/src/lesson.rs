@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Beat, Layout, Lesson, Role, Says, Script, Shown};
+use recraft_lesson::{Beat, Layout, Lesson, Role, Says, Script, Shown};
 use recraft_sim::command::Command;
 use recraft_words::t;
 use recraft_words::wide::{columns, word_count};

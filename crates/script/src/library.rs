@@ -6,7 +6,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use recraft_history::lesson::{Lesson, Part};
+use recraft_lesson::{Lesson, Part};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::Mistake;
 use recraft_rules::book::LineSet;

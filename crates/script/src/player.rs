@@ -15,8 +15,8 @@ use std::cell::RefCell;
 
 use recraft_checks::{Property, Violation};
 use recraft_history::Moment;
-use recraft_history::lesson::{self, Grouped, Kind, Layout, Link, Marks, Phrase, YourMove, read_links};
 use recraft_history::measure::Meter;
+use recraft_lesson::{self as lesson, Grouped, Kind, Layout, Link, Marks, Phrase, YourMove, read_links};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::command::{Command, CommandError, TimedCommand};

@@ -44,7 +44,7 @@ mod words;
 
 use std::fmt::Write as _;
 
-use recraft_history::lesson::nodes_by_name;
+use recraft_lesson::nodes_by_name;
 use recraft_logs::{Contradiction, Member, NotLeader, State, Verdict, dangers, decide, least_term};
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Operation;

@@ -1,7 +1,7 @@
 //! What is probably wrong in a scenario that can still be played: a start state that no cluster can reach, a name
 //! in braces that no line gives, and a link or a button that leads nowhere.
 
-use recraft_history::lesson::{Link, link_targets, named_by_link};
+use recraft_lesson::{Link, link_targets, named_by_link};
 use recraft_protocol::table::SmallSet;
 use recraft_words::punctuation::two_sentences;
 use recraft_words::t;

@@ -1,7 +1,7 @@
 //! The requests and answers of the worker.
 
-use recraft_history::lesson::Script;
 use recraft_history::{Moment, Note};
+use recraft_lesson::Script;
 use recraft_marks::exam::Exam;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;

@@ -185,7 +185,7 @@ pub(crate) fn flaws(errors: Vec<ScenarioError>) -> Vec<Flaw> {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::Script;
+    use recraft_lesson::Script;
     use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
     use recraft_script::Completion;
     use recraft_search::explore::Shard;

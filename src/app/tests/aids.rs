@@ -1,6 +1,6 @@
 //! Why?, the fault map, notes, random faults and Shorten on the whole page.
 
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_protocol::io::Timer;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};

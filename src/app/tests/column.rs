@@ -1,6 +1,6 @@
 //! The side column: when it opens and closes, and what it shows.
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::types::ClusterId;
 

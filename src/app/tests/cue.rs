@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Cue, Kind, Lesson, Marks, Says, Shown, Spot};
+use recraft_lesson::{Cue, Kind, Lesson, Marks, Says, Shown, Spot};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::name_look::Look;
 use recraft_scene::palette::Theme;

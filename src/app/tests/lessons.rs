@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Lesson, Link, Says};
+use recraft_lesson::{Lesson, Link, Says};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still_at;
 use recraft_scene::lanes::Detail;

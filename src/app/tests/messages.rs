@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_protocol::message::Body;
 use recraft_protocol::types::NodeId;
 use recraft_script::library::{Entry, course};

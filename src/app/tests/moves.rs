@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Lesson, Spot, Verb, YourMove};
+use recraft_lesson::{Lesson, Spot, Verb, YourMove};
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::view::View;
 use recraft_script::lesson::script;
@@ -338,7 +338,7 @@ fn solve(name: &str, presses: &str) -> Session {
                 "leader" => press(&mut session, &[leader]),
                 "a" | "b" | "c" | "d" => press(&mut session, &[others["abcd".find(word).unwrap()]]),
                 "reply" => {
-                    let is_reply = |press: &&recraft_history::lesson::Press| {
+                    let is_reply = |press: &&recraft_lesson::Press| {
                         let Spot::Message(id) = press.spot else { return false };
                         matches!(
                             session.world().flight(id).unwrap().to,

@@ -1,6 +1,6 @@
 //! With the line `names`, no text calls a node by its number.
 
-use recraft_history::lesson::{Shown, pieces};
+use recraft_lesson::{Shown, pieces};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still;
 use recraft_scene::svg::svg;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Lesson;
+use recraft_lesson::Lesson;
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still;
 use recraft_scene::scene::{Face, LinkKind, Look, Mark, Scene};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Layout, Part, Says};
+use recraft_lesson::{Layout, Part, Says};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_scene::scene::Scene;

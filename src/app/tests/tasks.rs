@@ -1,17 +1,16 @@
 //! Plays tasks as a student does: with forbidden and wasted actions, Undo, and another attempt.
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_protocol::types::NodeId;
 use recraft_script::library::{Entry, course};
 use recraft_script::parse;
 use recraft_script::task::Judge;
 use recraft_sim::command::Command;
 
+use super::lab::Lab;
 use crate::features::offers::model::Offers;
 use crate::msg::Msg;
 use crate::session::{Action, Preset, Session, Speed, TaskCard, TaskPlayer, TaskStep, Travel};
-
-use super::lab::Lab;
 
 const TASK: &str = r#"recraft scenario 1
 nodes 5

@@ -1,6 +1,6 @@
 //! The names and numbers of views in captions, links and the storage of a tab. They are released, so each must open its place.
 
-use recraft_history::lesson::VIEWS;
+use recraft_lesson::VIEWS;
 use recraft_scene::lanes::Detail;
 
 use super::lab::Lab;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Layout, Lesson, Part, Shown};
+use recraft_lesson::{Layout, Lesson, Part, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_scene::name_look::Look;
 use recraft_scene::view::Sees;
@@ -16,6 +16,7 @@ use recraft_telling::words::lists::all_of;
 use recraft_words::NUMBERS;
 use recraft_worker::Request;
 
+use super::panels_of;
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
 use crate::features::introductions::EARLIER_SPLIT;
 use crate::features::stage::cue::cue;
@@ -28,8 +29,6 @@ use crate::session::{
     Action, Event, Guide, HarmSearch, LessonStep, Preset, Session, Travel, YouCard, YouStep,
 };
 use crate::ui::names::look;
-
-use super::panels_of;
 
 fn levels() -> Vec<Rc<Entry>> {
     Entry::all().into_iter().filter(|entry| entry.part() == Some(Part::Levels)).map(Rc::new).collect()

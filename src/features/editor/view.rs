@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_script::library::Entry;
 use recraft_words::t;
 use recraft_worker::Flaw;
 use yew::prelude::*;
 
+use super::model::{BYTES_MAX, Diagnosis, Writing, blank, blank_task};
 use crate::browser::{take_choice, take_files, value_of};
 use crate::msg::{EditorMsg, Msg};
 use crate::page::library::{Library, scenarios};
@@ -15,8 +16,6 @@ use crate::ui::earlier::earlier_text;
 use crate::ui::element::{button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{press, send};
-
-use super::model::{BYTES_MAX, Diagnosis, Writing, blank, blank_task};
 
 pub const WRITING: &str = "writing";
 /// The value of a new task in the menu. No scenario has this name.

@@ -68,7 +68,7 @@ fn has_apple(node: &Node) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::Spot;
+    use recraft_lesson::Spot;
     use recraft_script::moves::first_toy;
     use recraft_sim::chance::Chance;
     use recraft_sim::command::Command;

@@ -1,6 +1,6 @@
 //! The letters of a figure from a paper. Each stands at the moment of its caption, and leads there.
 
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_scene::lanes::Picture;
 use recraft_words::t;
 use yew::prelude::*;

@@ -1,14 +1,13 @@
 //! The lectures of the lab.
 
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_script::slide::Slide;
-
-use crate::activity::QuestionLink;
-use crate::page::library::{Library, scenario};
 
 use super::list::Lecture;
 use super::target::{Opens, Target};
 use super::view::about;
+use crate::activity::QuestionLink;
+use crate::page::library::{Library, scenario};
 
 const RAFT: &str = include_str!("../../../lectures/raft.md");
 const RECRAFT: &str = include_str!("../../../lectures/recraft.md");

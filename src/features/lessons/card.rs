@@ -12,7 +12,7 @@
 //! The button for the next beat is `#lesson-next`, and the button for the previous one is `#lesson-back`. The
 //! choices are `[data-choice="0"]` and so on.
 
-use recraft_history::lesson::{Group, Link, Says, source_host, with_node_names};
+use recraft_lesson::{Group, Link, Says, source_host, with_node_names};
 use recraft_scene::view::target_of;
 use recraft_script::lesson::pages_before;
 use recraft_telling::words::lists::{all_of, without_repeats};
@@ -20,6 +20,7 @@ use recraft_words::punctuation::{signs, with_brackets};
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
+use super::ways::{named_hand_in, try_it, ways};
 use crate::activity::{Activity, Asker, Kept};
 use crate::features::introductions;
 use crate::features::moves::card as moves;
@@ -37,8 +38,6 @@ use crate::ui::names::{Names, styled};
 use crate::ui::notice::way_home;
 use crate::ui::press::{act, icon_button, intend, press};
 use crate::ui::rows::{Room, Rows, are_short};
-
-use super::ways::{named_hand_in, try_it, ways};
 
 /// The task that follows a lesson.
 pub struct NowYou {

@@ -26,7 +26,7 @@ pub const STORED_TITLES: [(&str, &str); 4] = [
 
 /// The lessons and tasks of the course, then the scenarios with captions.
 #[cfg(test)]
-pub fn english() -> Vec<Rc<recraft_history::lesson::Lesson>> {
+pub fn english() -> Vec<Rc<recraft_lesson::Lesson>> {
     use recraft_script::library::course;
 
     let course = course(Entry::all()).into_iter().map(Rc::new);
@@ -250,7 +250,7 @@ pub const fn taught_lines(chapter: Chapter) -> &'static [Line] {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::{Beat, Says};
+    use recraft_lesson::{Beat, Says};
     use recraft_script::library::course;
 
     use super::*;

@@ -1,7 +1,7 @@
 //! Draws the game of a level. Not every game teaches equally well, so the page passes over some seeds. A seed that an address
 //! gives is always played.
 
-use recraft_history::lesson::Script;
+use recraft_lesson::Script;
 use recraft_script::library::Entry;
 use recraft_sim::turn::{Answer, Turn};
 
@@ -42,7 +42,7 @@ fn is_majority_too_few(turn: &Turn) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::Says;
+    use recraft_lesson::Says;
 
     use super::*;
 

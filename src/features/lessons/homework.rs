@@ -1,17 +1,16 @@
 //! The way through the stories and the quizzes of the chapters, for a reader on the path and for a student with homework.
 
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_script::chapters::{self, ChapterWork, Chapters};
 use recraft_share::hand_in::{Answer, Work};
 
+use super::ending::Epilogue;
+use super::{Course, course};
 use crate::activity::Activity;
 use crate::input::Destination;
 use crate::msg::Chapter;
 use crate::page::Page;
 use crate::page::library::scenario;
-
-use super::ending::Epilogue;
-use super::{Course, course};
 
 /// What the link of a teacher asks for.
 #[derive(Clone, Copy, Debug, Default)]

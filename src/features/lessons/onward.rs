@@ -2,13 +2,16 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Link, Part};
+use recraft_lesson::{Link, Part};
 use recraft_rules::book::Line;
 use recraft_script::library::Entry;
 use recraft_script::rulebook::LineRun;
 use recraft_telling::words::rulebook::short_name;
 use recraft_words::t;
 
+use super::Course;
+use super::card::NowYou;
+use super::course::{self, chapter_of, stop_after, stop_of};
 use crate::activity::Activity;
 use crate::features::practice;
 use crate::msg::{Chapter, LessonsMsg, Msg, Tab};
@@ -17,10 +20,6 @@ use crate::page::library::{Library, scenario};
 use crate::session::{Action, LessonCard, TaskStep};
 use crate::ui::element::{Element, button};
 use crate::ui::press::press;
-
-use super::Course;
-use super::card::NowYou;
-use super::course::{self, chapter_of, stop_after, stop_of};
 
 impl Course {
     /// The lessons, scenarios and views to which the shown caption links, with their titles.

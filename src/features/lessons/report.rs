@@ -1,9 +1,15 @@
 //! What follows from the reader's position in a lesson or task: the progress, the result for a learning platform, and the
 //! view that a caption opens.
 
-use recraft_history::lesson::{Link, Part};
+use recraft_lesson::{Link, Part};
 use recraft_share::hand_in::Work;
 
+use super::Course;
+use super::course::{is_on_path, stop_of};
+use super::ending::Ending;
+use super::games::Game;
+use super::standing::Standing;
+use super::wins::Win;
 use crate::activity::{Activity, Asker};
 use crate::browser;
 use crate::features::introductions::STORIES;
@@ -13,13 +19,6 @@ use crate::page::Page;
 use crate::page::library::Loading;
 use crate::page::opening::FORWARD;
 use crate::session::LessonCard;
-
-use super::Course;
-use super::course::{is_on_path, stop_of};
-use super::ending::Ending;
-use super::games::Game;
-use super::standing::Standing;
-use super::wins::Win;
 
 impl Course {
     /// Call this after the events of the activity.

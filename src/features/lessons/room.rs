@@ -1,15 +1,14 @@
 //! What the steps of a lesson put into the card. The highest one decides its height: see [`rows`](crate::ui::rows).
 
-use recraft_history::lesson::{Says, Script, read_links, with_node_names};
+use recraft_lesson::{Says, Script, read_links, with_node_names};
 use recraft_script::moves::Challenge;
 use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
 
+use super::onward::linked_line;
 use crate::page::library::scenario;
 use crate::session::{Challenges, LessonCard, buttons_max};
 use crate::ui::rows::Room;
-
-use super::onward::linked_line;
 
 /// The steps of the lesson and of its side roads. `has_links` says whether the card shows the links of its captions.
 pub fn steps(card: &LessonCard, has_links: bool, names: &NodeNames) -> Vec<Room> {

@@ -1,7 +1,7 @@
 //! How far the reader has come in the open lesson or task. A script for a learning platform gets this: see
 //! [`tell_result`](crate::browser::tell_result).
 
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_share::hand_in::{Answer, Work};
 
 use crate::activity::Activity;

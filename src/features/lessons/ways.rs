@@ -1,11 +1,13 @@
 //! The last row of a lesson's card. The main button always sends [`Intent::Forward`], and its name says what this does now.
 
-use recraft_history::lesson::with_node_names;
+use recraft_lesson::with_node_names;
 use recraft_script::chapters::ChapterWork;
 use recraft_script::lesson::{step_count, word_for_next};
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::card::Around;
+use super::course;
 use crate::features::moves::card as moves;
 use crate::input::{Destination, Effect, Intent};
 use crate::msg::{Chapter, LessonsMsg, Msg};
@@ -14,9 +16,6 @@ use crate::session::{LessonCard, ReaderState};
 use crate::ui::element::{Element, button, span};
 use crate::ui::press::{intend, press};
 use crate::ui::rows::Ways;
-
-use super::card::Around;
-use super::course;
 
 pub fn ways(card: &LessonCard, after: &Destination, has_task: bool, around: Around<'_>) -> Ways {
     let on = around.names.on;

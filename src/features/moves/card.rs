@@ -1,19 +1,18 @@
 //! The parts of a move in the three [rows](crate::ui::rows). A lesson and a task put them into their cards.
 
-use recraft_history::lesson::{Spot, Verb};
+use recraft_lesson::{Spot, Verb};
 use recraft_script::moves::{Instruction, label};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::pressing;
+use super::words;
 use crate::msg::Msg;
 use crate::session::{Action, ChallengeCard, MoveCard, MoveKind, MoveStep, Outcome, Rewind, TaskGoal, Tool};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::{Names, Words, styled};
 use crate::ui::press::{act, grey};
-
-use super::pressing;
-use super::words;
 
 /// Row 1 of a challenge, below or in the place of its caption: what a win teaches, the goal, or a hint.
 pub fn words(card: &MoveCard, caption: Html, names: Names<'_>) -> Element {

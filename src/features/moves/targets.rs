@@ -1,17 +1,16 @@
 //! The targets of a move. Each is a real button on top of its thing in the picture, with the orange sign of its verb.
 
-use recraft_history::lesson::{Press, Spot};
+use recraft_lesson::{Press, Spot};
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::Scene;
 use recraft_script::moves::label;
 use recraft_words::t;
 
+use super::{pressing, words};
 use crate::browser::set_variable;
 use crate::page::Page;
 use crate::session::{MoveCard, MoveStep};
 use crate::ui::element::{Element, button, div, span};
-
-use super::{pressing, words};
 
 /// Where a target stands whose thing is not in the picture: this far above the lower edge, with this size.
 const LOOSE: Rect = Rect::new(0.0, 20.0, 56.0, 26.0);

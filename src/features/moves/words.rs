@@ -1,6 +1,6 @@
 //! The sign of each press, and the words for the tools.
 
-use recraft_history::lesson::Verb;
+use recraft_lesson::Verb;
 use recraft_scene::icons;
 use recraft_script::moves::{self, Choice, Instruction};
 use recraft_words::t;

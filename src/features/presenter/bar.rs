@@ -1,6 +1,6 @@
 //! The bar of the presenter view: what a lecturer needs for a question from the room.
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_words::t;

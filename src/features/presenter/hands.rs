@@ -1,6 +1,6 @@
 //! At a question, the lecturer types how many hands the room has raised for each answer. The room sees bars.
 
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_protocol::table::Table;
 use recraft_words::full_width::narrowed;
 use recraft_words::t;

@@ -1,7 +1,7 @@
 //! The run beside the list on the page of the rulebook: its title, its stage, its captions and its buttons.
 
 use recraft_checks::Property;
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_rules::book::{Harm, LineSet};
 use recraft_script::rulebook::{LineRun, main_violation};
 use recraft_telling::words::checks::title;
@@ -10,6 +10,9 @@ use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::column::code_button;
+use super::list::switch;
+use super::page::opening;
 use crate::activity::{Beside, RulebookPage};
 use crate::features::lessons::card::way_back;
 use crate::features::sharing::view::COPY_BLOCK;
@@ -24,10 +27,6 @@ use crate::ui::icon::Icon;
 use crate::ui::names::{Names, styled};
 use crate::ui::press::{intend, press};
 use crate::ui::rule_line::{numbered, numbers};
-
-use super::column::code_button;
-use super::list::switch;
-use super::page::opening;
 
 /// The id of the button that opens the editor.
 pub(super) const EDIT: &str = "edit-line";

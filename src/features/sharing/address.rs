@@ -4,7 +4,7 @@
 //! brings the captions at once. A run is always possible, and stays the same in later versions of the lab.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Layout, Lesson, Says};
+use recraft_lesson::{Layout, Lesson, Says};
 use recraft_protocol::edition::Edition;
 use recraft_script::write::time;
 use recraft_words::t;

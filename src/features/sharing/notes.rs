@@ -1,6 +1,6 @@
 //! Shares a run with its notes as captions: as a link, as HTML, and as the code block of a figure.
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_script::write::quoted;
 use recraft_words::{t, tn};
 use recraft_worker::{Answer, Request};

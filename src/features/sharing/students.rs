@@ -1,9 +1,13 @@
 //! The link with which a teacher gives out the task, the lesson or the quiz on the stage, and its QR code for the lecture room.
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::address::OnStage;
+use super::model::NewLink;
+use super::qr;
+use super::view::{Form, Link};
 use crate::activity::Handout;
 use crate::browser::{self, Home};
 use crate::msg::{Dialog, Msg, SharingMsg};
@@ -11,11 +15,6 @@ use crate::page::Page;
 use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, button, component, div, el, p};
 use crate::ui::press::press;
-
-use super::address::OnStage;
-use super::model::NewLink;
-use super::qr;
-use super::view::{Form, Link};
 
 /// Makes the link, if there is something for students on the stage. `number` is that of the link to the run.
 pub(super) fn make_link(page: &Page, number: u32) {

@@ -1,6 +1,6 @@
 //! A worksheet of this moment: the question, the logs, empty rows for afterwards, and a QR code of the solution.
 
-use recraft_history::lesson::{Kind, Layout, Says, with_node_names};
+use recraft_lesson::{Kind, Layout, Says, with_node_names};
 use recraft_scene::board::worksheet as pictures;
 use recraft_scene::compose::still_at;
 use recraft_scene::palette::Theme;
@@ -11,16 +11,15 @@ use recraft_words::punctuation::two_sentences;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::address::{OnStage, Purpose};
+use super::qr;
+use super::view::{Form, Link};
 use crate::browser;
 use crate::features::stage::cue::cue;
 use crate::page::Page;
 use crate::session::{Session, YouCard};
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::picture::picture;
-
-use super::address::{OnStage, Purpose};
-use super::qr;
-use super::view::{Form, Link};
 
 /// The width of the pictures, and the height of a row and of what is above the rows, in pixels. With seven rows, both
 /// pictures fit on one page.

@@ -1,7 +1,7 @@
 //! Decides what is lit on the stage, and which kinds of marks wait. The script of a lesson asks for both. But the page
 //! also writes captions itself, and the reader can ask for more.
 
-use recraft_history::lesson::{Cue, Kind, Kinds, Marks, Verb};
+use recraft_lesson::{Cue, Kind, Kinds, Marks, Verb};
 use recraft_scene::palette::Theme;
 use recraft_sim::turn::Answer;
 

@@ -27,7 +27,7 @@ pub mod view;
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Shown;
+use recraft_lesson::Shown;
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::hand::Hand;
 use recraft_scene::motion::Motion;

@@ -1,6 +1,6 @@
 //! Decides what the picture on the stage shows, and draws it.
 
-use recraft_history::lesson::{Cue, Kind, Layout, Spot};
+use recraft_lesson::{Cue, Kind, Layout, Spot};
 use recraft_scene::compose::{frame, frame_with, logged};
 use recraft_scene::first_screen;
 use recraft_scene::geometry::{Point, pt};
@@ -12,6 +12,10 @@ use recraft_scene::view::{BoardView, Covered, Labels, RuleNotes, Target, Time, V
 use recraft_sim::world::World;
 use recraft_words::t;
 
+use super::Stage;
+use super::covered::covered;
+use super::cue::cue;
+use super::node_tools::node_with_tools;
 use crate::activity::Activity;
 use crate::browser;
 use crate::features::introductions::YOU;
@@ -20,11 +24,6 @@ use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::msg::StageMsg;
 use crate::page::Page;
 use crate::session::{ReaderState, Session};
-
-use super::Stage;
-use super::covered::covered;
-use super::cue::cue;
-use super::node_tools::node_with_tools;
 
 /// Below this share of real time, the reader can follow single messages.
 const SLOW: f64 = 0.015;

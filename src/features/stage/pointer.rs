@@ -1,6 +1,6 @@
 //! Turns the gestures of a mouse or a finger on the stage into actions of the session.
 
-use recraft_history::lesson::Spot;
+use recraft_lesson::Spot;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_scene::cutting::Landing;
 use recraft_scene::geometry::Point;

@@ -1,6 +1,6 @@
 //! A slide is a question first. The row below the board shows its answers only on request.
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_telling::facts::Facts;
 use recraft_telling::safety::SafeEntries;
 use recraft_words::t;

@@ -1,15 +1,14 @@
 //! Texts that explain what is under the pointer, and how to use a tool.
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_scene::view::Target;
 use recraft_telling::facts::plain_raft;
 use recraft_telling::words::lists::time_in_brief;
 use recraft_words::t;
 
+use super::Stage;
 use crate::page::Page;
 use crate::session::draft::Draft;
-
-use super::Stage;
 
 impl Stage {
     /// Explains the badge under the pointer, unless the user is dragging.

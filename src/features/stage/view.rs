@@ -1,6 +1,6 @@
 //! The stage: a canvas that is hidden from screen readers, and the controls on top of it.
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::ClusterId;
 use recraft_scene::board::in_words;
@@ -16,6 +16,9 @@ use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::Stage;
+use super::message_tools::{message_tools, message_with_tools};
+use super::node_tools::{node_tools, node_with_tools};
 use crate::browser::{capture, pressed, pressed_beside, wheel};
 use crate::features::introductions::YOU;
 use crate::features::stage::questions::is_slide;
@@ -28,10 +31,6 @@ use crate::ui::icon::Icon;
 use crate::ui::press::{
     act, acting, carry_out, icon_button, layout_button, press, send, unless, word_button,
 };
-
-use super::Stage;
-use super::message_tools::{message_tools, message_with_tools};
-use super::node_tools::{node_tools, node_with_tools};
 
 /// The id of the part of the stage that takes the keyboard focus.
 pub const PICTURE: &str = "stage-picture";

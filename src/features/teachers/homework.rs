@@ -1,11 +1,12 @@
 //! The form that makes the link for students, and an exam.
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_script::practice::quiz::QUESTIONS_MAX;
 use recraft_words::t;
 use recraft_worker::Exam;
 use yew::prelude::*;
 
+use super::{CHAPTERS, OWN, QUIZ, Teachers};
 use crate::browser::{self, Home, value_of};
 use crate::features::inspector::view::parts::folded;
 use crate::features::lessons::course;
@@ -16,8 +17,6 @@ use crate::ui::checkbox::checkbox;
 use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, button, component, div, el, p, span};
 use crate::ui::press::press;
-
-use super::{CHAPTERS, OWN, QUIZ, Teachers};
 
 /// The kinds and the number of the questions.
 fn questions(state: &Teachers, library: &Library, on: &Callback<Msg>) -> Element {

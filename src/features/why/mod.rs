@@ -5,7 +5,7 @@ mod variants;
 use std::ops::Range;
 
 use recraft_history::edit::{Edit, Pin};
-use recraft_history::lesson::Says;
+use recraft_lesson::Says;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::client::FIRST_LOAD_CLIENT;

@@ -4,7 +4,7 @@ pub mod card;
 pub mod level;
 pub mod verdict;
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_protocol::table::Table;
 use recraft_words::t;
 use recraft_worker::Answer;

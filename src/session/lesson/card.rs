@@ -2,12 +2,11 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Cue, Kind, Lesson, Link, Says};
-
-use crate::session::Session;
+use recraft_lesson::{Beat, Cue, Kind, Lesson, Link, Says};
 
 use super::side_road::Fork;
 use super::{Challenges, is_question};
+use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonCard {

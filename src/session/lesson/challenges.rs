@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::Lesson;
+use recraft_lesson::Lesson;
 use recraft_protocol::table::Table;
 use recraft_script::moves::Challenge;
 

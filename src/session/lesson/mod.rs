@@ -29,8 +29,8 @@ mod steps;
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Cue, Lesson, Says};
 use recraft_history::{BranchId, Moment};
+use recraft_lesson::{Beat, Cue, Lesson, Says};
 use recraft_protocol::table::SmallSet;
 use recraft_script::moves::Challenge;
 

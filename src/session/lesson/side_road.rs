@@ -4,11 +4,10 @@
 use std::rc::Rc;
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Cue, Lesson, Script};
-
-use crate::session::Session;
+use recraft_lesson::{Cue, Lesson, Script};
 
 use super::{Challenges, LessonCard, LessonPlayer};
+use crate::session::Session;
 
 /// How long time runs back, in real milliseconds.
 const REWIND_MS: f64 = 600.0;

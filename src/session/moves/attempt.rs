@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Press, Spot, Verb};
+use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::types::NodeSet;
 use recraft_script::moves::{AttemptRun, Challenge, Ending, cut_around, presses};
 use recraft_script::task::ActionKind;
@@ -11,10 +11,9 @@ use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 
-use crate::session::Session;
-
 use super::tools::{Reach, side_of, with_node_switched};
 use super::{Attempt, MoveStep, Moves, Rewind};
+use crate::session::Session;
 
 impl Session {
     /// Makes the run on the stage a toy without captions. It must be at the start of this challenge.

@@ -1,13 +1,12 @@
 //! What the page shows of the open move.
 
-use recraft_history::lesson::{MoveCue, Press, Verb};
+use recraft_lesson::{MoveCue, Press, Verb};
 use recraft_protocol::mistakes::Mistakes;
 use recraft_script::moves::{Challenge, Ending};
 use recraft_words::t;
 
-use crate::session::{Session, TaskGoal};
-
 use super::{Open, Rewind, Tool};
+use crate::session::{Session, TaskGoal};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MoveKind {

@@ -3,14 +3,13 @@
 //! The last press only lets the script go on. So the run is the same in each order, and later captions stay true. Until then, a
 //! branch shows what the reader has pressed.
 
-use recraft_history::lesson::{Press, Spot, Verb, YourMove};
+use recraft_lesson::{Press, Spot, Verb, YourMove};
 use recraft_protocol::types::NodeSet;
 use recraft_script::moves::cut_around;
 use recraft_sim::command::{Command, TimedCommand};
 
-use crate::session::Session;
-
 use super::MoveStep;
+use crate::session::Session;
 
 /// The presses of a guided move, and how far the reader has come.
 pub struct GuidedMove {

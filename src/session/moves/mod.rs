@@ -27,8 +27,8 @@ mod tools;
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Press, Spot, Verb, YourMove};
 use recraft_history::{BranchId, Moment};
+use recraft_lesson::{Press, Spot, Verb, YourMove};
 use recraft_protocol::types::NodeSet;
 use recraft_script::moves::Challenge;
 use recraft_script::task::ActionKind;

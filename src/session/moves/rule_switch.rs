@@ -1,6 +1,6 @@
 //! After a win against a wrong rule, its switch replays the same attack with the rule on.
 
-use recraft_history::lesson::{Press, Spot, Verb};
+use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::mistakes::Mistakes;
 use recraft_script::moves::Challenge;
 use recraft_sim::command::Command;

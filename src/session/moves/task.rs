@@ -1,16 +1,15 @@
 //! Presses in a task. Each gives an ordinary command, so the judge and the hand-in see the same run as after a form.
 
 use recraft_history::Moment;
-use recraft_history::lesson::{Press, Spot, Verb};
+use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::types::NodeSet;
 use recraft_script::moves::{Ending, Outlook, cut_around};
 use recraft_script::task::{ActionKind, Task};
 use recraft_sim::command::Command;
 
-use crate::session::{Session, Travel};
-
 use super::MoveStep;
 use super::tools::{Reach, buttons_max, has_one_request, side_of, with_node_switched};
+use crate::session::{Session, Travel};
 
 /// Whether presses are enough for a task. Changes of the members need a form: one action can add and remove several nodes.
 fn is_by_hand(task: &Task) -> bool {

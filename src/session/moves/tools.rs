@@ -1,6 +1,6 @@
 //! Turns what a challenge or a task allows into presses. A press on a node can have only one meaning at a time: the *tool*.
 
-use recraft_history::lesson::{Press, Spot, Verb};
+use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::model::{Condition, NodeFact};
@@ -11,11 +11,10 @@ use recraft_sim::flight::Fate;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
+use super::Open;
 use crate::session::Session;
 use crate::session::commands::OWN_CLIENTS;
 use crate::session::next_value::asked_for;
-
-use super::Open;
 
 /// The key of a request if no goal names one.
 const USUAL_KEY: &str = "apple";

@@ -1,7 +1,7 @@
 //! What the page shows of a task.
 
 use recraft_history::Moment;
-use recraft_history::lesson::with_node_names;
+use recraft_lesson::with_node_names;
 use recraft_protocol::rules::Rule;
 use recraft_script::task::ActionKind;
 use recraft_telling::words::lists::sentence;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Lesson, Says, Script};
 use recraft_history::{Branch, Moment};
+use recraft_lesson::{Beat, Lesson, Says, Script};
 
 use super::Solution;
 use crate::session::Session;

@@ -1,6 +1,6 @@
 //! Each lesson of the course passes, and its run answers its questions.
 
-use recraft_history::lesson::pieces;
+use recraft_lesson::pieces;
 use recraft_script::model::{Instruction, Question, Scenario};
 use recraft_script::player::Telling;
 use recraft_script::{parse, play};

@@ -2,7 +2,7 @@
 //! records the controls of all views, to find those that no test uses.
 
 use recraft_e2e::{Look, Outcome, Page, Scheme, Size, in_each_browser_as, key};
-use recraft_history::lesson::VIEWS;
+use recraft_lesson::VIEWS;
 
 /// Clicks the element that matches a selector.
 fn click(page: &Page, css: &str) -> Outcome {

@@ -2,7 +2,7 @@
 //! switching between two runs, and closing notices.
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
-use recraft_history::lesson::VIEWS;
+use recraft_lesson::VIEWS;
 
 /// Selects an item in the outline with the keyboard.
 fn select(page: &Page, name: &str) -> Outcome {

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use recraft_e2e::{
     Look, Outcome, Page, Size, in_each_browser, in_each_browser_on, key, page_in_test_languages,
 };
-use recraft_history::lesson::VIEWS;
+use recraft_lesson::VIEWS;
 
 /// Words that are the same in every language: names, keys, formats, and the words of the scenario language.
 const SAME_EVERYWHERE: &[&str] = &[

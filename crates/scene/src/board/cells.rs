@@ -1,9 +1,12 @@
 //! Makes the cells of a row, and writes their faces and terms.
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::{Index, Term};
 use recraft_words::{t, tn};
 
+use super::columns::Column;
+use super::grid::Grid;
+use super::{Entry, PlacedBoard, Row};
 use crate::face::CellFace;
 use crate::geometry::{Rect, pt};
 use crate::layout::LEAST_LETTERS;
@@ -11,10 +14,6 @@ use crate::palette::{Ink, Tone};
 use crate::scene::{Align, BOLD, BoardCell, CellKind, Scene, Words};
 use crate::text::width;
 use crate::view::View;
-
-use super::columns::Column;
-use super::grid::Grid;
-use super::{Entry, PlacedBoard, Row};
 
 /// The room between the edge of a cell and its texts, in pixels.
 const INSET: f32 = 2.0;

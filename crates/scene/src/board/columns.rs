@@ -1,19 +1,18 @@
 //! Chooses the indexes that get a column of their own. The others are folded: a column stands for a whole stretch.
 
-use recraft_history::lesson::Shown;
+use recraft_lesson::Shown;
 use recraft_protocol::types::Index;
 use recraft_telling::node_log::BEFORE_CONDITION;
 
+use super::grid::Grid;
+use super::headings::heading_size;
+use super::{Board, Content, Row};
 use crate::face::{CellFace, least_width};
 use crate::layout::{LEAST_LETTERS, SMALL};
 use crate::scene::{BOLD, Loss};
 use crate::subject::Harm;
 use crate::text::width;
 use crate::view::{Target, View};
-
-use super::grid::Grid;
-use super::headings::heading_size;
-use super::{Board, Content, Row};
 
 /// The largest number of columns, on a wide stage and on a narrow one.
 const COLUMNS_MAX: usize = 16;

@@ -1,19 +1,18 @@
 //! Frames the entries that the nodes compare in an election or for an `AppendEntries`, and says what each node decides.
 
-use recraft_history::lesson::{Cue, Kind, Shown};
+use recraft_lesson::{Cue, Kind, Shown};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use recraft_words::t;
 
+use super::PlacedBoard;
+use super::columns::Column;
 use crate::geometry::pt;
 use crate::palette::Ink;
 use crate::scene::{Align, BOLD, CheckMark, Words};
 use crate::text::width;
-
-use super::PlacedBoard;
-use super::columns::Column;
 
 /// The entry of one node in a comparison.
 pub(crate) struct Compared {

@@ -1,9 +1,12 @@
 //! Draws what is around the rows: hulls, the bands of committed entries, lit columns, and cuts.
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
+use super::columns::{Column, named_indexes};
+use super::grid::{LINE, PAD};
+use super::{CommittedRange, Group, PlacedBoard};
 use crate::contour::rounded;
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
@@ -11,10 +14,6 @@ use crate::palette::Ink;
 use crate::scene::{Align, BOLD, Band, BoardMark, Cut, Hull, Mark, NodeMark, Scene, Seam, Words};
 use crate::text::width;
 use crate::view::Target;
-
-use super::columns::{Column, named_indexes};
-use super::grid::{LINE, PAD};
-use super::{CommittedRange, Group, PlacedBoard};
 
 /// The width of the red ring around a node, in pixels.
 pub(super) const ALARM_RING: f32 = 3.5;

@@ -1,11 +1,12 @@
 //! Where the rows of the board belong. This depends only on who stands where, so no election and no entry moves a node.
 
-use recraft_history::lesson::Kind;
+use recraft_lesson::Kind;
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
 use recraft_words::wide;
 use recraft_words::{NodeNames, t};
 
+use super::Board;
 use crate::camera::Camera;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::layout::{LEAST_LETTERS, NOTE, Places, Plan, SMALL, Spot, is_wide, seats_in_row};
@@ -14,8 +15,6 @@ use crate::short_names::ShortNames;
 use crate::subject::Client;
 use crate::text::width;
 use crate::view::View;
-
-use super::Board;
 
 /// The largest text, in pixels.
 const LETTERS: f32 = 21.0;

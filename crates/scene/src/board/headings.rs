@@ -1,18 +1,17 @@
 //! Writes the lines around the rows. Above are the title, the headings and the indexes. Below are the names of bands and symbols.
 
-use recraft_history::lesson::Kind;
+use recraft_lesson::Kind;
 use recraft_words::{NodeNames, t};
 
+use super::columns::room_to_write;
+use super::grid::LINE;
+use super::{Group, PlacedBoard, READABLE};
 use crate::geometry::pt;
 use crate::layout::{LEAST_LETTERS, SMALL};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Align, BOLD, BoardMark, Mark, RowMark, Scene, Symbol, Words};
 use crate::text::{clip, width};
 use crate::view::View;
-
-use super::columns::room_to_write;
-use super::grid::LINE;
-use super::{Group, PlacedBoard, READABLE};
 
 /// The size of these texts, relative to those in the rows.
 const SMALLER: f32 = 0.8;

@@ -25,7 +25,7 @@ mod worksheet;
 
 use std::sync::Arc;
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::log::Payload;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, Term};
 use recraft_sim::stage::staged_client;

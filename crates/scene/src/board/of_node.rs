@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::config::Stage;
 use recraft_protocol::log::Entry as LogEntry;
 use recraft_protocol::message::Body;
@@ -14,16 +14,15 @@ use recraft_sim::turn::{Answer, OldCluster, Turn};
 use recraft_sim::world::World;
 use recraft_words::t;
 
+use super::frames::ALARM_RING;
+use super::of_run::name;
+use super::{Board, Content, Entry, Group, NO_VOTE, PlacedBoard, ROWS_MAX, Row, Veil};
 use crate::facts::Facts;
 use crate::geometry::Rect;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BoardMark, Mark, Scene};
 use crate::short_names::ShortNames;
 use crate::view::{Sees, View};
-
-use super::frames::ALARM_RING;
-use super::of_run::name;
-use super::{Board, Content, Entry, Group, NO_VOTE, PlacedBoard, ROWS_MAX, Row, Veil};
 
 /// The node that the reader is, while the picture shows only what it knows.
 pub(crate) struct Knowledge<'a> {

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use recraft_checks::lineage::ClusterRecord;
-use recraft_history::lesson::{Cue, Kind, Shown};
+use recraft_lesson::{Cue, Kind, Shown};
 use recraft_protocol::message::{Body, Message};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, Index, NodeId};
@@ -14,16 +14,15 @@ use recraft_telling::node_log::NodeLog;
 use recraft_telling::safety::SafeEntries;
 use recraft_words::t;
 
+use super::{
+    Board, ClusterName, CommittedRange, ConsistencyCheck, Content, Entry, Group, NO_VOTE, Progress, Row,
+    Votes,
+};
 use crate::facts::{Facts, NodeFacts, Standing};
 use crate::palette::{Ink, Tone};
 use crate::short_names::ShortNames;
 use crate::subject::of_run::{rules, split_plan};
 use crate::view::{Target, View};
-
-use super::{
-    Board, ClusterName, CommittedRange, ConsistencyCheck, Content, Entry, Group, NO_VOTE, Progress, Row,
-    Votes,
-};
 
 /// The leader among these items. If there are several, the board could not say whose beliefs it shows.
 #[must_use]

@@ -1,18 +1,17 @@
 //! Draws the rows: term, vote and cells, what a leader believes, and who can win.
 
-use recraft_history::lesson::Kind;
+use recraft_lesson::Kind;
 use recraft_protocol::types::Index;
 use recraft_words::t;
 
+use super::columns::{Column, room_to_write};
+use super::{ConsistencyCheck, PlacedBoard, Row};
 use crate::geometry::{Rect, pt};
 use crate::palette::Ink;
 use crate::scene::{
     Align, BOLD, BoardCell, BoardMark, CellKind, CheckMark, Crown, Mark, RowMark, Scene, VotesMark, Words,
 };
 use crate::text::width;
-
-use super::columns::{Column, room_to_write};
-use super::{ConsistencyCheck, PlacedBoard, Row};
 
 impl PlacedBoard<'_> {
     pub(super) fn rows(&self, scene: &Scene) -> Vec<RowMark> {

@@ -1,6 +1,6 @@
 //! The board in words, for screen readers.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_sim::world::World;
 use recraft_telling::harm::HarmedEntry;
 use recraft_telling::words::lists::entries;
@@ -8,11 +8,10 @@ use recraft_telling::words::turn::knowledge;
 use recraft_words::punctuation::{signs, with_colon};
 use recraft_words::{NodeNames, t};
 
-use crate::facts::Facts;
-use crate::view::{BoardView, View};
-
 use super::columns::first_difference;
 use super::{Board, Knowledge, NO_VOTE, Row};
+use crate::facts::Facts;
+use crate::view::{BoardView, View};
 
 /// One line for each band and each row. The outline has the terms of the entries, so they are not here.
 #[must_use]

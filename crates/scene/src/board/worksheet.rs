@@ -1,6 +1,6 @@
 //! Two pictures for a worksheet: the logs of a moment, and empty rows for what they will be afterwards.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_sim::world::World;
 
 use crate::compose::still_at;

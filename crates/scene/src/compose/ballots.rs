@@ -3,7 +3,7 @@
 
 use std::cmp::Reverse;
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
 use recraft_telling::waiting::Tally;
@@ -11,6 +11,9 @@ use recraft_telling::words::lists::entries;
 use recraft_words::punctuation::{signs, with_brackets, with_colon};
 use recraft_words::{NodeNames, t, tn};
 
+use super::labels::{Placer, Rank, from_the_middle};
+use super::trays;
+use super::ways::clear_bow;
 use crate::geometry::{Bow, Point, Rect, limited, pt};
 use crate::layout::{LEAST_LETTERS, Places, Reach};
 use crate::motion::Motion;
@@ -19,10 +22,6 @@ use crate::short_names::ShortNames;
 use crate::subject::{Election, Seeker, Subject};
 use crate::text::width;
 use crate::view::View;
-
-use super::labels::{Placer, Rank, from_the_middle};
-use super::trays;
-use super::ways::clear_bow;
 
 /// A reader cannot follow more elections than this. Those of the latest terms count.
 const ELECTIONS_MAX: usize = 9;

@@ -1,6 +1,6 @@
 //! A picture of a run with two lines of words below it, which a reader can keep and send to others.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_sim::world::World;
 use recraft_telling::membership::Membership;
 

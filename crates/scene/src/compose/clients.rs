@@ -1,12 +1,14 @@
 //! Draws clients at the door of the cluster that they ask, or beside their nodes, with what they want and what they got.
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::client::is_of_load;
 use recraft_sim::order::Order;
 use recraft_telling::data::LONG_US;
 use recraft_words::{t, tn};
 
+use super::labels::{Placer, Rank};
+use super::ways::clear_bow;
 use crate::geometry::{Bow, Point};
 use crate::layout::{Guest, LEAST_LETTERS, Places};
 use crate::motion::Motion;
@@ -14,9 +16,6 @@ use crate::scene::{ClientMark, Mark, Part, Scene, Trace, Voice};
 use crate::subject::{AnyClient, Client, Group, Subject};
 use crate::text::{clip, width};
 use crate::view::{Target, View};
-
-use super::labels::{Placer, Rank};
-use super::ways::clear_bow;
 
 /// With reduced motion, counters show the time in these steps, in milliseconds.
 const CALM_STEP_MS: u64 = 100;

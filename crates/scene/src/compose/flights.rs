@@ -1,18 +1,10 @@
 //! Draws messages in flight.
 
-use recraft_history::lesson::Kind;
+use recraft_lesson::Kind;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_sim::flight::Endpoint;
 use recraft_telling::glyph::Glyph;
 use recraft_words::punctuation::with_colon;
-
-use crate::board::grid::WayEnd;
-use crate::geometry::{Bow, Point, Rect, limited};
-use crate::motion::Motion;
-use crate::palette::Tone;
-use crate::scene::{Fare, FlightMark, Mark, Scene};
-use crate::subject::{Contents, Message, Subject, Transit};
-use crate::view::{Grip, Labels, Target, View};
 
 use super::clients::clients;
 use super::crowd::Crowd;
@@ -22,6 +14,13 @@ use super::ports::{Departure, Departures};
 use super::space::Space;
 use super::titles::titles;
 use super::ways::best_bow;
+use crate::board::grid::WayEnd;
+use crate::geometry::{Bow, Point, Rect, limited};
+use crate::motion::Motion;
+use crate::palette::Tone;
+use crate::scene::{Fare, FlightMark, Mark, Scene};
+use crate::subject::{Contents, Message, Subject, Transit};
+use crate::view::{Grip, Labels, Target, View};
 
 /// If two nodes exchange messages within this time, the messages travel next to each other, in microseconds.
 const TOGETHER_US: u64 = 4_000;

@@ -3,16 +3,15 @@
 
 use std::f32::consts::TAU;
 
-use recraft_history::lesson::Group;
+use recraft_lesson::Group;
 use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
+use super::labels::{Placer, Rank};
 use crate::geometry::Point;
 use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
 use crate::scene::{GroupOutline, Mark, NodeMark, Scene, Words};
-
-use super::labels::{Placer, Rank};
 
 /// The distance of an outline from the middles of its nodes, in radii.
 const REACH: f32 = 1.2;

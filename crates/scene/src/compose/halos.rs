@@ -1,6 +1,6 @@
 //! Draws a soft edge around what a caption names, and lets it pulse while the reader points at the name.
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 
 use crate::geometry::{Point, Rect};
 use crate::palette::{Ink, Tone};

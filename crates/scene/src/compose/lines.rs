@@ -1,9 +1,12 @@
 //! Draws lines between nodes: from followers to their leader, links that are cut or still work, and the arrows of votes. A line has a
 //! gap where a title or a status stands in its way.
 
-use recraft_history::lesson::Kind;
+use recraft_lesson::Kind;
 use recraft_protocol::types::{ClusterId, NodeId};
 
+use super::links::Links;
+use super::space::CLEAR_OF_LINE;
+use super::ways::{best_bow, way_inside};
 use crate::board::grid::WayEnd;
 use crate::geometry::{Bow, Rect};
 use crate::hit::inside;
@@ -11,10 +14,6 @@ use crate::layout::Outline;
 use crate::motion::Motion;
 use crate::scene::{Link, LinkKind, Mark, Scene, Title, VoteArrow};
 use crate::subject::Subject;
-
-use super::links::Links;
-use super::space::CLEAR_OF_LINE;
-use super::ways::{best_bow, way_inside};
 
 fn around_titles(scene: &Scene) -> Vec<Rect> {
     scene.titles().flat_map(Title::areas).map(|area| area.grown(CLEAR_OF_LINE)).collect()

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use recraft_history::lesson::{Kind, Shown, Sign};
+use recraft_lesson::{Kind, Shown, Sign};
 use recraft_protocol::types::Index;
 
 use crate::face::{CellFace, least_width};

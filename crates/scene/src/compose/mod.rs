@@ -47,7 +47,7 @@ mod trays;
 mod ways;
 mod you;
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_sim::world::World;
 
 use crate::board::Board;

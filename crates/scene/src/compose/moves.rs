@@ -2,16 +2,15 @@
 //!
 //! The page puts a real button on each target. [`Scene::area_of`] says where.
 
-use recraft_history::lesson::Spot;
+use recraft_lesson::Spot;
 use recraft_protocol::types::NodeId;
 use recraft_words::t;
 
+use super::labels::{Placer, Rank};
 use crate::geometry::{Rect, pt};
 use crate::palette::Ink;
 use crate::scene::{Ballots, Halo, HaloShape, Mark, Scene, Words};
 use crate::subject::Subject;
-
-use super::labels::{Placer, Rank};
 
 /// The gap between a target and its orange ring, the ring, and the soft glow around it, in pixels.
 const GAP: f32 = 4.0;

@@ -1,6 +1,6 @@
 //! Draws nodes, with the data that they have.
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, Epoch, EpochTerm};
 use recraft_telling::words::lists::time_in_brief;

@@ -1,9 +1,10 @@
 //! Writes a word at a cell with a letter that the caption names, such as "promise" at P.
 
-use recraft_history::lesson::Shown;
+use recraft_lesson::Shown;
 use recraft_sim::order::Order;
 use recraft_words::t;
 
+use super::labels::{Placer, Rank};
 use crate::face::CellFace;
 use crate::geometry::{Point, pt};
 use crate::hit::inside;
@@ -11,8 +12,6 @@ use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
 use crate::scene::{Align, Cell, Face, Mark, Pointer, Scene, Strip, Words};
 use crate::subject::Subject;
-
-use super::labels::{Placer, Rank};
 
 /// The length of the line between a cell and a word beside it, in pixels.
 const BESIDE: f32 = 9.0;

@@ -25,7 +25,7 @@ mod row;
 mod spacing;
 pub(crate) mod spares;
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::order::Order;
 

@@ -2,19 +2,18 @@
 
 use std::f32::consts::{FRAC_PI_2, TAU};
 
-use recraft_history::lesson::Kind;
+use recraft_lesson::Kind;
 use recraft_sim::order::Order;
 use recraft_words::t;
 
+use super::things::{self, Place};
+use super::{Brush, Face as Lettering, Faint, Stroke};
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BOLD, Face, Mark, NodeMark, Scene};
 use crate::text::width;
 use crate::thing::Thing;
-
-use super::things::{self, Place};
-use super::{Brush, Face as Lettering, Faint, Stroke};
 
 /// The widths of the lines around a follower and a candidate, and of the ring for the timer, in radii.
 const EDGE: f32 = 0.045;

@@ -1,16 +1,15 @@
 //! The marks of the board, apart from nodes, messages, clients and hulls.
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::{ClusterId, Index, NodeId, Term};
 use recraft_telling::words::legend::Mark as Sign;
 
+use super::{Mark, Scene, Words};
 use crate::board::Votes;
 use crate::face::{CellFace, Inscription};
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::Ink;
 use crate::view::Target;
-
-use super::{Mark, Scene, Words};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum BoardMark {

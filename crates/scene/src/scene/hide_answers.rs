@@ -1,6 +1,6 @@
 //! Takes the answers out of a picture while a question is open.
 
-use recraft_history::lesson::Kind;
+use recraft_lesson::Kind;
 
 use super::{BoardMark, Mark, Scene, Symbol};
 

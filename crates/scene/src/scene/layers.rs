@@ -101,7 +101,7 @@ fn looks_same(a: &Mark, b: &Mark) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::lesson::Cue;
+    use recraft_lesson::Cue;
     use recraft_sim::command::Command;
     use recraft_sim::presets::Preset;
     use recraft_sim::world::World;

@@ -1,15 +1,14 @@
 //! Decides what a caption lights, and what steps back.
 
-use recraft_history::lesson::{Cue, Kind, Shown};
+use recraft_lesson::{Cue, Kind, Shown};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 
+use super::{Cell, LinkKind, Mark, Obstacle, Scene, Voice};
 use crate::face::CellFace;
 use crate::palette::Theme;
 use crate::subject::{Decision, Log, Subject};
 use crate::view::{Target, View};
-
-use super::{Cell, LinkKind, Mark, Obstacle, Scene, Voice};
 
 /// A letter is looked for among so many entries at the end of each log.
 const SEARCHED: u64 = 16;

@@ -13,7 +13,7 @@ pub(crate) mod of_log;
 pub(crate) mod of_run;
 mod reader;
 
-use recraft_history::lesson::{Cue, Kind};
+use recraft_lesson::{Cue, Kind};
 use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId, NodeSet, Term};
 use recraft_sim::environment::Environment;

@@ -1,6 +1,6 @@
 //! Votes are counted once, for the right candidate.
 
-use recraft_history::lesson::{Cue, Kind, Kinds};
+use recraft_lesson::{Cue, Kind, Kinds};
 use recraft_protocol::node::Role;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::compose::{still, still_at};

@@ -1,6 +1,6 @@
 //! The board: the logs as rows.
 
-use recraft_history::lesson::{Cue, Kind, Kinds, Shown};
+use recraft_lesson::{Cue, Kind, Kinds, Shown};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::board::{in_words, worksheet};
 use recraft_scene::compose::{frame, still, still_at};

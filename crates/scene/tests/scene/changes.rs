@@ -1,6 +1,6 @@
 //! The data moves when it changes, and then comes to rest.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_scene::compose::{frame, still};
 use recraft_scene::geometry::Rect;
 use recraft_scene::motion::Motion;

@@ -1,7 +1,7 @@
 //! Splits, merges and a removal, frame by frame, as the Sandbox plays them.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;

@@ -1,6 +1,6 @@
 //! A cut moves no node. Its mark bends around the nodes, and says truly which of them reach each other.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::compose::still_at;
 use recraft_scene::geometry::Point;

@@ -1,6 +1,6 @@
 //! Presses, drags and pinches on a real stage.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::config::{SplitPlan, SubCluster};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};

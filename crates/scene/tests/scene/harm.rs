@@ -1,6 +1,6 @@
 //! Harm is drawn where it happened, and nowhere else.
 
-use recraft_history::lesson::{Cue, Kind, Kinds, Shown};
+use recraft_lesson::{Cue, Kind, Kinds, Shown};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::board::in_words;
 use recraft_scene::compose::{still, still_at};

@@ -1,6 +1,6 @@
 //! The outline shows what is committed, and an island shows what its node believes.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{frame, still};
 use recraft_scene::motion::Motion;

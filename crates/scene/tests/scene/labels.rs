@@ -1,6 +1,6 @@
 //! The labels that the placer moves: those of messages, of clients and of cells.
 
-use recraft_history::lesson::{Cue, Kinds, Shown, Sign};
+use recraft_lesson::{Cue, Kinds, Shown, Sign};
 use recraft_protocol::config::Stage as ConfigStage;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;

@@ -1,6 +1,6 @@
 //! A learner looks different from a voter, for as long as the quorum of its cluster leaves it out.
 
-use recraft_history::lesson::{Cue, Kinds};
+use recraft_lesson::{Cue, Kinds};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::scene::Scene;

@@ -7,7 +7,7 @@
 //! - `CHECK=NAME cargo xtask test native --name library::` runs only the checks with `NAME` in their path, and lists
 //!   all their complaints.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_script::library::Entry;
 
 use crate::check::Check;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use recraft_history::lesson::{Cue, Shown};
+use recraft_lesson::{Cue, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{frame, still_at};
 use recraft_scene::face::CellFace;

@@ -1,6 +1,6 @@
 //! Splits, merges and removals in motion.
 
-use recraft_history::lesson::{Cue, MoveCue};
+use recraft_lesson::{Cue, MoveCue};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{frame, still};
 use recraft_scene::geometry::{Point, Rect, pt};

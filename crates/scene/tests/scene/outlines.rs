@@ -1,6 +1,6 @@
 //! Each cluster has one title and a status that is true, and its outline leaves room for what is inside.
 
-use recraft_history::lesson::{Cue, Kind, Kinds};
+use recraft_lesson::{Cue, Kind, Kinds};
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::node::Node;

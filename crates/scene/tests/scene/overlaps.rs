@@ -1,7 +1,7 @@
 //! No text covers another text, a node, a crown or a cell, and none leaves the stage. This looks at what is painted, so it
 //! holds for every kind of mark.
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::paint::{Face as Lettering, paint};

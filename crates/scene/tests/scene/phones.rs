@@ -1,6 +1,6 @@
 //! The pictures of the six chapters on short phones have what their captions name.
 
-use recraft_history::lesson::{Kind, Shown};
+use recraft_lesson::{Kind, Shown};
 use recraft_scene::compose::still;
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{NodeMark, Scene};

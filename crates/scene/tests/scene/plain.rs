@@ -1,6 +1,6 @@
 //! What a lesson leaves out or says more plainly than the Sandbox.
 
-use recraft_history::lesson::{Cue, Kind, Kinds};
+use recraft_lesson::{Cue, Kind, Kinds};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still_at;
 use recraft_scene::palette::Ink;

@@ -1,6 +1,6 @@
 //! The picture of the Sandbox: terms on all nodes, and messages that can be pressed when they are sent.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{frame, still};
 use recraft_scene::geometry::Rect;

@@ -1,6 +1,6 @@
 //! The size of the quorum is in a picture only if its author asks for it.
 
-use recraft_history::lesson::{Cue, Kind, Shown};
+use recraft_lesson::{Cue, Kind, Shown};
 use recraft_scene::compose::still_at;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, View};

@@ -2,7 +2,7 @@
 
 use std::ops::{Deref, DerefMut};
 
-use recraft_history::lesson::{Cue, Script};
+use recraft_lesson::{Cue, Script};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::frame;
 use recraft_scene::geometry::Rect;

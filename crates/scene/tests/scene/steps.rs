@@ -1,6 +1,6 @@
 //! Every step of every lesson, story and kind of practice question, as the page shows it.
 
-use recraft_history::lesson::{Cue, Lesson, Says};
+use recraft_lesson::{Cue, Lesson, Says};
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;

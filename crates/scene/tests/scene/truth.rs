@@ -1,6 +1,6 @@
 //! Holds the picture of every step of every lesson, story and practice template against the state of the nodes.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::node::{Node, Role};
 use recraft_scene::compose::still;
@@ -114,7 +114,7 @@ pub(crate) fn the_joint_phase_has_trays_that_cover_no_node() -> Check {
                 && node.election_quorum().0.len() > 1
                 && node.cluster().is_some_and(|cluster| !step.world.lineage().has_ended(cluster))
         };
-        let shows_votes = !step.is_question && step.cue.shows(recraft_history::lesson::Kind::Votes);
+        let shows_votes = !step.is_question && step.cue.shows(recraft_lesson::Kind::Votes);
         if shows_votes
             && step.view.board.is_none()
             && scene.seams().next().is_some()

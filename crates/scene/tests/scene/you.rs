@@ -1,6 +1,6 @@
 //! While the reader decides for a node, the board has only what this node knows.
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_scene::compose::still;
 use recraft_scene::scene::{Face, Mark};
 use recraft_scene::view::{BoardView, Sees, View, You};

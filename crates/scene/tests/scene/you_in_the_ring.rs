@@ -1,6 +1,6 @@
 //! A reader who is a node decides in the ring, if the turn is not about logs.
 
-use recraft_history::lesson::{Cue, Says};
+use recraft_lesson::{Cue, Says};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{frame, still_at};

@@ -1,6 +1,6 @@
 //! Collects the statements of a scenario, and checks what no single line shows.
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_protocol::types::{ClusterId, NodeSet, Term};
 use recraft_sim::order::Order as _;
 use recraft_sim::rng::Rng;

@@ -1,6 +1,6 @@
 //! What a single line says, before it becomes a part of a scenario.
 
-use recraft_history::lesson;
+use recraft_lesson as lesson;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::{NodeId, NodeSet, Term};
 use recraft_sim::baseline::ManagerSetup;
@@ -8,11 +8,10 @@ use recraft_sim::chance::Chance;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::NodeStage;
 
-use crate::like_etcd::LikeEtcd;
-use crate::model::{Instruction, NodeName, Observed, Order, Present, RealProgram};
-
 use super::drawing::Drawing;
 use super::{challenge, task};
+use crate::like_etcd::LikeEtcd;
+use crate::model::{Instruction, NodeName, Observed, Order, Present, RealProgram};
 
 /// What one line says.
 #[derive(Clone, Debug)]

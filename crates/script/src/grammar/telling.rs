@@ -1,17 +1,16 @@
 //! Captions and questions.
 
-use recraft_history::lesson::{self, Layout, Link, VIEWS, source_host};
+use recraft_lesson::{self as lesson, Layout, Link, VIEWS, source_host};
 use recraft_words::t;
 use winnow::stream::Location;
 
+use super::statement::Statement;
+use super::{conditions, nodes};
 use crate::expected::Kind;
 use crate::lex::{
     Line, Read, first_of, has, has_or_had, has_sign, maybe, number, one_word, quoted, word_as, words, wrong,
 };
 use crate::model::{Caption, Choice, Condition, IT, Instruction, Move, Question, RIGHT, Shown, Step, WRONG};
-
-use super::statement::Statement;
-use super::{conditions, nodes};
 
 /// `say "…" showing n1, c1 and k1 see lesson 02-leader-election, scenario figure-8 then scenario figure-7 "Try it"`. `your move` has
 /// the same options.

@@ -1,17 +1,16 @@
 //! A whole scenario: its texts, its setup and its steps.
 
-use recraft_history::lesson;
+use recraft_lesson as lesson;
 use recraft_protocol::settings::Settings;
 use recraft_sim::codec_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::{NetworkSetup, Setup};
 
+use super::{Instruction, Step};
 use crate::data::StartData;
 use crate::like_etcd::LikeEtcd;
 use crate::task::Task;
 use crate::warning::Warning;
-
-use super::{Instruction, Step};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {

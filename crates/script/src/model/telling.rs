@@ -1,6 +1,6 @@
 //! Captions and questions.
 
-use recraft_history::lesson;
+use recraft_lesson as lesson;
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 
 use super::{Condition, Group, Pick, Step, Who};

@@ -1,6 +1,6 @@
 //! Which presses give a command.
 
-use recraft_history::lesson::{Press, Spot, Verb};
+use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::io::Timer;
 use recraft_protocol::mistakes::{AnyMistake, Mistake};
 use recraft_protocol::settings::Settings;

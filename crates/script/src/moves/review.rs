@@ -1,6 +1,6 @@
 //! Tells authors what is wrong with their moves. Only the run shows it, so this plays the scenario and each solution.
 
-use recraft_history::lesson::YourMove;
+use recraft_lesson::YourMove;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::order::Order as _;

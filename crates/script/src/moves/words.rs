@@ -1,6 +1,6 @@
 //! The words of each press. The lab writes the instruction, so it always fits the targets.
 
-use recraft_history::lesson::{Press, Spot, Verb};
+use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::machine::Operation;
 use recraft_sim::command::Command;
 use recraft_sim::world::World;

@@ -1,7 +1,7 @@
 //! `go back to step 2`: a challenge that starts from an earlier state of its story.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Flashback;
+use recraft_lesson::Flashback;
 use recraft_words::t;
 
 use super::{Player, Start, Telling};

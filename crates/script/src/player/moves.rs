@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use recraft_history::lesson::{Kind, Shown, Spot, Verb, YourMove};
+use recraft_lesson::{Kind, Shown, Spot, Verb, YourMove};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;

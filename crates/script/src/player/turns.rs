@@ -1,12 +1,11 @@
 //! After `you are n3`, each decision of this node is a question. The run itself goes on with the right answer.
 
-use recraft_history::lesson::{RingTurn, Shown};
+use recraft_lesson::{RingTurn, Shown};
 use recraft_telling::words::turn::{is_about_logs, label, question, reason, situation};
 use recraft_words::NUMBERS;
 
-use crate::model::{Choice, Question};
-
 use super::{Player, Telling};
+use crate::model::{Choice, Question};
 
 impl Player<'_> {
     /// Takes the next step of the world, which is due at this time. Before it, asks what the reader decides there.

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use recraft_history::lesson::with_node_names;
 use recraft_history::{After, History, Moment, Watch};
+use recraft_lesson::with_node_names;
 use recraft_protocol::edition::Edition;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;

@@ -1,7 +1,7 @@
 //! Texts of lessons and scenarios must fit the moment at which readers see them. A program cannot read them, but
 //! it can check names, and a few sentences with a fixed form.
 
-use recraft_history::lesson::{Beat, Says, Shown, Spot, YourMove};
+use recraft_lesson::{Beat, Says, Shown, Spot, YourMove};
 use recraft_protocol::message::Body;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::{ClientId, NodeId};

@@ -1,6 +1,6 @@
 //! Chapters 5 and 6: they tell one story, and their puzzles are decided by the reader's choice, not by luck.
 
-use recraft_history::lesson::Script;
+use recraft_lesson::Script;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_script::library::Entry;
 use recraft_script::moves::{Challenge, Ending};

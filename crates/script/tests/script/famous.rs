@@ -1,6 +1,6 @@
 //! The famous failures and the runbooks: they do not depend on luck, and each harm has the cause that its story names.
 
-use recraft_history::lesson::{Link, Says};
+use recraft_lesson::{Link, Says};
 use recraft_script::library::{Entry, Shelf};
 use recraft_script::moves::{Challenge, Ending};
 use recraft_script::{parse, play};

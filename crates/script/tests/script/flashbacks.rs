@@ -1,6 +1,6 @@
 //! `go back to step`: a challenge that starts from an earlier state.
 
-use recraft_history::lesson::Script;
+use recraft_lesson::Script;
 use recraft_protocol::types::NodeId;
 use recraft_script::lesson::script;
 use recraft_script::moves::{Challenge, Ending, review};

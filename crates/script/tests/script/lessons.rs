@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use recraft_history::lesson::{Beat, Lesson, Link, Part, Says, Shown, Spot, VIEWS, YourMove};
 use recraft_history::{History, Moment};
+use recraft_lesson::{Beat, Lesson, Link, Part, Says, Shown, Spot, VIEWS, YourMove};
 use recraft_script::library::{Entry, course, library, line_runs};
 use recraft_script::model::{Instruction, Scenario};
 use recraft_script::player::{Player, Telling};
@@ -243,7 +243,7 @@ fn links_in_captions_lead_to_existing_targets() {
                         library.iter().chain(&line_runs).any(|entry| entry.name() == name)
                     }
                     Link::View(name) => VIEWS.contains(&name.as_str()),
-                    Link::Source { url, .. } => recraft_history::lesson::source_host(url).is_some(),
+                    Link::Source { url, .. } => recraft_lesson::source_host(url).is_some(),
                 };
                 assert!(is_there, "{}: there is no {link}", lesson.name);
                 own += usize::from(matches!(link, Link::Lesson(_)));

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use recraft_history::lesson::{Part, Says, Script};
+use recraft_lesson::{Part, Says, Script};
 use recraft_protocol::types::NodeId;
 use recraft_script::harm::{self, Finding, HARMS, HARMS_OF_MERGE};
 use recraft_script::lesson::script;
@@ -34,7 +34,7 @@ fn games(level: &Entry) -> impl Iterator<Item = Entry> {
 /// Each turn of a game, with the run up to it.
 fn turns(game: &Entry) -> Vec<(Turn, Run, u64)> {
     let script = &game.lesson().script;
-    let turn = |beat: &recraft_history::lesson::Beat| {
+    let turn = |beat: &recraft_lesson::Beat| {
         let turn = script.run.world_at(beat.at).next_turn(beat.you()?).expect("the beat is a turn");
         let Says::Question { choices, .. } = &beat.says else { return None };
         assert_eq!(

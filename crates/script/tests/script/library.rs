@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_protocol::mistakes::Mistake;
 use recraft_script::library::{Entry, SCENARIOS, Shelf, library};
 use recraft_script::parse;

@@ -1,6 +1,6 @@
 //! `your move`: its lines, what authors are told, and sweeps that show that no challenge of the library depends on luck.
 
-use recraft_history::lesson::{Spot, Verb, YourMove};
+use recraft_lesson::{Spot, Verb, YourMove};
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::lesson::script;

@@ -1,6 +1,6 @@
 //! Logs as people paste them: tables of all kinds, the names of their nodes, and slides that show only some nodes.
 
-use recraft_history::lesson::nodes_by_name;
+use recraft_lesson::nodes_by_name;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::NodeId;
 use recraft_script::slide::{Change, Reading, Slide};

@@ -1,7 +1,7 @@
 //! People look for the short way. The tasks of the course must not fall for it.
 
 use recraft_history::Moment;
-use recraft_history::lesson::Part;
+use recraft_lesson::Part;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_script::library::Entry;
 use recraft_script::task::{Judge, Verdict};

@@ -1,6 +1,6 @@
 //! Logs as they stand on slides, and scenarios that start with a leader.
 
-use recraft_history::lesson::Layout;
+use recraft_lesson::Layout;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::lesson::script;

@@ -9,7 +9,7 @@
 //! Its run must stay the same. `corrected_moments.txt` lists each such step. Two captions can become a question and its answer, at
 //! the same moments.
 
-use recraft_history::lesson::{Part, Says, Script};
+use recraft_lesson::{Part, Says, Script};
 use recraft_protocol::edition::Edition;
 use recraft_script::library::{Entry, SCENARIOS};
 use recraft_sim::code;

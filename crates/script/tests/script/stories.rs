@@ -1,6 +1,6 @@
 //! Plays whole scenarios.
 
-use recraft_history::lesson::Shown;
+use recraft_lesson::Shown;
 use recraft_script::player::{Player, Telling};
 use recraft_script::{Report, parse, play};
 
@@ -96,7 +96,7 @@ fn captions_and_questions_have_their_line_and_time() {
         text: "Look".into(),
         showing: Vec::new(),
         phrases: Vec::new(),
-        layout: recraft_history::lesson::Layout::Ring,
+        layout: recraft_lesson::Layout::Ring,
         see: Vec::new(),
         button: None,
     };

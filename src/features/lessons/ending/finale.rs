@@ -1,16 +1,15 @@
 //! The last page of the path. It shows the cluster that the reader has split and merged, and hands it to the Sandbox.
 
-use recraft_history::lesson::{Cue, Kinds};
+use recraft_lesson::{Cue, Kinds};
 use recraft_scene::compose::{CardWords, card};
 use recraft_words::t;
 
+use super::view::{card_picture, chapters, last_page, want_more};
 use crate::features::lessons::Course;
 use crate::msg::Chapter;
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::icon::Icon;
-
-use super::view::{card_picture, chapters, last_page, want_more};
 
 /// The stage must be at the end of the last chapter.
 pub(super) fn finale(course: &Course, page: &Page) -> Element {

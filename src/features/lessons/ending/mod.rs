@@ -5,7 +5,7 @@ mod finale;
 mod methods;
 pub mod view;
 
-use recraft_history::lesson::{Cue, Kind, Kinds, read_links};
+use recraft_lesson::{Cue, Kind, Kinds, read_links};
 use recraft_scene::compose::{CardWords, card};
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
@@ -15,14 +15,13 @@ use recraft_sim::world::World;
 use recraft_words::punctuation::{paragraph, signs, with_colon, with_full_stop};
 use recraft_words::t;
 
+use super::course;
+use super::wins::{Win, Wins};
 use crate::browser::{self, Home};
 use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::library::scenario;
 use crate::session::Challenges;
-
-use super::course;
-use super::wins::{Win, Wins};
 
 /// A saved card has this many pixels for each one on the screen.
 const SAVED_SCALE: f64 = 2.0;

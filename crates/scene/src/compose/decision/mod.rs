@@ -5,14 +5,8 @@ mod ballot;
 mod exchange;
 mod tags;
 
-use recraft_history::lesson::{Kind, Kinds};
+use recraft_lesson::{Kind, Kinds};
 use recraft_protocol::types::NodeId;
-
-use crate::geometry::Bow;
-use crate::motion::Motion;
-use crate::scene::{Arrow, Face, Mark, Scene, YouMark};
-use crate::subject::{Decision, Subject};
-use crate::view::{Labels, View};
 
 use super::cut::Division;
 use super::labels::Placer;
@@ -21,6 +15,11 @@ use super::space::Space;
 use super::{
     all_lines, ballots, bridge, flights, hulls, islands, nodes, obstacles, regions, titles, traces, you,
 };
+use crate::geometry::Bow;
+use crate::motion::Motion;
+use crate::scene::{Arrow, Face, Mark, Scene, YouMark};
+use crate::subject::{Decision, Subject};
+use crate::view::{Labels, View};
 
 use arrows::Ways;
 

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use recraft_history::lesson::{Cue, Shown};
+use recraft_lesson::{Cue, Shown};
 use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::types::NodeId;
 use recraft_sim::client::ClientView;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use recraft_history::lesson::{Cue, Kind};
+use recraft_lesson::{Cue, Kind};
 use recraft_protocol::io::{ClientReply, ClientResult};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::{Entry, Payload};

@@ -11,7 +11,7 @@ pub(crate) mod rules;
 mod service;
 mod veil;
 
-use recraft_history::lesson::{Cue, Kind};
+use recraft_lesson::{Cue, Kind};
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
 use recraft_sim::turn::Answer;
@@ -23,14 +23,13 @@ use recraft_telling::membership::Membership;
 use recraft_telling::promise::Forbidden;
 use recraft_telling::words::quorum;
 
+use super::{Harm, Role, Subject, Turn, Viewpoint};
 use crate::board::{Board, Knowledge};
 use crate::face::CellFace;
 use crate::facts::{Facts, Standing};
 use crate::proposal::Proposal;
 use crate::thing::{Presence, Thing};
 use crate::view::View;
-
-use super::{Harm, Role, Subject, Turn, Viewpoint};
 
 pub(crate) use groups::split_plan;
 

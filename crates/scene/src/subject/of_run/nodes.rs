@@ -1,6 +1,6 @@
 //! The nodes of a run, with their data and their logs.
 
-use recraft_history::lesson::Cue;
+use recraft_lesson::Cue;
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::Payload;

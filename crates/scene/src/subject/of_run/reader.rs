@@ -1,6 +1,6 @@
 //! Narrows the rings to the turn of a reader who is a node.
 
-use recraft_history::lesson::{RingTurn, Shown};
+use recraft_lesson::{RingTurn, Shown};
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{EpochTerm, NodeId, NodeSet};
@@ -10,12 +10,11 @@ use recraft_telling::glyph::Glyph;
 use recraft_telling::waiting::tallies;
 use recraft_telling::words::lists::short_time;
 
+use super::{elections, veil};
 use crate::board::Knowledge;
 use crate::facts::{Facts, Standing};
 use crate::subject::{Decision, Election, Exchange, Message, Reader, Seeker, Subject, Transit, Vote};
 use crate::view::{Sees, View};
-
-use super::{elections, veil};
 
 pub(super) fn add_to(subject: &mut Subject, facts: &Facts, knowledge: Option<&Knowledge>, view: &View) {
     let Some(you) = view.you else { return };

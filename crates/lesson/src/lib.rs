@@ -18,10 +18,8 @@ use std::fmt;
 
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 use recraft_sim::command::Command;
-use recraft_sim::run::Run;
+use recraft_sim::run::{Moment, Run};
 use recraft_sim::world::World;
-
-use crate::Moment;
 
 pub use cue::{Cue, Kind, Kinds, Marks, MoveCue};
 pub use emphasis::Emphasis;

@@ -3,11 +3,9 @@
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::flight::FlightId;
-use recraft_sim::run::Run;
+use recraft_sim::run::{Moment, Run};
 use recraft_sim::world::World;
 use recraft_sim::{codec_of_choice, codec_of_record};
-
-use crate::Moment;
 
 /// What the reader does at a caption that begins with `your move`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,13 +14,13 @@ pub struct Emphasis {
 }
 
 /// A part of a text between two delimiters.
-pub(super) struct Span {
-    pub(super) bytes: Range<usize>,
-    pub(super) emphasis: Emphasis,
+pub(crate) struct Span {
+    pub(crate) bytes: Range<usize>,
+    pub(crate) emphasis: Emphasis,
 }
 
 /// The whole text without its delimiters. A delimiter without a partner stays text.
-pub(super) fn spans(text: &str) -> Vec<Span> {
+pub(crate) fn spans(text: &str) -> Vec<Span> {
     let mut spans = Vec::new();
     let mut emphasis = Emphasis::default();
     let mut start = 0;
@@ -74,7 +74,7 @@ fn delimiters(text: &str) -> Vec<usize> {
 
 #[cfg(test)]
 mod tests {
-    use crate::lesson::{pieces, read_links};
+    use crate::{pieces, read_links};
 
     /// Each piece, with `b` for bold, `c` for code and `n` for a name.
     fn read(written: &str) -> Vec<String> {

@@ -67,7 +67,7 @@ impl Script {
     }
 
     /// The turn that this beat asks or answers, if it is in the ring.
-    pub(super) fn ring_turn_at(&self, place: usize) -> Option<&RingTurn> {
+    pub(crate) fn ring_turn_at(&self, place: usize) -> Option<&RingTurn> {
         match self.roles.get(self.place_of_question(place)) {
             Some(Role::WithoutLogs(turn)) if self.asks_in_ring(place) => Some(turn),
             _ => None,
