@@ -495,7 +495,7 @@ pub enum StartLogsMsg {
     /// Bring back logs that the user has typed earlier.
     BringBack,
     /// Read the text in another way, or add nodes to it.
-    Change(recraft_script::slide::Change),
+    Change(recraft_slide::Change),
     /// Make this node the leader, or take its crown away.
     Crown(NodeId),
     Term(recraft_protocol::types::Term),

@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use clap::Args;
-use recraft_script::slide::{Change, Reading, Slide};
 use recraft_script::{TEXT_MAX, decode};
+use recraft_slide::{Change, Reading, Slide};
 
 use crate::files::{print, read};
 use crate::verdict::Verdict;

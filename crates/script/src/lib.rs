@@ -29,7 +29,7 @@
 //!   plays its cases with many seeds.
 //! - [`source`] keeps a text as it is written, for programs that show or change it.
 //! - In a level, the reader is a node: `you are n3`. [`harm`] looks for what a wrong answer can lead to.
-//! - [`slide`] reads logs as they stand on a slide, and writes the scenarios that start from them and that lead to them.
+//! - [`start`] says why a start state cannot exist.
 //! - [`rulebook`] derives the runs of a line of the rulebook from its one file.
 //! - [`complete`] suggests the next word while you write a scenario.
 //!
@@ -64,11 +64,10 @@ mod plausible;
 pub mod player;
 pub mod practice;
 pub mod rulebook;
-pub mod slide;
 pub mod source;
-mod start;
+pub mod start;
 pub mod task;
-mod typed;
+pub mod typed;
 mod warning;
 mod words;
 pub mod write;

@@ -13,7 +13,7 @@ use recraft_words::punctuation::two_sentences;
 use recraft_words::{NUMBERS, t};
 
 /// Gives each leader its votes. Nodes that are not in `with_term` enter the term of their leader.
-pub(crate) fn elect_leaders(setup: &mut Setup, with_term: &NodeSet) {
+pub fn elect_leaders(setup: &mut Setup, with_term: &NodeSet) {
     for cluster in &setup.clusters {
         let members = stage::members(&cluster.members, &setup.stage);
         let Some(leader) = members.iter().find(|member| member.leads) else { continue };
@@ -37,16 +37,16 @@ pub struct Objection {
 }
 
 impl Objection {
-    pub(crate) fn new(node: NodeId, why: String) -> Self {
+    pub fn new(node: NodeId, why: String) -> Self {
         Self { why, node, entries: Table::new() }
     }
 
-    pub(crate) fn at(mut self, node: NodeId, index: Index) -> Self {
+    pub fn at(mut self, node: NodeId, index: Index) -> Self {
         self.entries.insert(node, index);
         self
     }
 
-    pub(crate) fn of_search(reason: &Reason, rows: &Rows) -> Self {
+    pub fn of_search(reason: &Reason, rows: &Rows) -> Self {
         let cells = reason.cells();
         Self {
             why: past::reason(reason, rows),
@@ -55,7 +55,7 @@ impl Objection {
         }
     }
 
-    pub(crate) fn of_danger(danger: Danger, members: &[Member]) -> Self {
+    pub fn of_danger(danger: Danger, members: &[Member]) -> Self {
         let id = |cell: Cell| members[cell.node].id;
         match danger {
             Danger::SecondLeader { node, term, highest } => {
@@ -119,7 +119,7 @@ pub(crate) fn impossible(setup: &Setup, needs_history: bool) -> Vec<Objection> {
     found
 }
 
-pub(crate) fn rows(members: &[Member]) -> Rows {
+pub fn rows(members: &[Member]) -> Rows {
     Rows {
         nodes: members.iter().map(|member| member.id).collect(),
         logs: members.iter().map(|member| member.log.clone()).collect(),

@@ -33,7 +33,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, usize> {
 
 /// The lines of a text. Slides and word processors also end lines with a vertical tab or with a separator of
 /// Unicode. Inside quotation marks, these characters belong to the text.
-pub(crate) fn lines(text: &str) -> Vec<&str> {
+pub fn lines(text: &str) -> Vec<&str> {
     let mut lines = Vec::new();
     let mut start = 0;
     let mut quoted = false;
@@ -60,14 +60,15 @@ pub(crate) fn lines(text: &str) -> Vec<&str> {
 
 /// A line with plain quotation marks, blanks, hyphens and arrows.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct Plain {
-    pub(crate) text: String,
+pub struct Plain {
+    pub text: String,
     /// For each byte of `text`, and for its end: the place in the original line.
     places: Vec<usize>,
 }
 
 impl Plain {
-    pub(crate) fn of(line: &str) -> Self {
+    #[must_use]
+    pub fn of(line: &str) -> Self {
         let mut plain = Self::default();
         let mut at = 0;
         while let Some(c) = line[at..].chars().next() {

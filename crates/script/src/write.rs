@@ -19,8 +19,8 @@ use crate::grammar::VERSION;
 use crate::model::Present;
 
 pub use commands::command;
-pub(crate) use pieces::{list, log, operation, staged_entry};
-pub use pieces::{quoted, ranges, set, time};
+pub(crate) use pieces::{list, log};
+pub use pieces::{operation, quoted, ranges, set, staged_entry, time};
 pub use settings::delay;
 pub(crate) use settings::settings;
 

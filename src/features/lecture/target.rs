@@ -5,8 +5,8 @@ use std::rc::Rc;
 use percent_encoding::percent_decode_str;
 use recraft_script::library::Entry;
 use recraft_script::practice::quiz::Quiz;
-use recraft_script::slide::Slide;
 use recraft_share::scenario::BEGINS as SCENARIO_LINK;
+use recraft_slide::Slide;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 

@@ -1,7 +1,7 @@
 //! The lectures of the lab.
 
 use recraft_lesson::Says;
-use recraft_script::slide::Slide;
+use recraft_slide::Slide;
 
 use super::list::Lecture;
 use super::target::{Opens, Target};

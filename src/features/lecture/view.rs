@@ -1,9 +1,14 @@
 //! The dialog of the lecture: its items as a list or as text, and the ways to share it.
 
-use recraft_script::slide::Slide;
+use recraft_slide::Slide;
 use recraft_words::{NUMBERS, t};
 use yew::prelude::*;
 
+use super::editing::Removal;
+use super::formatting::summary;
+use super::list::{Content, LectureItem};
+use super::target::{Opens, Target};
+use super::{Lectures, chooser, message};
 use crate::browser::{self, Home, WorkFailure, value_of};
 use crate::features::sharing::qr;
 use crate::features::sharing::view::Link;
@@ -15,12 +20,6 @@ use crate::ui::element::{Element, button, component, div, el, fragment, p, secti
 use crate::ui::icon::Icon;
 use crate::ui::names::styled;
 use crate::ui::press::{add_to_lecture, icon_button, press};
-
-use super::editing::Removal;
-use super::formatting::summary;
-use super::list::{Content, LectureItem};
-use super::target::{Opens, Target};
-use super::{Lectures, chooser, message};
 
 pub(super) const TEXT: &str = "lecture-text";
 pub(super) const PRESENT: &str = "lecture-present";

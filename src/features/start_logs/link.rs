@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use percent_encoding::percent_decode_str;
 use recraft_protocol::types::Term;
-use recraft_script::slide::Unreadable;
+use recraft_slide::Unreadable;
 use recraft_words::t;
 
 /// How the part after `#` begins.

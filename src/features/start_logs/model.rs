@@ -4,16 +4,15 @@ use std::rc::Rc;
 
 use recraft_protocol::types::{NodeId, Term};
 use recraft_scene::view::Crowning;
-use recraft_script::slide::{Change, MoreNodes, Objection, Slide, TERM_MAX, Unreadable, text_of};
 use recraft_sim::codec_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_slide::{Change, MoreNodes, Objection, Slide, TERM_MAX, Unreadable, text_of};
 use recraft_words::t;
 
-use crate::session::{Selection, Session};
-
 use super::link::LogsLink;
+use crate::session::{Selection, Session};
 
 /// The logs to begin with, if those of the run cannot be written as rows.
 const EXAMPLE: &str = "n1: 1 1 2 2\nn2: 1 1 2\nn3: 1 1 1 1 1";

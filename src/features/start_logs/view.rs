@@ -1,21 +1,20 @@
 //! The panel beside the board, with the text of the logs.
 
 use recraft_protocol::types::NodeId;
-use recraft_script::slide::{Change, MoreNodes, Reading, TERM_MAX, Unreadable};
+use recraft_slide::{Change, MoreNodes, Reading, TERM_MAX, Unreadable};
 use recraft_words::punctuation::signs;
 use recraft_words::punctuation::with_whole_logs;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::FIELD;
+use super::model::{Draft, Problem};
 use crate::browser::value_of;
 use crate::msg::{Msg, StartLogsMsg};
 use crate::ui::earlier::earlier_text;
 use crate::ui::element::{Element, button, div, el, p, section};
 use crate::ui::icon::Icon;
 use crate::ui::press::{add_to_lecture, grey, press, send};
-
-use super::FIELD;
-use super::model::{Draft, Problem};
 
 pub fn panel(draft: &Draft, has_earlier_text: bool, on: &Callback<Msg>) -> Element {
     let tell = |msg| press(on, Msg::StartLogs(msg));

@@ -10,8 +10,8 @@ use recraft_scene::paint::paint;
 use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::view::{BoardView, View};
 use recraft_script::library::{Entry, lectures};
-use recraft_script::slide::Slide;
 use recraft_sim::world::World;
+use recraft_slide::Slide;
 
 use crate::access::Painted;
 use crate::{overlaps, steps};

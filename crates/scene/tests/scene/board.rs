@@ -609,7 +609,7 @@ fn a_question_that_names_the_band_keeps_its_hatching() {
 
 #[test]
 fn logs_that_cannot_exist_do_not_show_it_while_they_are_a_question() {
-    let slide = recraft_script::slide::Slide::read("1 1 3\n1 2 3\n1").unwrap();
+    let slide = recraft_slide::Slide::read("1 1 3\n1 2 3\n1").unwrap();
     let world = World::new(slide.before_election(3));
     let crowning = Crowning { leader: Some(NodeId(1)), is_final: true, ..Crowning::default() };
     let board = Some(BoardView { crowning: Some(crowning), ..BoardView::default() });

@@ -86,7 +86,7 @@ pub fn ranges(ranges: &KeyRanges) -> String {
 }
 
 /// The operation of a client, such as `gets x`.
-pub(crate) fn operation(operation: &Operation) -> String {
+pub fn operation(operation: &Operation) -> String {
     match operation {
         Operation::Get { key } => format!("gets {}", text(key)),
         Operation::Put { key, value } => format!("puts {} = {}", text(key), text(value)),
@@ -106,7 +106,7 @@ fn entry_says(operation: &Operation) -> String {
     }
 }
 
-pub(crate) fn staged_entry(entry: &StagedEntry) -> String {
+pub fn staged_entry(entry: &StagedEntry) -> String {
     match &entry.operation {
         None => entry.term.to_string(),
         Some(operation) => format!("{}({})", entry.term, entry_says(operation)),

@@ -5,16 +5,15 @@
 use recraft_logs::{Reign, State, Verdict, decide};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{NodeId, Term};
+use recraft_script::VERSION;
+use recraft_script::start;
+use recraft_script::write::{operation, staged_entry};
 use recraft_sim::client::MAX_CLIENTS;
 use recraft_telling::safety::Rows;
 use recraft_telling::words::lists::all_of;
 use recraft_telling::words::past;
 use recraft_words::punctuation::signs;
 use recraft_words::{NUMBERS, t, tn};
-
-use crate::grammar::VERSION;
-use crate::start;
-use crate::write::{operation, staged_entry};
 
 use super::Slide;
 
@@ -61,7 +60,7 @@ impl Slide {
 }
 
 /// The write for an entry without a value. The board does not show a value that only repeats the term and the index.
-pub(super) fn filler(term: Term, index: usize) -> Operation {
+pub(crate) fn filler(term: Term, index: usize) -> Operation {
     Operation::Put { key: "entry".into(), value: format!("{term}.{index}").into() }
 }
 

@@ -1,8 +1,7 @@
 //! All rows of a text, each with the part that it plays. Terms and indexes still count as the slide does.
 
+use recraft_script::typed;
 use recraft_words::t;
-
-use crate::typed;
 
 use super::grid::{self, Line};
 use super::markup::error_cell;
@@ -18,13 +17,13 @@ const GRID_MAX: usize = 2_500;
 const NUMBERED_ROWS_MIN: usize = 3;
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Sheet {
-    pub(super) rows: Vec<Row>,
-    pub(super) readings: Vec<Reading>,
+pub(crate) struct Sheet {
+    pub(crate) rows: Vec<Row>,
+    pub(crate) readings: Vec<Reading>,
 }
 
 impl Sheet {
-    pub(super) fn read(text: &str) -> Result<Self, Unreadable> {
+    pub(crate) fn read(text: &str) -> Result<Self, Unreadable> {
         let mut sheet = Self::read_pairs(text, false)?;
         for reading in &mut sheet.readings {
             if let Reading::Pairs { can_swap, .. } = reading {
@@ -36,7 +35,7 @@ impl Sheet {
     }
 
     /// If pairs fit in both orders, `is_swapped` takes the less likely one.
-    pub(super) fn read_pairs(text: &str, is_swapped: bool) -> Result<Self, Unreadable> {
+    pub(crate) fn read_pairs(text: &str, is_swapped: bool) -> Result<Self, Unreadable> {
         check_error_cells(text)?;
         check_comments(text)?;
         let mut readings = Vec::new();
@@ -75,7 +74,7 @@ impl Sheet {
         Ok(sheet)
     }
 
-    pub(super) fn logs(&self) -> impl Iterator<Item = &Row> {
+    pub(crate) fn logs(&self) -> impl Iterator<Item = &Row> {
         self.rows.iter().filter(|row| row.part == Part::Log)
     }
 

@@ -8,7 +8,7 @@ use super::row::Row;
 use super::{plain, row_reader};
 
 /// The row with spaces between its glued digits, or with the word “empty”.
-pub(super) fn of(row: &Row) -> Option<String> {
+pub(crate) fn of(row: &Row) -> Option<String> {
     if row.flaw.is_some() {
         return None;
     }
@@ -30,7 +30,7 @@ pub(super) fn of(row: &Row) -> Option<String> {
 }
 
 /// The row of this line, if it is a log without a fault.
-pub(super) fn valid_row(text: &str) -> Option<Row> {
+pub(crate) fn valid_row(text: &str) -> Option<Row> {
     let row = row_reader::read(&Line::made(0, plain(text)))?;
     if row.fault().is_none() { Some(row) } else { None }
 }

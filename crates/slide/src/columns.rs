@@ -33,7 +33,7 @@ enum Column {
     LeftOut,
 }
 
-pub(super) fn arrange(lines: &mut Vec<Line>, readings: &mut Vec<Reading>) -> Result<(), Unreadable> {
+pub(crate) fn arrange(lines: &mut Vec<Line>, readings: &mut Vec<Reading>) -> Result<(), Unreadable> {
     if let Some(top) = (0..lines.len()).find(|&top| names_columns(&lines[top..])) {
         readings.push(Reading::Transposed);
         return transpose(lines, top);

@@ -8,7 +8,7 @@ use super::words::is_number;
 const GLUED_DIGITS_MIN: usize = 4;
 
 /// One line for each item, if the whole text is a list of lists: `[[1, 1], [1]]` or `{"S1": [1, 1], "S2": [1]}`.
-pub(super) fn items(lines: &[String]) -> Option<Vec<Line>> {
+pub(crate) fn items(lines: &[String]) -> Option<Vec<Line>> {
     let text = lines.iter().map(|line| plain(line)).collect::<Vec<_>>().join("\n");
     let mut start = text.find(['[', '{'])? + 1;
     // The name of a variable can stand before the list. The name of a node makes it a log of pairs.
@@ -50,7 +50,7 @@ fn inside_of(text: &str) -> Option<&str> {
 }
 
 /// Cuts each line that has several logs, and puts a blank after names that are glued to their logs.
-pub(super) fn one_log_in_each(lines: Vec<Line>) -> Vec<Line> {
+pub(crate) fn one_log_in_each(lines: Vec<Line>) -> Vec<Line> {
     let mut cut = Vec::new();
     for line in lines {
         let starts = starts_of_names(&line.text);

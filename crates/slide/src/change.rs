@@ -4,10 +4,9 @@
 //! last attempt writes the whole table as plain lines.
 
 use recraft_protocol::types::NodeId;
+use recraft_script::typed;
 use recraft_sim::stage::StagedEntry;
 use recraft_words::{t, tn};
-
-use crate::typed;
 
 use super::grid::Line;
 use super::markup::comment_start;
@@ -236,7 +235,7 @@ fn as_plain_lines(old: &str, rows: Vec<Row>, keeps_old: bool) -> String {
 }
 
 /// The lines of these logs and indexes. The error has the lines, too, if they are read in another way.
-pub(super) fn plain_lines(mut rows: Vec<Row>) -> Result<String, String> {
+pub(crate) fn plain_lines(mut rows: Vec<Row>) -> Result<String, String> {
     let text_of = |rows: &[Row]| rows.iter().map(Row::text).collect::<Vec<_>>().join("\n");
     if let Ok(sheet) = Sheet::read(&text_of(&rows)) {
         for read in sheet.rows.iter().filter(|read| read.part != Part::Log) {

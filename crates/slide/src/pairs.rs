@@ -25,7 +25,7 @@ struct Pair {
 }
 
 /// Replaces each pair by its term. If both orders fit, `is_swapped` takes the less likely one.
-pub(super) fn to_terms(
+pub(crate) fn to_terms(
     lines: &mut Vec<Line>,
     is_swapped: bool,
     readings: &mut Vec<Reading>,

@@ -1,6 +1,6 @@
 //! Turns a text into a grid: lines with their cells. Nothing here knows which row or column is a log.
 
-use crate::typed;
+use recraft_script::typed;
 
 use super::markup::{ESCAPED_BAR, is_rule, without_markup};
 use super::name::Shape;
@@ -12,7 +12,7 @@ use super::{decimals, packed, plain};
 
 /// What stands between the cells of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Separator {
+pub(crate) enum Separator {
     /// A bar, a line of a drawn box, or the `&` of LaTeX.
     Border,
     Tab,
@@ -23,44 +23,44 @@ pub(super) enum Separator {
 
 impl Separator {
     /// Commas and blanks also stand between the entries inside a cell.
-    pub(super) const fn is_certain(self) -> bool {
+    pub(crate) const fn is_certain(self) -> bool {
         matches!(self, Self::Border | Self::Tab)
     }
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Line {
+pub(crate) struct Line {
     /// Counted from 1.
-    pub(super) number: usize,
+    pub(crate) number: usize,
     /// The line as the user knows it.
-    pub(super) written: String,
+    pub(crate) written: String,
     /// The line in the form that `row_reader` reads.
-    pub(super) text: String,
-    pub(super) cells: Vec<String>,
-    pub(super) separator: Separator,
+    pub(crate) text: String,
+    pub(crate) cells: Vec<String>,
+    pub(crate) separator: Separator,
     /// Whether a rule sets it apart from the lines below it, as in Markdown.
-    pub(super) is_heading: bool,
+    pub(crate) is_heading: bool,
 }
 
 impl Line {
     /// A line that the lab has put together.
-    pub(super) fn made(number: usize, text: String) -> Self {
+    pub(crate) fn made(number: usize, text: String) -> Self {
         let written = text.clone();
         Self { number, written, text, cells: Vec::new(), separator: Separator::Blanks, is_heading: false }
     }
 
     /// Whether it has further cells, and all of them are empty.
-    pub(super) fn has_only_first_cell(&self) -> bool {
+    pub(crate) fn has_only_first_cell(&self) -> bool {
         self.cells.len() > 1 && self.cells[1..].iter().all(String::is_empty)
     }
 
-    pub(super) fn cell(&self, column: usize) -> &str {
+    pub(crate) fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
     }
 }
 
 /// The lines that are not empty, and not only drawn.
-pub(super) fn lines(text: &str, readings: &mut Vec<Reading>) -> Vec<Line> {
+pub(crate) fn lines(text: &str, readings: &mut Vec<Reading>) -> Vec<Line> {
     let written = typed::lines(text);
     let mut bare: Vec<String> = written.iter().map(|line| without_markup(line)).collect();
     remove_dashes_of_list(&mut bare);
@@ -149,7 +149,7 @@ fn bars_are_borders(lines: &[String], readings: &mut Vec<Reading>) -> bool {
     false
 }
 
-pub(super) fn numbers_in(cell: &str) -> usize {
+pub(crate) fn numbers_in(cell: &str) -> usize {
     words(cell).iter().filter(|word| is_number(word.text)).count()
 }
 
@@ -171,7 +171,7 @@ fn split(line: &str, number: usize, written: &str, has_borders: bool) -> Line {
 }
 
 /// Commas in quotation marks or in brackets are inside a cell.
-pub(super) fn cells_of_csv(line: &str) -> Vec<&str> {
+pub(crate) fn cells_of_csv(line: &str) -> Vec<&str> {
     let separator = if line.trim_end().trim_end_matches(';').contains(';') { ';' } else { ',' };
     let mut cells = Vec::new();
     let mut start = 0;
@@ -207,19 +207,19 @@ fn remove_margin(lines: &mut [Line], separator: Separator) {
 }
 
 /// Whether this text is one name with a number or a letter: `S1`, `Server 1` or `(a)`.
-pub(super) fn is_name(text: &str) -> bool {
+pub(crate) fn is_name(text: &str) -> bool {
     is_label(text) && Shape::of(text.trim().trim_end_matches(':')).is_counted()
 }
 
 /// Whether this text, alone in its row, can be a node: `S3`, `carol` or `Mary Ann`. A longer one is a title.
-pub(super) fn can_name_empty_log(text: &str) -> bool {
+pub(crate) fn can_name_empty_log(text: &str) -> bool {
     let words = words(text);
     let is_title = means(text, means_state) || words.iter().any(|word| word.means(means_log));
     is_name(text) || (is_label(text) && words.len() <= 2 && !is_title)
 }
 
 /// Whether this cell begins with a word, and has no entries. In `Node 1`, the number belongs to the word.
-pub(super) fn is_label(cell: &str) -> bool {
+pub(crate) fn is_label(cell: &str) -> bool {
     let words = words(cell);
     let Some((first, rest)) = words.split_first() else { return false };
     if !can_be_name(first.text) || first.is_command() || first.means(means_empty) {

@@ -7,7 +7,7 @@ use super::words::{is_ip_address, is_number};
 
 /// What the names of rows that belong together have in common.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Shape {
+pub(crate) enum Shape {
     Unnamed,
     /// The row only says that it is a follower.
     Follower,
@@ -24,7 +24,7 @@ pub(super) enum Shape {
 }
 
 impl Shape {
-    pub(super) fn of(name: &str) -> Self {
+    pub(crate) fn of(name: &str) -> Self {
         let key = |stem: &str| stem.to_lowercase().replace([' ', '('], "");
         let stem = name.trim_end_matches(char::is_numeric);
         let has_capital_inside =
@@ -46,11 +46,11 @@ impl Shape {
     }
 
     /// Whether a number or a letter counts the rows.
-    pub(super) const fn is_counted(&self) -> bool {
+    pub(crate) const fn is_counted(&self) -> bool {
         matches!(self, Self::Numbered(_) | Self::Lettered(_))
     }
 
-    pub(super) const fn is_words(&self) -> bool {
+    pub(crate) const fn is_words(&self) -> bool {
         matches!(self, Self::Terms | Self::Word | Self::Phrase)
     }
 }
@@ -69,7 +69,7 @@ fn before_roman_numeral(name: &str) -> Option<&str> {
 }
 
 /// The name that these words give. A number alone would look like a term in a sentence, so `3` becomes `n3`.
-pub(super) fn of_words(words: &[String]) -> String {
+pub(crate) fn of_words(words: &[String]) -> String {
     let name = match words {
         [number] if is_number(number) => format!("n{number}"),
         // A PDF puts a blank before a subscript.
@@ -80,7 +80,7 @@ pub(super) fn of_words(words: &[String]) -> String {
 }
 
 /// `S4` after `S3`, and `(d)` after `(c)`.
-pub(super) fn next(name: &str) -> Option<String> {
+pub(crate) fn next(name: &str) -> Option<String> {
     let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
     if let Ok(number) = name[stem.len()..].parse::<u32>() {
         return Some(format!("{stem}{}", number.checked_add(1)?));
@@ -94,7 +94,7 @@ pub(super) fn next(name: &str) -> Option<String> {
 }
 
 /// What the lab calls each node. A node without a name, or with that of an earlier node, gets a number that is free.
-pub(super) fn all_different(written: &[&str]) -> Vec<String> {
+pub(crate) fn all_different(written: &[&str]) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for (place, name) in written.iter().enumerate() {
         if !name.is_empty() && !written[..place].contains(name) {

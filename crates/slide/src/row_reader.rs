@@ -16,7 +16,7 @@ use super::words::{
 use super::{TERM_MAX, shortened};
 
 /// `None` for a line without words.
-pub(super) fn read(line: &Line) -> Option<Row> {
+pub(crate) fn read(line: &Line) -> Option<Row> {
     let text = with_dashes_in_gaps(&line.text).replace("[]", " - ").replace("[ ]", " - ");
     let all_words = words(&text);
     if all_words.is_empty() {
@@ -61,7 +61,7 @@ fn has_doubtful_role(phrase: &[Word<'_>]) -> bool {
     phrase.iter().any(|word| word.means(means_role)) && !phrase.iter().all(|word| word.means(is_known))
 }
 
-pub(super) fn one_line_for_each_node() -> String {
+pub(crate) fn one_line_for_each_node() -> String {
     t!("Write one line for each node, and one number for each entry: its term.").into()
 }
 
@@ -324,6 +324,6 @@ fn is_before_colon(word: &Word<'_>, rest: &[Word<'_>]) -> bool {
         || (word.followed_by == Some('(') && after_remark.is_some_and(|next| next.preceded_by == Some(':')))
 }
 
-pub(super) fn not_a_term(word: &str) -> String {
+pub(crate) fn not_a_term(word: &str) -> String {
     t!("“{word}” is not a term. Write a number for each entry.", word = shortened(word))
 }

@@ -43,7 +43,7 @@ impl<'a> TableRow<'a> {
 }
 
 /// Refuses a log that begins with a hole. Returns a reading for each row whose empty cells are taken as alignment.
-pub(super) fn check_first_cells(sheet: &Sheet, lines: &[Line]) -> Result<Vec<Reading>, Unreadable> {
+pub(crate) fn check_first_cells(sheet: &Sheet, lines: &[Line]) -> Result<Vec<Reading>, Unreadable> {
     let logs: Vec<TableRow<'_>> = sheet.logs().filter_map(|row| TableRow::of(row, lines)).collect();
     let mut readings = Vec::new();
     for log in &logs {

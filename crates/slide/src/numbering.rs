@@ -9,7 +9,7 @@ use super::row::{Part, Row, too_long};
 use super::sheet::Sheet;
 
 /// The logs of the sheet. They start with index 1, in term 1 or later.
-pub(super) fn renumbered(sheet: &Sheet, readings: &mut Vec<Reading>) -> Result<Vec<Row>, Unreadable> {
+pub(crate) fn renumbered(sheet: &Sheet, readings: &mut Vec<Reading>) -> Result<Vec<Row>, Unreadable> {
     let mut rows: Vec<Row> = sheet.logs().cloned().collect();
     let zeros = |row: &Row| row.stage.log.iter().filter(|entry| entry.term == 0).count();
     if rows.iter().any(|row| zeros(row) > 0) {

@@ -6,7 +6,7 @@ use super::reading::Reading;
 use super::words::{ARROWS, is_number};
 
 /// Removes each `.0`, unless a line such as `1.0 1.1` shows that the entries are pairs of a term and an index.
-pub(super) fn to_integers(lines: &mut [String], readings: &mut Vec<Reading>) {
+pub(crate) fn to_integers(lines: &mut [String], readings: &mut Vec<Reading>) {
     let is_zero = |fraction: &str| fraction.trim_end_matches('0') == ".";
     let has_pairs = |line: &String| {
         let fractions = fractions(line);

@@ -51,6 +51,10 @@ use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{Index, NodeId, NodeSet, Term};
+use recraft_script::VERSION;
+use recraft_script::typed::Plain;
+use recraft_script::write::{quoted, staged_entry};
+use recraft_script::{setup_error, start};
 use recraft_sim::server::Server;
 use recraft_sim::setup::{Setup, SetupError};
 use recraft_sim::stage::{self, NodeStage, STAGED_ENTRIES_MAX, StageFault, StagedEntry};
@@ -58,15 +62,10 @@ use recraft_telling::words::lists::sentence;
 use recraft_telling::words::past;
 use recraft_words::{NUMBERS, NodeNames, t};
 
-use crate::grammar::VERSION;
-use crate::typed::Plain;
-use crate::write::{quoted, staged_entry};
-use crate::{setup_error, start};
-
-pub use crate::start::Objection;
 pub use change::Change;
 pub use more_nodes::MoreNodes;
 pub use reading::{Place, Reading};
+pub use recraft_script::start::Objection;
 use row::Row;
 use sheet::Sheet;
 

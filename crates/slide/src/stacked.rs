@@ -9,9 +9,8 @@
 //! A copy from a PDF can have the ends of its lines anywhere, so they do not count.
 
 use recraft_protocol::types::Term;
+use recraft_script::typed;
 use recraft_sim::stage::StagedEntry;
-
-use crate::typed;
 
 use super::plain;
 use super::row::Row;
@@ -20,7 +19,7 @@ use super::words::{Word, is_number, words};
 const HEADINGS: [&str; 5] = ["raft", "log", "index", "term", "command"];
 
 /// The same logs with one line each, below a row with their first index. `None` unless the whole text has this form.
-pub(super) fn as_rows(text: &str) -> Option<String> {
+pub(crate) fn as_rows(text: &str) -> Option<String> {
     let text = typed::lines(text).into_iter().map(plain).collect::<Vec<_>>().join(" ");
     let mut words = words(&text);
     words.retain(|word| !HEADINGS.iter().any(|heading| word.text.eq_ignore_ascii_case(heading)));

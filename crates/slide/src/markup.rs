@@ -3,13 +3,13 @@
 use recraft_words::full_width::narrowed_outside_quotes;
 
 /// A bar that marks committed entries in a cell of Markdown. It must not separate cells.
-pub(super) const ESCAPED_BAR: &str = "¦";
+pub(crate) const ESCAPED_BAR: &str = "¦";
 
 /// Word and PowerPoint write bullets as characters of their own fonts.
 const BULLETS: &str = "•◦▪▫■□●○‣·*+>\u{f0a7}\u{f0b7}\u{f0d8}";
 
 /// Where the comment of a line begins. The `#` of `Server #1`, and one that is the title of a column, begin none.
-pub(super) fn comment_start(line: &str) -> Option<usize> {
+pub(crate) fn comment_start(line: &str) -> Option<usize> {
     if is_separator_hint(line) {
         return Some(0);
     }
@@ -32,7 +32,7 @@ fn is_separator_hint(line: &str) -> bool {
 
 /// What a spreadsheet shows in place of a value, if it would otherwise begin a comment. In a cell, that is a word in capitals of
 /// any language, or the `###` of a narrow column. Between spaces, only the usual errors differ from a comment.
-pub(super) fn error_cell(line: &str) -> Option<&str> {
+pub(crate) fn error_cell(line: &str) -> Option<&str> {
     const SEPARATORS: [char; 5] = ['\t', ',', ';', '|', '"'];
     const ERRORS: &str = "#N/A #N/D #NV #DIV/0! #REF! #VALUE! #NAME? #NUM! #NULL! #SPILL! #CALC! #ERROR!";
     let (before, rest) = line.split_at(comment_start(line)?);
@@ -51,7 +51,7 @@ pub(super) fn error_cell(line: &str) -> Option<&str> {
 }
 
 /// The line with narrow characters, and without its comment and its markup. Tabs, bars and `&` stay.
-pub(super) fn without_markup(line: &str) -> String {
+pub(crate) fn without_markup(line: &str) -> String {
     let line = &line[..comment_start(line).unwrap_or(line.len())];
     let mut line = narrowed_outside_quotes(line.trim_end_matches(['。', '\r'])).into_owned();
     for (markup, plain) in
@@ -114,7 +114,7 @@ fn after_argument(text: &str) -> &str {
 }
 
 /// Whether the line is only drawn: `|---|---|`, `+---+` or `├───┤`. But `- - -` is an empty log.
-pub(super) fn is_rule(line: &str) -> bool {
+pub(crate) fn is_rule(line: &str) -> bool {
     let is_box = |c: char| ('\u{2500}'..='\u{257f}').contains(&c);
     let is_drawn = line.chars().all(|c| c.is_whitespace() || is_box(c) || "+-=_|:".contains(c));
     let strokes = ["---", "===", "___", ":-", "-:", "|-", "+-", "| --"];

@@ -14,7 +14,7 @@ const DIGITS_MAX: usize = 4;
 
 /// What a row is in its slide.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Part {
+pub(crate) enum Part {
     #[default]
     Log,
     Indexes,
@@ -25,56 +25,56 @@ pub(super) enum Part {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Row {
+pub(crate) struct Row {
     /// Counted from 1.
-    pub(super) line: usize,
+    pub(crate) line: usize,
     /// The row as the user knows it.
-    pub(super) written: String,
-    pub(super) part: Part,
+    pub(crate) written: String,
+    pub(crate) part: Part,
     /// Empty if it has none. A role such as “leader” is not a name, because it changes in a run.
-    pub(super) name: String,
+    pub(crate) name: String,
     /// The 1 of `Server 1 2 3`, which can also be the first index.
-    pub(super) number_in_name: Option<Term>,
+    pub(crate) number_in_name: Option<Term>,
     /// Whether something stands before its entries.
-    pub(super) has_label: bool,
-    pub(super) has_colon: bool,
-    pub(super) says_follower: bool,
-    pub(super) says_terms: bool,
+    pub(crate) has_label: bool,
+    pub(crate) has_colon: bool,
+    pub(crate) says_follower: bool,
+    pub(crate) says_terms: bool,
     /// `log:` makes it a log, even if it does not fit the other rows.
-    pub(super) says_log: bool,
-    pub(super) says_index: bool,
+    pub(crate) says_log: bool,
+    pub(crate) says_index: bool,
     /// Whether a dash or “empty” has said that no more entries follow.
-    pub(super) has_ended: bool,
+    pub(crate) has_ended: bool,
     /// Whether its log is empty only because its cells are.
-    pub(super) has_blank_cells: bool,
-    pub(super) is_down: bool,
+    pub(crate) has_blank_cells: bool,
+    pub(crate) is_down: bool,
     /// Its term is 0, unless the row says “term 8”.
-    pub(super) stage: NodeStage,
+    pub(crate) stage: NodeStage,
     /// Its last entry, if that could also be several terms without blanks between them.
-    pub(super) digits: Option<Digits>,
+    pub(crate) digits: Option<Digits>,
     /// Its commands, if it has no terms.
-    pub(super) commands: Vec<Operation>,
+    pub(crate) commands: Vec<Operation>,
     /// The words in brackets after its name that mean nothing to the lab.
-    pub(super) remarks: Vec<String>,
+    pub(crate) remarks: Vec<String>,
     /// The first word that is wrong in a log, as a whole sentence.
-    pub(super) flaw: Option<String>,
+    pub(crate) flaw: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Digits {
-    pub(super) text: String,
+pub(crate) struct Digits {
+    pub(crate) text: String,
     /// Square brackets say that it is one number.
-    pub(super) is_whole: bool,
+    pub(crate) is_whole: bool,
 }
 
 impl Digits {
-    pub(super) fn can_be_terms(number: &str) -> bool {
+    pub(crate) fn can_be_terms(number: &str) -> bool {
         number.len() > 1 && number.as_bytes().is_sorted()
     }
 }
 
 impl Row {
-    pub(super) fn shape(&self) -> Shape {
+    pub(crate) fn shape(&self) -> Shape {
         match Shape::of(&self.name) {
             Shape::Unnamed if self.says_follower => Shape::Follower,
             Shape::Unnamed if self.says_terms && !self.stage.leads => Shape::Terms,
@@ -83,16 +83,16 @@ impl Row {
     }
 
     /// Whether it has entries, or says that it has none.
-    pub(super) const fn has_log(&self) -> bool {
+    pub(crate) const fn has_log(&self) -> bool {
         self.has_ended || !self.stage.log.is_empty()
     }
 
-    pub(super) fn terms_go_down(&self) -> bool {
+    pub(crate) fn terms_go_down(&self) -> bool {
         !self.stage.log.is_sorted_by_key(|entry| entry.term)
     }
 
     /// Whether it has only numbers, and each is 1 more than the one before it.
-    pub(super) fn counts_up(&self) -> bool {
+    pub(crate) fn counts_up(&self) -> bool {
         let NodeStage { log, commit, leads, .. } = &self.stage;
         let has_marks =
             *commit > 0 || *leads || self.is_down || log.iter().any(|entry| entry.operation.is_some());
@@ -101,12 +101,12 @@ impl Row {
     }
 
     /// Whether it has nothing but its entries and the words after them.
-    pub(super) const fn is_bare(&self) -> bool {
+    pub(crate) const fn is_bare(&self) -> bool {
         !self.has_label && self.name.is_empty()
     }
 
     /// The first number belongs to the name.
-    pub(super) fn move_number_to_name(&mut self, stem: &str) {
+    pub(crate) fn move_number_to_name(&mut self, stem: &str) {
         let number = self.stage.log.remove(0).term.to_string();
         let words = if stem.is_empty() { vec![number] } else { vec![stem.to_owned(), number] };
         self.name = name::of_words(&words);
@@ -115,7 +115,7 @@ impl Row {
     }
 
     /// Takes the entries of a row that continues this one.
-    pub(super) fn append(&mut self, rest: &Self) {
+    pub(crate) fn append(&mut self, rest: &Self) {
         if self.has_ended && !rest.stage.log.is_empty() {
             self.flaw.get_or_insert(hole());
         }
@@ -132,19 +132,19 @@ impl Row {
     }
 
     /// Makes a term of each digit of its only entry.
-    pub(super) fn separate_digits(&mut self) {
+    pub(crate) fn separate_digits(&mut self) {
         if let Some(digits) = self.digits.take() {
             let terms = digits.text.chars().filter_map(|digit| digit.to_digit(10));
             self.stage.log = terms.map(|term| StagedEntry { term, operation: None }).collect();
         }
     }
 
-    pub(super) fn refuse(&self, what: String) -> Unreadable {
+    pub(crate) fn refuse(&self, what: String) -> Unreadable {
         Unreadable::new(self.line, &self.written, what, None)
     }
 
     /// Checks that it can be a log.
-    pub(super) fn check(&self) -> Result<(), Unreadable> {
+    pub(crate) fn check(&self) -> Result<(), Unreadable> {
         if self.stage.log.len() > STAGED_ENTRIES_MAX {
             return Err(self.refuse(too_long()));
         }
@@ -157,13 +157,13 @@ impl Row {
     }
 
     /// Whether its only entry is probably several terms without spaces.
-    pub(super) fn is_glued(&self) -> bool {
+    pub(crate) fn is_glued(&self) -> bool {
         let Some(Digits { text, is_whole: false }) = &self.digits else { return false };
         self.stage.log.len() == 1 && (text.len() > DIGITS_MAX || text.starts_with("00"))
     }
 
     /// The first reason why it cannot be a log, in whole sentences.
-    pub(super) fn fault(&self) -> Option<String> {
+    pub(crate) fn fault(&self) -> Option<String> {
         if self.flaw.is_some() {
             return self.flaw.clone();
         }
@@ -191,7 +191,7 @@ impl Row {
     }
 
     /// The row as a plain line.
-    pub(super) fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         if self.part == Part::Indexes {
             let indexes: Vec<String> = self.stage.log.iter().map(|entry| entry.term.to_string()).collect();
             return format!("index: {}", indexes.join(" "));
@@ -241,10 +241,10 @@ impl Row {
     }
 }
 
-pub(super) fn too_long() -> String {
+pub(crate) fn too_long() -> String {
     t!("A log can have at most {limit} entries.", limit = STAGED_ENTRIES_MAX)
 }
 
-pub(super) fn hole() -> String {
+pub(crate) fn hole() -> String {
     t!("A log cannot have a hole. A node accepts an entry only if it has the one before.").into()
 }

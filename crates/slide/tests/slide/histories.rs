@@ -2,16 +2,15 @@
 
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_script::library::PRACTICE;
-use recraft_script::slide::{Slide, text_of};
 use recraft_script::{parse, play};
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_slide::{Slide, text_of};
 use recraft_telling::facts::Facts;
 use recraft_telling::safety::{Rows, SafeEntries, Unknown};
 
-use crate::slides::{SLIDE_15, SLIDE_16, SLIDE_29, random_rows, under_faults};
-use crate::stories::must_pass;
+use crate::slides::{SLIDE_15, SLIDE_16, SLIDE_29, played, random_rows, under_faults};
 
 const C1: ClusterId = ClusterId(1);
 
@@ -152,7 +151,7 @@ fn the_logs_of_practice_questions_have_a_history() {
 #[test]
 fn safety_counts_nodes_that_are_down_and_is_unknown_beside_an_old_leader() {
     let safe = |text: &str| {
-        let world = must_pass(text).world;
+        let world = played(&format!("recraft scenario 1\n{text}")).world;
         SafeEntries::of(&world, &Facts::of(&world)).map(|safe| safe.last())
     };
     let two = "nodes 3\nn1 starts with term 4, log 1 2\nn2 starts with term 4, log 1 2";

@@ -15,9 +15,9 @@ const NAMED_LINES_MAX: usize = 12;
 pub struct Place {
     /// Counted from 1.
     pub line: usize,
-    pub(super) row: usize,
+    pub(crate) row: usize,
     /// Whether it goes on after the last index. Its last numbers can then belong to another column.
-    pub(super) passes_indexes: bool,
+    pub(crate) passes_indexes: bool,
 }
 
 /// Something that the lab has decided about a text.
@@ -86,7 +86,7 @@ pub enum Reading {
 }
 
 impl Reading {
-    pub(super) fn words_left_out(words: &str) -> Self {
+    pub(crate) fn words_left_out(words: &str) -> Self {
         Self::WordsLeftOut(shortened(words.trim()))
     }
 

@@ -5,22 +5,22 @@ use std::net::Ipv4Addr;
 use recraft_protocol::machine::Operation;
 
 /// Slides from PowerPoint have the arrow of its own font.
-pub(super) const ARROWS: [&str; 6] = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];
+pub(crate) const ARROWS: [&str; 6] = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];
 /// Only such a short word before an arrow is a key. So `x=3` is a write, and `term=3` is not.
 const KEY_MAX: usize = 2;
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Word<'a> {
-    pub(super) text: &'a str,
+pub(crate) struct Word<'a> {
+    pub(crate) text: &'a str,
     /// The text in the round brackets after a term or a command. With the closing bracket, if it is there.
-    pub(super) brackets: Option<&'a str>,
+    pub(crate) brackets: Option<&'a str>,
     /// The 3 of `x←3`.
     value: Option<&'a str>,
     /// The nearest characters that are not blanks or quotation marks.
-    pub(super) preceded_by: Option<char>,
-    pub(super) followed_by: Option<char>,
+    pub(crate) preceded_by: Option<char>,
+    pub(crate) followed_by: Option<char>,
     /// Whether it stands in round brackets.
-    pub(super) is_enclosed: bool,
+    pub(crate) is_enclosed: bool,
 }
 
 const fn is_padding(c: char) -> bool {
@@ -31,7 +31,7 @@ fn separates(c: char) -> bool {
     is_padding(c) || ",;:=[]{}()<>⟨⟩←⟵\u{f0df}".contains(c)
 }
 
-pub(super) fn words(mut line: &str) -> Vec<Word<'_>> {
+pub(crate) fn words(mut line: &str) -> Vec<Word<'_>> {
     let mut words = Vec::new();
     let mut is_enclosed = false;
     loop {
@@ -87,12 +87,12 @@ fn length_of_port(text: &str) -> usize {
 }
 
 /// Whether a word is an IPv4 address, with or without a port.
-pub(super) fn is_ip_address(word: &str) -> bool {
+pub(crate) fn is_ip_address(word: &str) -> bool {
     let host = word.split_once(':').map_or(word, |(host, _port)| host);
     host.parse::<Ipv4Addr>().is_ok()
 }
 
-pub(super) fn can_be_name(word: &str) -> bool {
+pub(crate) fn can_be_name(word: &str) -> bool {
     word.starts_with(char::is_alphabetic) || is_ip_address(word)
 }
 
@@ -134,7 +134,7 @@ fn is_about_node(inside: &str) -> bool {
 }
 
 /// Up to the bracket that closes them. There can be more brackets inside.
-pub(super) fn length_in_brackets(inside: &str) -> usize {
+pub(crate) fn length_in_brackets(inside: &str) -> usize {
     let mut open = 1;
     for (place, character) in inside.char_indices() {
         match character {
@@ -147,57 +147,57 @@ pub(super) fn length_in_brackets(inside: &str) -> usize {
     inside.len()
 }
 
-pub(super) fn means_leader(word: &str) -> bool {
+pub(crate) fn means_leader(word: &str) -> bool {
     matches!(word, "leader" | "líder" | "lider" | "领导人" | "领导者")
 }
 
 /// A candidate starts as a follower, too.
-pub(super) fn means_follower(word: &str) -> bool {
+pub(crate) fn means_follower(word: &str) -> bool {
     matches!(word, "follower" | "followers" | "seguidor" | "seguidores" | "跟随者" | "追随者")
         || matches!(word, "candidate" | "candidato" | "候选人")
 }
 
 /// Whether the word says what a node is now. It is not a name.
-pub(super) fn means_role(word: &str) -> bool {
+pub(crate) fn means_role(word: &str) -> bool {
     means_leader(word) || means_follower(word) || means_down(word)
 }
 
-pub(super) fn means_node(word: &str) -> bool {
+pub(crate) fn means_node(word: &str) -> bool {
     matches!(word, "server" | "node" | "peer" | "replica" | "servidor" | "nodo" | "服务器" | "节点")
 }
 
 /// Whether the word is a usual title for the column of names.
-pub(super) fn means_names(word: &str) -> bool {
+pub(crate) fn means_names(word: &str) -> bool {
     means_node(word.trim_end_matches('s'))
         || matches!(word, "host" | "hostname" | "name" | "id" | "ip" | "member" | "machine" | "instance")
         || matches!(word, "réplica" | "nombre" | "miembro" | "máquina" | "副本" | "主机" | "名称" | "成员")
 }
 
-pub(super) fn means_log(word: &str) -> bool {
+pub(crate) fn means_log(word: &str) -> bool {
     matches!(word, "log" | "logs" | "entry" | "entries" | "registro" | "日志")
 }
 
-pub(super) fn means_term(word: &str) -> bool {
+pub(crate) fn means_term(word: &str) -> bool {
     matches!(word, "term" | "terms" | "currentterm" | "mandato" | "término" | "任期" | "当前任期")
 }
 
 /// Whether the word names something that a node has besides its log.
-pub(super) fn means_state(word: &str) -> bool {
+pub(crate) fn means_state(word: &str) -> bool {
     let is_index = matches!(word, "commit" | "commitindex" | "lastapplied" | "nextindex" | "matchindex");
     is_index || means_term(word) || matches!(word, "vote" | "votedfor" | "role" | "state")
 }
 
 /// `Current term` means the same as `currentTerm`.
-pub(super) fn means(cell: &str, meaning: fn(&str) -> bool) -> bool {
+pub(crate) fn means(cell: &str, meaning: fn(&str) -> bool) -> bool {
     meaning(&cell.to_lowercase().replace([' ', '_', ':'], ""))
 }
 
 /// The small words in “leader for term 8”.
-pub(super) fn is_preposition(word: &str) -> bool {
+pub(crate) fn is_preposition(word: &str) -> bool {
     matches!(word, "for" | "of" | "in" | "de" | "del")
 }
 
-pub(super) fn means_down(word: &str) -> bool {
+pub(crate) fn means_down(word: &str) -> bool {
     matches!(
         word,
         "down"
@@ -215,11 +215,11 @@ pub(super) fn means_down(word: &str) -> bool {
     )
 }
 
-pub(super) fn means_empty(word: &str) -> bool {
+pub(crate) fn means_empty(word: &str) -> bool {
     matches!(word, "empty" | "vacío" | "vacio" | "空" | "空日志" | "无" | "∅" | "-" | "--" | "_")
 }
 
-pub(super) fn means_index(word: &str) -> bool {
+pub(crate) fn means_index(word: &str) -> bool {
     matches!(
         word,
         "index"
@@ -235,17 +235,17 @@ pub(super) fn means_index(word: &str) -> bool {
     )
 }
 
-pub(super) fn is_number(text: &str) -> bool {
+pub(crate) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// `T2` can be an entry of term 2.
-pub(super) fn looks_like_term(text: &str) -> bool {
+pub(crate) fn looks_like_term(text: &str) -> bool {
     text.strip_prefix(['t', 'T']).is_some_and(is_number)
 }
 
 /// Whether a line can have this key or value.
-pub(super) fn is_plain(text: &str) -> bool {
+pub(crate) fn is_plain(text: &str) -> bool {
     !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "._".contains(c))
 }
 
@@ -255,21 +255,21 @@ fn is_verb(text: &str) -> bool {
 
 impl Word<'_> {
     /// Whether it looks like `set(x, 5)`, `get(x)` or `x←5`.
-    pub(super) fn is_command(&self) -> bool {
+    pub(crate) fn is_command(&self) -> bool {
         self.value.is_some() || (is_verb(self.text) && self.brackets.is_some())
     }
 
     /// Whether a colon or an equals sign says that the name of the row ends here.
-    pub(super) const fn ends_name(&self) -> bool {
+    pub(crate) const fn ends_name(&self) -> bool {
         matches!(self.followed_by, Some(':' | '='))
     }
 
-    pub(super) fn means(&self, meaning: fn(&str) -> bool) -> bool {
+    pub(crate) fn means(&self, meaning: fn(&str) -> bool) -> bool {
         meaning(&self.text.to_lowercase())
     }
 
     /// What the command does, or what the brackets after the term say.
-    pub(super) fn operation(&self) -> Option<Operation> {
+    pub(crate) fn operation(&self) -> Option<Operation> {
         if let Some(value) = self.value {
             return put(self.text, value);
         }

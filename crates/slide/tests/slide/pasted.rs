@@ -3,9 +3,9 @@
 use recraft_lesson::nodes_by_name;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::NodeId;
-use recraft_script::slide::{Change, Reading, Slide};
 use recraft_script::{parse, play};
 use recraft_sim::rng::Rng;
+use recraft_slide::{Change, Reading, Slide};
 
 use crate::slides::random_rows;
 

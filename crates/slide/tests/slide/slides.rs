@@ -4,13 +4,13 @@ use recraft_lesson::Layout;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_script::lesson::script;
-use recraft_script::slide::{Change, Reading, Slide, Unreadable};
 use recraft_script::{Report, parse, play, write};
 use recraft_sim::code::{read_run, write_run};
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
+use recraft_slide::{Change, Reading, Slide, Unreadable};
 use recraft_soak as soak;
 use recraft_words::NodeNames;
 
@@ -32,7 +32,7 @@ fn crowned(text: &str, node: u32) -> String {
     Change::Crown(Some(NodeId(node))).applied_to(text)
 }
 
-fn played(text: &str) -> Report {
+pub(crate) fn played(text: &str) -> Report {
     let report = play(&parse(text).expect("a scenario"));
     assert!(report.passed(), "{:?}", report.told);
     report

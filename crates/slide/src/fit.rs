@@ -15,7 +15,7 @@ use super::{NODES_MAX, Unreadable, shortened};
 /// Without any names, a first row that counts from 1 has the indexes if it has at least so many numbers.
 const LEAST_INDEXES: usize = 4;
 
-pub(super) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable> {
+pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable> {
     let with_logs: Vec<String> =
         rows.iter().filter(|row| row.has_log()).map(|row| row.name.clone()).collect();
     for row in rows.iter_mut() {
