@@ -1,5 +1,7 @@
 //! `recraft run`: plays scenarios.
 
+mod trace;
+
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -101,7 +103,7 @@ fn tell(path: &Path, options: &Options) -> Result<Verdict, String> {
     }
     let end_us = report.world.now_us();
     if let Some(place) = &options.trace {
-        save(place, &recraft_share::trace::trace(&report.run, end_us))?;
+        save(place, &trace::trace(&report.run, end_us))?;
     }
     if let Some(place) = &options.run_file {
         let at = Moment { at_us: end_us, given: report.run.commands.len() };

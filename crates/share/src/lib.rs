@@ -55,8 +55,6 @@ pub mod scenario;
 mod shared;
 pub mod stored;
 pub mod text;
-#[cfg(feature = "trace")]
-pub mod trace;
 
 pub use bad::Bad;
 pub use shared::{Shared, TwoBranches};

@@ -22,8 +22,7 @@ use recraft_trace::event::{self, Entry, Position, Term};
 use recraft_trace::format::{Config, Header, Kind, Line, VERSION};
 
 /// Plays a run up to `until_us`, and writes everything that happens.
-#[must_use]
-pub fn trace(run: &Run, until_us: u64) -> String {
+pub(super) fn trace(run: &Run, until_us: u64) -> String {
     let mut world = World::new(run.setup.clone());
     let mut writer = Writer::new(&world);
     writer.look(&world);
