@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use recraft_figure::{fragment, moment_at};
 use recraft_marks::Assignment;
-use recraft_scene::svg::escape;
 use recraft_script::chapters::{ChapterWork, Chapters};
 use recraft_script::play_in_its_edition;
 use recraft_script::player::Telling;
+use recraft_words::xml::escape;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 

@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 
 use recraft_scene::animate::Animation;
-use recraft_scene::svg::escape;
+use recraft_words::xml::escape;
 use serde::Serialize;
 
 use crate::data_address;

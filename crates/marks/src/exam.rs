@@ -8,7 +8,7 @@ use recraft_scene::compose::still;
 use recraft_scene::kin::hue_of_first;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
-use recraft_scene::svg::{escape, legend_mark};
+use recraft_scene::svg::legend_mark;
 use recraft_scene::view::{BoardView, View};
 use recraft_script::player::Telling;
 use recraft_script::practice::quiz::spread;
@@ -19,6 +19,7 @@ use recraft_telling::words::legend::{self, Mark};
 use recraft_telling::words::lists::without_repeats;
 use recraft_words::punctuation::{signs, two_sentences, with_full_stop};
 use recraft_words::t;
+use recraft_words::xml::escape;
 
 const STYLE: &str = include_str!("exam/exam.css");
 /// Exams are printed, often without colours.

@@ -5,9 +5,9 @@ use std::fmt::Write as _;
 use recraft_figure::{Style, data_address, picture};
 use recraft_history::Moment;
 use recraft_lesson::{Beat, Lesson, Part, Says};
-use recraft_scene::svg::escape;
 use recraft_script::library::{Entry, course, library};
 use recraft_script::play;
+use recraft_words::xml::escape;
 
 const SIZE: (f32, f32) = (560.0, 300.0);
 

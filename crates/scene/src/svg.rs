@@ -1,15 +1,15 @@
 //! Draws a scene as an SVG document, for exports, figures and tests.
 
-use recraft_words::safe_name::is_forbidden_in_xml;
 use std::fmt::Write as _;
+
+use recraft_telling::words::legend::Mark as Sign;
+use recraft_words::xml::{escape, svg_language};
 
 use crate::geometry::Point;
 use crate::paint::{Brush, Dash, Face, Stroke, paint};
 use crate::palette::{Ink, Theme, rgb};
 use crate::sample::sample;
 use crate::scene::{Align, Scene};
-use recraft_telling::words::legend::Mark as Sign;
-use recraft_words::table::svg_language;
 
 /// The fonts of all texts.
 pub const FONTS: &str = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Liberation Sans', sans-serif";
@@ -69,25 +69,6 @@ pub(crate) fn document(width: f32, height: f32, body: &str) -> String {
         number(width),
         number(height)
     )
-}
-
-/// Escapes the characters of `text` that have a meaning in XML, and replaces those that XML forbids.
-#[must_use]
-pub fn escape(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\'' => out.push_str("&#39;"),
-            c if c.is_control() => out.push(' '),
-            c if is_forbidden_in_xml(c) => out.push(char::REPLACEMENT_CHARACTER),
-            c => out.push(c),
-        }
-    }
-    out
 }
 
 /// A number with at most two decimals.

@@ -52,6 +52,7 @@ pub mod punctuation;
 pub mod safe_name;
 pub mod table;
 pub mod wide;
+pub mod xml;
 
 pub use argument::{Argument, Count, agree, agree_on_count};
 pub use key::{key, key_with_context};

@@ -191,15 +191,6 @@ pub fn language_tag() -> &'static str {
     }
 }
 
-/// The attribute that gives an SVG file its language, after a space. English needs none.
-#[must_use]
-pub fn svg_language() -> String {
-    match language_tag() {
-        "en" => String::new(),
-        tag => format!(" xml:lang=\"{tag}\""),
-    }
-}
-
 /// The direction of the text: `ltr` or `rtl`.
 #[must_use]
 pub fn direction() -> &'static str {

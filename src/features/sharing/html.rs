@@ -1,10 +1,9 @@
 //! The HTML that shows a run in another page.
 
-use recraft_scene::svg::escape;
-
-use crate::browser::Home;
+use recraft_words::xml::escape;
 
 use super::address::Address;
+use crate::browser::Home;
 
 /// The options that the element of the npm package has as attributes.
 const ATTRIBUTES: [&str; 5] = ["lesson", "scenario", "seed", "step", "layout"];

@@ -2,16 +2,14 @@
 
 use std::fmt::Write as _;
 
-use recraft_scene::svg::escape;
 use recraft_words::punctuation::{signs, two_sentences};
-use recraft_words::table::svg_language;
 use recraft_words::wide;
+use recraft_words::xml::{escape, svg_language};
 use recraft_words::{t, tn};
 
+use super::heading;
 use crate::drawing::{Frame, Mark, Position, RealStrip, Strip};
 use crate::{Chart, Design, Real, Row, Value};
-
-use super::heading;
 
 const WIDTH: f32 = 900.0;
 /// The left and the right end of the axis.

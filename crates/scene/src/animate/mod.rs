@@ -16,12 +16,12 @@ mod write;
 
 use std::mem::discriminant;
 
-use recraft_words::table::svg_language;
+use recraft_words::xml::{escape, svg_language};
 
 use crate::geometry::{Point, pt};
 use crate::palette::Theme;
 use crate::scene::{Mark, Scene, Swarm};
-use crate::svg::{FONTS, escape, number};
+use crate::svg::{FONTS, number};
 
 use record::{Shape, record};
 use write::{End, Writer};

@@ -5,13 +5,14 @@
 
 use std::fmt::{Display, Write as _};
 
-use crate::paint::Dash;
-use crate::scene::Align;
-use crate::svg::{escape, number, short};
+use recraft_words::xml::escape;
 
 use super::record::{Form, Shape};
 use super::track::{Keyframe, keyframes};
 use super::{Actor, Colours, Part};
+use crate::paint::Dash;
+use crate::scene::Align;
+use crate::svg::{number, short};
 
 /// A smaller error in a position is not visible, in pixels.
 const OFF_PLACE: f32 = 0.35;

@@ -7,15 +7,15 @@ use recraft_trace::words::timeline::{self as words, Note, Outages};
 use recraft_trace::{Trace, short};
 use recraft_words::punctuation::{paragraph, with_colon};
 use recraft_words::t;
+use recraft_words::xml::escape;
 
+use super::{Chart, Look, Piece, SHORT, overlap, share, view_of_outage};
 use crate::geometry::{Rect, pt};
 use crate::paint::{Brush, Face, Stroke};
 use crate::palette::{Ink, Theme};
 use crate::scene::Align;
-use crate::svg::{document, elements, escape, ground};
+use crate::svg::{document, elements, ground};
 use crate::text::{clip, width, wrap};
-
-use super::{Chart, Look, Piece, SHORT, overlap, share, view_of_outage};
 
 /// All sizes are in pixels.
 const WIDTH: f32 = 960.0;
