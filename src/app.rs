@@ -41,6 +41,8 @@ use std::cell::Cell;
 
 use recraft_lesson::Layout;
 use recraft_scene::hand::{Phase, Pointer};
+use recraft_session::input::{Intent, Source};
+use recraft_session::question_counts;
 use yew::prelude::*;
 
 use crate::browser::{self, FocusKeeper, Listener, SectionKeeper};
@@ -67,13 +69,12 @@ use crate::features::update::Update;
 use crate::features::what_if::WhatIf;
 use crate::features::why::explain_crown;
 use crate::features::you::You;
-use crate::input::{Intent, Source};
 use crate::keep::Student;
+use crate::log_session::LogSession;
 use crate::msg::{Dialog, LessonsMsg, Msg, SharingMsg, StageMsg, Tab};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
 use crate::page::places::Rendering;
-use crate::session::{LogSession, question_counts};
 use crate::ui::element::fragment;
 use crate::ui::whole_lab;
 use embedding::Embedding;

@@ -9,12 +9,13 @@
 //! | `page` | what all features share: the activity and its session, the library, the open tab and dialog, notices, the address, and the keyboard focus |
 //! | `ui` | building blocks: elements, icons, buttons, dialogs |
 //! | `msg` | all messages. A feature that needs another one sends a message |
-//! | `input` | decides what a press means in each state of the reader, as a pure function |
 //! | `activity` | what is on the stage: the user's own run, a lesson, a scenario, a question or a log |
-//! | `session` | a run that you watch: history, playback, selection, lesson and task |
+//! | `log_session` | the log of another cluster, which you watch like a run |
 //! | `work` | gives jobs to the workers |
 //! | `keep` | everything that outlasts a reload: whether it belongs to the tab or to the person, and how two versions become one |
 //! | `browser` | the only code that uses the browser: frames, canvas, storage, address, files |
+//!
+//! The run that you watch, and the meaning of each press, are in the crate `recraft-session`.
 //!
 //! Four more programs load on request, from `browser`: `log_reader` reads logs, `many_runs` plays searches and experiments
 //! and gives marks, `markdown` parses the text of a lecture, and `unpacker` opens zips, workbooks and mails.
@@ -27,11 +28,10 @@ mod activity;
 mod app;
 mod browser;
 mod features;
-mod input;
 mod keep;
+mod log_session;
 mod msg;
 mod page;
-mod session;
 mod ui;
 mod work;
 

@@ -8,11 +8,11 @@ mod places;
 
 use recraft_protocol::types::NodeId;
 use recraft_scene::hand::{Phase, Pointer};
+use recraft_session::input::{Intent, Source};
+use recraft_session::link::Theme;
+use recraft_session::{Action, Preset, Selection};
 
 use crate::browser::{Fields, KeyPress, Peer};
-use crate::input::{Intent, Source};
-use crate::session::link::Theme;
-use crate::session::{Action, Preset, Selection};
 use crate::work::Sent;
 
 pub use crate::activity::StartAt;
@@ -29,7 +29,7 @@ pub enum Msg {
     /// It is time to draw a frame. The time is in milliseconds.
     Frame(f64),
     Input(Intent, Source),
-    /// A button asks for this action. [`crate::input`] decides what it means now.
+    /// A button asks for this action. [`recraft_session::input`] decides what it means now.
     Act(Action),
     /// Several actions that one choice stands for.
     Acts(Vec<Action>),

@@ -17,13 +17,13 @@ pub mod public_url;
 mod watched;
 
 use recraft_lesson::Layout;
+use recraft_session::{Action, LessonStep, Session, Travel};
 use recraft_worker::{Flaw, Request};
 use yew::prelude::*;
 
 use crate::activity::{Activities, Activity, Setting};
 use crate::browser::{self, FrameLoop};
 use crate::msg::Msg;
-use crate::session::{Action, LessonStep, Session, Travel};
 use crate::ui::notice::UNDO_DELETION;
 use crate::work::{Job, Jobs, Sent};
 

@@ -8,7 +8,6 @@ pub mod json;
 pub mod link;
 pub mod rules;
 pub mod scenario;
-mod session;
 pub mod share;
 pub mod trace;
 pub mod wire;

@@ -1,6 +1,6 @@
 //! The query of the page's address.
 
-use crate::session::link::parse;
+use recraft_session::link::parse;
 
 /// Reads the query. The page must report every invalid value.
 pub fn check(data: &[u8]) {

@@ -3,10 +3,9 @@
 use recraft_history::Moment;
 use recraft_lesson::Part;
 use recraft_protocol::types::NodeId;
+use recraft_session::link::Start;
+use recraft_session::{Action, LessonStep, Session, YouStep};
 use recraft_words::t;
-
-use crate::session::link::Start;
-use crate::session::{Action, LessonStep, Session, YouStep};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Arrival {

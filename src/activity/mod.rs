@@ -15,7 +15,6 @@ mod arrival;
 mod open;
 mod opening;
 mod question_link;
-mod rulebook;
 mod stored;
 #[cfg(test)]
 mod tests;
@@ -25,17 +24,17 @@ use recraft_lesson::Layout;
 use recraft_protocol::edition::Edition;
 use recraft_script::chapters::{ChapterWork, teaching_step};
 use recraft_script::rulebook::LineRun;
+use recraft_session::{LessonCard, RulebookPage, Session};
 use recraft_share::hand_in::Practised;
 use recraft_worker::PlayedScenario;
 
-use crate::session::{LessonCard, LogSession, Session};
+use crate::log_session::LogSession;
 
-pub use crate::session::Event;
 pub use arrival::Arrival;
 pub use open::{Activities, Opened, Visit};
 pub use opening::{Opening, Setting, StartAt};
 pub use question_link::{QuestionLink, Seed};
-pub use rulebook::{Beside, RulebookPage};
+pub use recraft_session::Event;
 pub use way_back::{Kept, Returned, Shelves};
 
 pub enum Activity {

@@ -2,13 +2,13 @@
 
 use recraft_lesson::{Beat, Link, Says};
 use recraft_script::library::Entry;
+use recraft_session::{Action, Session};
 use recraft_words::punctuation::signs;
 
 use super::opening::Begun;
 use super::way_back::PendingReturn;
 use super::{Activity, Arrival, Event, Kept, Opening, Setting};
-use crate::session::log::name_of_pasted;
-use crate::session::{Action, LogSession, Session};
+use crate::log_session::{LogSession, name_of_pasted};
 
 /// The activity on the stage, and those that were there before. The run of the present one is the page's [`Session`].
 pub struct Activities {

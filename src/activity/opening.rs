@@ -10,14 +10,15 @@ use recraft_script::library::Entry;
 use recraft_script::moves::first_toy;
 use recraft_script::task::Judge;
 use recraft_script::{parse, practice};
+use recraft_session::{Action, Beside, Preset, RulebookPage, Selection, Session, Solution, TaskPlayer};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::chance::Chance;
 use recraft_sim::run::Run;
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
 
-use super::{Activity, Asker, Beside, Question, RulebookPage, Written};
-use crate::session::{Action, LogSession, Preset, Selection, Session, Solution, TaskPlayer};
+use super::{Activity, Asker, Question, Written};
+use crate::log_session::LogSession;
 
 /// A moment can be this much later than the end of its scenario, in microseconds.
 const AHEAD_US: u64 = 60_000_000;

@@ -3,13 +3,14 @@
 
 use std::hash::Hasher;
 
+use recraft_session::{Saved, Session};
 use recraft_sim::code::{Codec, Reader, Unreadable, write_number};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::{codec_of_choice, codec_of_record};
 
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 use crate::keep::{bytes_of, text_of};
-use crate::session::{LogSession, Saved, Session};
+use crate::log_session::LogSession;
 
 /// It must go up with each change of the code below, and of that of [`Saved`].
 const VERSION: u64 = 10;

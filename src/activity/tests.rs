@@ -9,6 +9,7 @@ use recraft_protocol::types::NodeId;
 use recraft_rules::book::Line;
 use recraft_script::library::{Entry, course, library, line_runs};
 use recraft_script::practice::question;
+use recraft_session::{Action, LessonStep, Preset, Saved, Selection, Speed, TaskStep, Travel};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::chance::Chance;
 use recraft_sim::code;
@@ -17,8 +18,7 @@ use recraft_sim::rng::Rng;
 use recraft_worker::{Answer, LogFile, Request, read_log, serve};
 
 use super::*;
-use crate::session::log::Log;
-use crate::session::{Action, LessonStep, Preset, Saved, Selection, Speed, TaskStep, Travel};
+use crate::log_session::Log;
 
 const LESSON: &str = "02-leader-election";
 const TASK: &str = "stop-a-cluster";
@@ -53,7 +53,7 @@ struct Seen {
     saved: Saved,
     hash: u64,
     lesson: Option<LessonCard>,
-    task: Option<crate::session::TaskCard>,
+    task: Option<recraft_session::TaskCard>,
     log_at_us: Option<u64>,
 }
 
@@ -392,7 +392,7 @@ fn an_answer_counts_once_and_only_when_the_reader_goes_on() {
     assert_eq!(answers(&mut lab, &[LessonStep::Choose(0), LessonStep::Next]), []);
     assert_eq!(lab.session.answers(), [Some(1)]);
     lab.open(lab.question());
-    lab.session.set_grading(crate::session::Grading::Off);
+    lab.session.set_grading(recraft_session::Grading::Off);
     assert_eq!(answers(&mut lab, &[LessonStep::Next]), [Event::Answered { chosen: None }]);
 }
 

@@ -8,9 +8,8 @@ use std::rc::Rc;
 use recraft_history::Restoring;
 use recraft_script::library::Entry;
 use recraft_script::practice::again;
+use recraft_session::{Saved, Session};
 use recraft_sim::setup::Setup;
-
-use crate::session::{Saved, Session};
 
 use super::opening::Begun;
 use super::{Activities, Activity, Opening, Setting, StartAt, Visit};

@@ -1,19 +1,18 @@
 //! The card below the picture: the caption of a lesson, a task, or the turn of a reader who is a node.
 
+use recraft_session::input::{Destination, InputContext, main_button};
+use recraft_session::{LessonCard, TaskCard};
 use yew::prelude::*;
 
+use super::App;
 use crate::features::lessons::card::{self, Around};
 use crate::features::lessons::{course, map, onward, room};
 use crate::features::stage::view::tools;
 use crate::features::{practice, tasks, you};
-use crate::input::{Destination, InputContext, main_button};
-use crate::session::{LessonCard, TaskCard};
 use crate::ui::caption::Addition;
 use crate::ui::element::{Element, fragment, p};
 use crate::ui::names::Names;
 use crate::ui::rows::Room;
-
-use super::App;
 
 impl App {
     /// The card, if there is one.

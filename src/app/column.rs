@@ -2,9 +2,12 @@
 
 use std::rc::Rc;
 
+use recraft_session::Action;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::App;
+use super::header::share_button;
 use crate::features::column::{self, CLOSE};
 use crate::features::environment::environment;
 use crate::features::events::{self, Events};
@@ -24,13 +27,9 @@ use crate::features::this_run::{Parts, this_run};
 use crate::features::timeline::transport::{SPEED, event_controls, speed_field};
 use crate::features::why;
 use crate::msg::{Column, ColumnTab, Section, Tab};
-use crate::session::Action;
 use crate::ui::element::{Element, component, div, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::memo::memo;
-
-use super::App;
-use super::header::share_button;
 
 impl App {
     /// Whether something asks for the column. On a narrow page, the card of a pin is in the sheet of the lanes.

@@ -1,10 +1,11 @@
 //! What happens in each frame: time passes, and the stage is drawn.
 
+use recraft_session::memory::Memory;
+
 use super::{App, PANELS_EVERY_MS};
 use crate::browser::{self, Stopwatch};
 use crate::msg::Tab;
 use crate::page::places::Rendering;
-use crate::session::memory::Memory;
 
 /// While time passes, the run is stored this often. So even a tab that crashes loses only a moment.
 const STORE_EVERY_MS: f64 = 1_000.0;

@@ -3,24 +3,23 @@
 use recraft_checks::Property;
 use recraft_protocol::config::{ConfigEntry, MembershipStep};
 use recraft_protocol::message::{Body, Candidacy};
+use recraft_session::examples::{Examples, Wanted};
+use recraft_session::input::Source;
+use recraft_session::preset::title;
+use recraft_session::{Action, Preset, Selection};
 use recraft_telling::words::checks;
 use recraft_telling::words::papers::{Rpc, Variable, is_reply};
 use recraft_words::punctuation::{paragraph, with_full_stop};
 use recraft_words::t;
 
+use super::App;
 use crate::features::inspector::view::parts::TITLE;
 use crate::features::search::Entry;
 use crate::features::settings::model::extensions;
 use crate::features::settings::view::extension_id;
 use crate::features::stage::view::PICTURE;
-use crate::input::Source;
 use crate::msg::{Column, LessonsMsg, Msg, Section, Tab};
-use crate::session::examples::{Examples, Wanted};
-use crate::session::preset::title;
-use crate::session::{Action, Preset, Selection};
 use crate::ui::gloss;
-
-use super::App;
 
 const ELECTION: Place = Place::Lesson("02-leader-election");
 const REPLICATION: Place = Place::Lesson("04-replication");

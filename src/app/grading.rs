@@ -1,14 +1,13 @@
 //! Which questions count for a hand-in, and what the card says about an answer that does not.
 
+use recraft_session::input::Source;
+use recraft_session::{Grading, LessonCard, QuestionStatus, ReaderState};
 use recraft_share::hand_in::Answer;
 use recraft_words::t;
 
+use super::App;
 use crate::features::tasks::answer_notes::missing_answers;
 use crate::features::tasks::work::answer_of;
-use crate::input::Source;
-use crate::session::{Grading, LessonCard, QuestionStatus, ReaderState};
-
-use super::App;
 
 impl App {
     /// Tells the session where its run must wait for input from this source.

@@ -1,20 +1,19 @@
 //! The header: the name of the lab, the tabs, Search and Help. The Sandbox adds New run, Share and Details, and a lesson its heading.
 
+use recraft_session::Preset;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::tabs::{HeaderTab, tabs};
 use crate::features::column::details_button;
 use crate::features::help::help_button;
 use crate::features::this_run::start::new_run_menu;
 use crate::msg::{Dialog, Msg, Tab};
 use crate::page::Page;
-use crate::session::Preset;
 use crate::ui::dialog::close_button;
 use crate::ui::element::{Element, button, div, el, span};
 use crate::ui::icon::{Icon, mark};
 use crate::ui::press::{add_to_lecture_icon, icon_button, press};
-
-use super::tabs::{HeaderTab, tabs};
 
 #[derive(Clone, PartialEq)]
 pub struct Props {

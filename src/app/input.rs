@@ -1,5 +1,11 @@
-//! Connects [`crate::input`] to the page: fills its context, and carries out its effects. Nothing here decides what a press means.
+//! Connects [`recraft_session::input`] to the page: fills its context, and carries out its effects. Nothing here decides what a press means.
 
+use recraft_session::input::{
+    Cover, Destination, Effect, InputContext, Intent, REACTION_MS, SlideStep, Source, resolve,
+};
+use recraft_session::{Action, LessonCard, LessonStep, MoveStep, ReaderState, question_counts};
+
+use super::App;
 use crate::activity::Activity;
 use crate::browser::{self, Timeout};
 use crate::features::examples::is_famous;
@@ -7,14 +13,8 @@ use crate::features::lecture::presentation::Shows;
 use crate::features::lecture::sheet::SHEET;
 use crate::features::presenter::bar::BAR;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
-use crate::input::{
-    Cover, Destination, Effect, InputContext, Intent, REACTION_MS, SlideStep, Source, resolve,
-};
 use crate::msg::{Dialog, LessonsMsg, StartLogsMsg};
 use crate::page::opening::FORWARD;
-use crate::session::{Action, LessonCard, LessonStep, MoveStep, ReaderState, question_counts};
-
-use super::App;
 
 /// When the card of the lesson last changed, in real milliseconds.
 pub struct CardChanges {

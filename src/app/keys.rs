@@ -1,18 +1,18 @@
-//! The shortcuts of the page. The keys that lead through a run or a lesson go to [`crate::input`], and those that act on the
+//! The shortcuts of the page. The keys that lead through a run or a lesson go to [`recraft_session::input`], and those that act on the
 //! selected item are in the table of acts ([`acts`]). `crate::features::help` lists all keys.
 
 use recraft_lesson::Layout;
 use recraft_protocol::types::NodeId;
+use recraft_session::input::{Cover, KeyMeaning, Source, meaning_of_key};
+use recraft_session::{Action, Selection, acts};
 
 use crate::app::App;
 use crate::browser::{KeyPress, focus};
 use crate::features::log_reader;
 use crate::features::outline::view::first_stop;
 use crate::features::presenter::bar::WRITE;
-use crate::input::{Cover, KeyMeaning, Source, meaning_of_key};
 use crate::msg::{Column, ColumnTab, Dialog, RulebookMsg, Section, StageMsg, StartLogsMsg};
 use crate::page::device::Device;
-use crate::session::{Action, Selection, acts};
 
 /// Whether the page uses a key, so that the browser must not handle it.
 pub fn is_ours(press: &KeyPress) -> bool {

@@ -8,6 +8,7 @@ mod stage_notes;
 use std::rc::Rc;
 
 use recraft_lesson::{Layout, Spot};
+use recraft_session::{Action, Guide, MoveStep, ReaderState, Selection, TaskCard};
 use recraft_telling::outline::Outline;
 use recraft_words::t;
 use yew::prelude::*;
@@ -35,7 +36,6 @@ use crate::features::tasks::tools::all_tools;
 use crate::features::timeline::transport::{self, Controls};
 use crate::features::what_if::view::watched;
 use crate::msg::{Column, Msg, PresenterPanel, Section, Tab};
-use crate::session::{Action, Guide, MoveStep, ReaderState, Selection, TaskCard};
 use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;

@@ -1,8 +1,12 @@
 //! Presents a lecture: opens each item through the feature that it belongs to, and leads from one item to the next.
 
 use recraft_protocol::edition::Edition;
+use recraft_session::input::{Intent, LectureContext, SlideStep, Source, StepRange};
+use recraft_session::link::Start;
+use recraft_session::{Action, LessonStep};
 use recraft_words::t;
 
+use super::App;
 use crate::activity::{Arrival, Opening};
 use crate::browser;
 use crate::features::lecture::adding::InFront;
@@ -12,13 +16,8 @@ use crate::features::lecture::target::{Opens, Target};
 use crate::features::lessons::drawing::seed_of_game;
 use crate::features::stage::questions::is_fresh_slide;
 use crate::features::start_logs::ShownLogs;
-use crate::input::{Intent, LectureContext, SlideStep, Source, StepRange};
 use crate::msg::{Dialog, LessonsMsg, PresentationMsg, StartLogsMsg};
 use crate::page::library::Loading;
-use crate::session::link::Start;
-use crate::session::{Action, LessonStep};
-
-use super::App;
 
 impl App {
     pub fn is_lecturing(&self) -> bool {

@@ -1,17 +1,15 @@
 //! Connects the library, the course and practice. A message that needs the library waits until it is loaded.
 
+use recraft_session::{Action, Grading, LessonStep, RulebookPage};
 use recraft_words::t;
 
-use crate::activity::RulebookPage;
+use super::App;
 use crate::features::introductions::STORIES;
 use crate::features::lessons::course;
 use crate::features::tasks::handed_in;
 use crate::msg::{Chapter, Dialog, LessonsMsg};
 use crate::page::Page;
 use crate::page::library::{Loading, named_scenarios, unknown};
-use crate::session::{Action, Grading, LessonStep};
-
-use super::App;
 
 fn not_loaded(page: &Page) -> &'static str {
     if page.embedded.is_some() {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::{App, header};
 use crate::app::embedding::bar::embed_bar;
 use crate::browser::whole_lab;
 use crate::features::log_reader::view;
@@ -14,13 +15,11 @@ use crate::features::space_time::model::SpaceTime;
 use crate::features::stage::view::stage_to_watch;
 use crate::features::timeline::model::Timeline;
 use crate::features::timeline::transport;
+use crate::log_session::LogSession;
 use crate::page::embed::Embed;
-use crate::session::LogSession;
 use crate::ui::element::{Element, div, el, fragment, section};
 use crate::ui::memo::memo;
 use crate::ui::notice::notice;
-
-use super::{App, header};
 
 impl App {
     /// Updates the timeline and the outline. Returns whether they have changed.

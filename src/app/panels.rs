@@ -3,6 +3,9 @@
 
 use std::rc::Rc;
 
+use recraft_session::draft::Planned;
+use recraft_session::feed::Feed;
+use recraft_session::{LessonCard, MoveCard, Playback, ReaderState, Session, TaskCard, YouCard};
 use recraft_telling::facts::Facts;
 use recraft_telling::now::Now;
 use recraft_telling::outline::Outline;
@@ -13,9 +16,6 @@ use crate::features::offers::model::Offers;
 use crate::features::outline::of_session;
 use crate::features::timeline::model::Timeline;
 use crate::msg::Tab;
-use crate::session::draft::Planned;
-use crate::session::feed::Feed;
-use crate::session::{LessonCard, MoveCard, Playback, ReaderState, Session, TaskCard, YouCard};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Panels {

@@ -5,15 +5,15 @@
 
 use std::rc::Rc;
 
+use recraft_session::Guide;
+
+use super::App;
+use super::panels::Panels;
 use crate::features::stage::Preview;
 use crate::features::stage::questions::is_fresh_slide;
 use crate::features::you;
 use crate::msg::Tab;
 use crate::page::opening::FORWARD;
-use crate::session::Guide;
-
-use super::App;
-use super::panels::Panels;
 
 fn is_target_focused() -> bool {
     crate::browser::focused_id().is_some_and(|id| id.starts_with("move-"))

@@ -2,17 +2,15 @@
 
 use recraft_protocol::settings::Settings;
 use recraft_scene::lanes::Detail;
+use recraft_session::branches::protocol_changes;
+use recraft_session::{Action, Preset, Travel};
 use recraft_words::punctuation::signs;
-
 use recraft_words::t;
 
+use super::App;
 use crate::activity::{Activity, Opening};
 use crate::keep;
 use crate::msg::{Dialog, LanesMsg, Msg, RulebookMsg, RulesMsg, StageMsg, StartLogsMsg};
-use crate::session::branches::protocol_changes;
-use crate::session::{Action, Preset, Travel};
-
-use super::App;
 
 /// Whether a visit begins in the Sandbox, and not on the first screen.
 pub fn returns_to_sandbox() -> bool {

@@ -1,14 +1,13 @@
 //! Scrolls to what a rendering has brought onto the page.
 
 use recraft_rules::book::Line;
+use recraft_session::{Editor, Selection};
 
+use super::App;
 use crate::browser;
 use crate::features::column::PANEL;
 use crate::features::rulebook::list::row_id;
 use crate::msg::{Column, ColumnTab};
-use crate::session::{Editor, Selection};
-
-use super::App;
 
 /// What the page showed after the last rendering.
 #[derive(Clone, Copy, Default)]

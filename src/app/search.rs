@@ -8,6 +8,9 @@ use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::Extensions;
 use recraft_rules::book::Line;
 use recraft_script::library::{self, Shelf};
+use recraft_session::acts::{Act, client};
+use recraft_session::preset::title;
+use recraft_session::{Action, PinAction, Preset, RulebookPage, Selection, Travel};
 use recraft_sim::like::Like;
 use recraft_telling::words::rulebook::{plain_text, result};
 use recraft_telling::words::rules::{rule_question, rule_source};
@@ -15,7 +18,6 @@ use recraft_telling::words::settings::{mistake_meaning, mistake_title};
 use recraft_words::t;
 use recraft_words::table::using;
 
-use crate::activity::RulebookPage;
 use crate::app::App;
 use crate::app::english::English;
 use crate::app::tabs::HeaderTab;
@@ -34,9 +36,6 @@ use crate::msg::{
     StartLogsMsg, Tab, WhatIfMsg,
 };
 use crate::page::public_url::is_lab_public;
-use crate::session::acts::{Act, client};
-use crate::session::preset::title;
-use crate::session::{Action, PinAction, Preset, Selection, Travel};
 
 impl App {
     pub fn search_index(&self) -> Rc<Index> {

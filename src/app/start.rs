@@ -2,11 +2,17 @@
 //! stored.
 
 use recraft_film::page::FIRST_CHAPTER;
+use recraft_session::link::{Start, parse};
+use recraft_session::{Action, LessonStep, RulebookPage, Session, measure};
 use recraft_sim::command::Command;
 use recraft_words::punctuation::signs;
 use yew::Callback;
 
-use crate::activity::{Arrival, Opening, RulebookPage};
+use super::frame::Clock;
+use super::input::CardChanges;
+use super::panels::Panels;
+use super::{App, keys, sandbox};
+use crate::activity::{Arrival, Opening};
 use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
 use crate::features::lecture::origin::SlideUrl;
@@ -24,13 +30,6 @@ use crate::page::browser_tab::options;
 use crate::page::device::Device;
 use crate::page::places::Places;
 use crate::page::{Page, embed};
-use crate::session::link::{Start, parse};
-use crate::session::{Action, LessonStep, Session, measure};
-
-use super::frame::Clock;
-use super::input::CardChanges;
-use super::panels::Panels;
-use super::{App, keys, sandbox};
 
 /// How long the clients of a link's load wait between requests.
 const LOAD_PAUSE_US: u64 = 30_000;

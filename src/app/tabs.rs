@@ -1,9 +1,9 @@
 //! The tabs of the header. Sandbox shows the user's own run, and Rules a run of its own. The others open a page over the run.
 
+use recraft_session::RulebookPage;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::RulebookPage;
 use crate::features::rulebook::page::opening;
 use crate::msg::{Dialog, Msg};
 use crate::ui::element::{Element, button, el};

@@ -42,9 +42,10 @@ mod view_names;
 mod walks;
 mod you;
 
+use recraft_session::Session;
+
 use crate::app::panels::Panels;
 use crate::msg::Tab;
-use crate::session::Session;
 
 fn panels_of(session: &mut Session, tab: Tab) -> Panels {
     Panels::of(session, &[tab])

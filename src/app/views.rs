@@ -4,9 +4,11 @@
 
 use std::rc::Rc;
 
+use recraft_session::Session;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::App;
 use crate::features::charts::model::Charts;
 use crate::features::checks::model::{CheckedProperty, checked_properties};
 use crate::features::data::model::Data;
@@ -15,11 +17,8 @@ use crate::features::rulebook::LiveLines;
 use crate::features::space_time::model::SpaceTime;
 use crate::features::{ViewProps, charts, checks, data, quorums, rulebook, space_time};
 use crate::msg::{Column, ColumnTab, Level, Place, PresenterPanel, Tab};
-use crate::session::Session;
 use crate::ui::element::div;
 use crate::ui::memo::memo;
-
-use super::App;
 
 /// The content of a view.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,6 +1,7 @@
 //! Small changes to the document.
 
 use gloo_timers::callback::Timeout;
+use recraft_session::input::Overflow;
 use wasm_bindgen::JsCast;
 use web_sys::js_sys::Reflect;
 use web_sys::{
@@ -281,13 +282,6 @@ pub fn scroll_page(id: &str, down: bool) {
         let distance = element.client_height() * 4 / 5;
         element.set_scroll_top(element.scroll_top() + if down { distance } else { -distance });
     }
-}
-
-/// On which sides an element has content that is scrolled out of sight.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Overflow {
-    pub above: bool,
-    pub below: bool,
 }
 
 /// The overflow of the element with this id. Its padding does not count.

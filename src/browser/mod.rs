@@ -49,7 +49,7 @@ pub use clipboard::{copy, copy_from};
 pub use composition::{protect_composition, text_in_composition};
 pub use compression::Way;
 pub use dom::{
-    Overflow, capture, click_link, focus, focus_next_button, focus_sibling, focused_id, has_focused_button,
+    capture, click_link, focus, focus_next_button, focus_sibling, focused_id, has_focused_button,
     height_below, is_hovered, mark_ready, mount, overflow, part_of_width, press_focused_button, print,
     scroll_by, scroll_page, scroll_to_end, scroll_to_start, set_theme, set_title, set_variable, show,
     show_choice, show_within, take_choice, take_place_of_film, take_time_of_film, text_of_field, title,

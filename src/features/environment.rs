@@ -2,6 +2,8 @@
 
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_session::acts::region;
+use recraft_session::{Action, Session};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Environment, LinkSetup, REGIONS_MAX, Region, Site};
 use recraft_telling::words::environment::{link_words, site, span};
@@ -12,8 +14,6 @@ use yew::prelude::*;
 
 use crate::browser::value_of;
 use crate::msg::Msg;
-use crate::session::acts::region;
-use crate::session::{Action, Session};
 use crate::ui::element::{Element, button, component, div, el, fragment};
 use crate::ui::menu::{Choice, menu};
 use crate::ui::press::{act, acting};

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use recraft_protocol::table::SmallSet;
+use recraft_session::feed::{Feed, Line};
+use recraft_session::{Action, Selection};
 use recraft_telling::words::{Importance, Kind};
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;
-use crate::session::feed::{Feed, Line};
-use crate::session::{Action, Selection};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::memo::memo_of;

@@ -2,6 +2,7 @@
 
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::legend_mark;
+use recraft_session::{acts, link};
 use recraft_telling::words::legend::{Item, Mark, legend};
 use recraft_telling::words::papers::Rpc;
 use recraft_words::punctuation::with_brackets;
@@ -13,7 +14,6 @@ use crate::features::lanes::downtime::legend_item;
 use crate::msg::{Dialog, Msg};
 use crate::page::Page;
 use crate::page::device::Device;
-use crate::session::{acts, link};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, fragment, p};
 use crate::ui::gloss::terms;

@@ -48,11 +48,11 @@ pub mod you;
 use std::rc::Rc;
 
 use recraft_scene::palette::Theme;
+use recraft_session::Selection;
 use recraft_words::NodeNames;
 use yew::Callback;
 
 use crate::msg::Msg;
-use crate::session::Selection;
 
 /// What a view of the run needs to draw itself.
 #[derive(PartialEq)]

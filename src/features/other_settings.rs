@@ -2,12 +2,12 @@
 
 use recraft_history::edit::Edit;
 use recraft_protocol::settings::{Extensions, MembershipScheme, Settings};
+use recraft_session::branches::protocol_changes;
+use recraft_session::{Action, PinAction, Session};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_words::t;
 
 use crate::page::Page;
-use crate::session::branches::protocol_changes;
-use crate::session::{Action, PinAction, Session};
 use crate::ui::element::{Element, button, div, el, fragment};
 use crate::ui::press::act;
 

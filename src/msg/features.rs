@@ -10,6 +10,7 @@ use recraft_protocol::types::NodeId;
 use recraft_rules::book::{Line, LineSet, Part};
 use recraft_scene::hand::Pointer;
 use recraft_search::form::Form;
+use recraft_session::diagram_lanes::DiagramLanes;
 use recraft_share::Bad;
 use recraft_trace::Timers;
 use recraft_worker::Flaw;
@@ -17,7 +18,6 @@ use yew::AttrValue;
 
 use crate::activity::StartAt;
 use crate::browser::{Given, Peer, Recorded, Value};
-use crate::session::diagram_lanes::DiagramLanes;
 use crate::work::Sent;
 
 /// What needs the library. `app/lessons.rs` passes it on when the library is loaded.
@@ -54,7 +54,7 @@ pub enum LessonsMsg {
     PractiseChapter(super::Chapter),
     PractiseEverything,
     /// Open the page of the rulebook. The run of a line needs the library.
-    Rulebook(crate::activity::RulebookPage),
+    Rulebook(recraft_session::RulebookPage),
     /// Bring back the visit with this number, which needs the lessons.
     GoBack(u32),
     /// Ask a practice question: the next one, the next one of a kind, or the one that a link names.
@@ -382,7 +382,7 @@ pub enum LogMsg {
 #[derive(Clone, Debug)]
 pub enum TimelineMsg {
     Press(Box<recraft_scene::log_timeline::Piece>),
-    Zoom(crate::session::log::Zoom),
+    Zoom(crate::log_session::Zoom),
     /// Bring the pressed piece close.
     ZoomToPressed,
     /// Show the timeline with this place.

@@ -4,10 +4,10 @@ use recraft_history::edit::PinId;
 use recraft_protocol::types::NodeId;
 use recraft_scene::hand::{Phase, Pointer};
 use recraft_scene::lanes::{Bar, Detail, Lane, PinKey};
+use recraft_session::PinAction;
+use recraft_session::aids::FaultKind;
 
 use super::Tab;
-use crate::session::PinAction;
-use crate::session::aids::FaultKind;
 
 #[derive(Clone, Debug)]
 pub enum LanesMsg {

@@ -1,12 +1,12 @@
 //! The preferences of the user and the device, and the width of the page.
 
 use recraft_scene::palette;
+use recraft_session::link::Theme;
 use yew::Callback;
 
 use crate::browser::{self, Listener, Media, on_print};
 use crate::keep;
 use crate::msg::Msg;
-use crate::session::link::Theme;
 
 pub struct Device {
     /// The chosen theme. `None` follows the system.

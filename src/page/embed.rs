@@ -1,5 +1,5 @@
 //! The options of an embedded lab. They are in its address, beside those of [every
-//! link](crate::session::link):
+//! link](recraft_session::link):
 //!
 //! `embed.html?controls=title,caption,play,step,timeline,speed,clock,tools|all|few|none
 //! &allow-origin=https://host.example`

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use recraft_protocol::observation::{Leadership, Observation};
 use recraft_protocol::types::NodeSet;
+use recraft_session::feed::Line;
 use recraft_sim::event::What;
 use recraft_telling::words::lists::all_of;
 use recraft_words::punctuation::signs;
@@ -13,7 +14,6 @@ use yew::{AttrValue, Callback};
 
 use crate::browser::Timeout;
 use crate::msg::Msg;
-use crate::session::feed::Line;
 
 /// How long to wait for more events before an announcement.
 const PAUSE_MS: u32 = 600;
@@ -168,12 +168,13 @@ fn sentences(lines: &[Rc<Line>], names: &NodeNames) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::session::{Action, Preset, Session, Travel};
     use recraft_protocol::types::ClusterId;
+    use recraft_session::{Action, Preset, Session, Travel};
     use recraft_sim::command::Command;
     use recraft_sim::presets::figure_3_parts;
     use recraft_words::NUMBERS;
+
+    use super::*;
 
     fn play_to(session: &mut Session, us: u64) {
         session.history_mut().play_to(us);

@@ -3,6 +3,8 @@
 
 use recraft_lesson::Layout;
 use recraft_script::library::Entry;
+use recraft_session::link::{Start, chance_of_new_runs};
+use recraft_session::{Preset, RulebookPage};
 use recraft_sim::chance::Chance;
 use recraft_words::t;
 use recraft_worker::PlayedScenario;
@@ -10,11 +12,9 @@ use recraft_worker::PlayedScenario;
 use super::Page;
 use super::library::{named_scenarios, scenario};
 use super::narrator::Narrator;
-use crate::activity::{Activity, Asker, Opened, Opening, Returned, RulebookPage, Shelves, StartAt, Written};
+use crate::activity::{Activity, Asker, Opened, Opening, Returned, Shelves, StartAt, Written};
 use crate::browser;
 use crate::msg::{Msg, WhatIfMsg};
-use crate::session::Preset;
-use crate::session::link::{Start, chance_of_new_runs};
 use crate::ui::notice::HOME;
 
 /// The button of a lesson that goes on.

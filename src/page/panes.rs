@@ -1,11 +1,10 @@
 //! What the side column and the timeline show. On a narrow page, both are sheets, and only one of them fits.
 
 use recraft_scene::lanes::Detail;
-
-use crate::msg::{Column, ColumnTab, Level, Place, Section, Tab};
-use crate::session::{Action, Selection};
+use recraft_session::{Action, Selection};
 
 use super::Page;
+use crate::msg::{Column, ColumnTab, Level, Place, Section, Tab};
 
 impl Page {
     /// Whether the side column is on the page. On a narrow page, it is a sheet below the stage.

@@ -2,10 +2,10 @@
 
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{Diagram, Verdict};
-
-use crate::session::{LogSession, Playback, Selection, Session};
+use recraft_session::{Playback, Selection, Session};
 
 use super::Page;
+use crate::log_session::LogSession;
 
 /// What a run and a log have in common.
 pub struct Watched<'a> {

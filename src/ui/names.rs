@@ -10,6 +10,7 @@ use recraft_lesson::{Emphasis, Phrase, Shown, nodes_by_name, pieces, read_links}
 use recraft_scene::name_look::{self, Look};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_script::lesson::is_long_caption;
+use recraft_session::Session;
 use recraft_sim::server::Server;
 use recraft_words::NodeNames;
 use recraft_words::punctuation::with_whole_logs;
@@ -17,7 +18,6 @@ use yew::prelude::*;
 
 use crate::browser::focus_sibling;
 use crate::msg::{Msg, StageMsg};
-use crate::session::Session;
 use crate::ui::colour::css;
 use crate::ui::element::{Element, el, fragment, p, span};
 use crate::ui::press::send;

@@ -1,14 +1,13 @@
 //! A notice: what failed, why, and what to do. It stays until the user closes it or another action succeeds.
 
+use recraft_session::Action;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::msg::Msg;
-use crate::session::Action;
-use crate::ui::element::{button, div, el};
-
 use super::icon::Icon;
 use super::press::{act, icon_button, press};
+use crate::msg::Msg;
+use crate::ui::element::{button, div, el};
 
 /// The id of the button that opens the user's own run again.
 pub const HOME: &str = "come-home";

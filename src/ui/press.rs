@@ -1,18 +1,17 @@
 //! Buttons, and their callbacks. [`press`] is not generic, so that the program contains it only once.
 
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_session::acts::Act;
+use recraft_session::input::{Intent, Source};
+use recraft_session::{Action, Selection};
 use recraft_sim::command::Command;
 use recraft_words::punctuation::with_brackets;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
-use crate::input::{Intent, Source};
-use crate::msg::Msg;
-use crate::session::acts::Act;
-use crate::session::{Action, Selection};
-use crate::ui::element::{Element, Piece, Value, button, span};
-
 use super::icon::Icon;
+use crate::msg::Msg;
+use crate::ui::element::{Element, Piece, Value, button, span};
 
 /// Sends this message when the button is pressed.
 pub fn press(on: &Callback<Msg>, msg: Msg) -> Callback<MouseEvent> {

@@ -4,13 +4,13 @@
 //! plays to a position, it counts as being there. So a press on the way leads one position further, and none is lost.
 
 use recraft_script::moves::Challenge;
+use recraft_session::LessonCard;
+use recraft_session::input::{Intent, Source};
 
 use crate::app::App;
 use crate::features::lessons::card::pages;
-use crate::input::{Intent, Source};
 use crate::page::Page;
 use crate::page::library::Loading;
-use crate::session::LessonCard;
 
 /// The most presses from one position to the next: one returns to the script, one goes on, and the others shorten the way.
 const PRESSES_MAX: usize = 6;

@@ -1,25 +1,24 @@
 //! The embedding page controls the lab: its requests, and the responses.
 
 use recraft_protocol::edition::Edition;
+use recraft_session::input::Source;
+use recraft_session::{Action, LessonStep, Travel};
 use recraft_sim::command::Command;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
+use super::api::{HostRequest, Level, Read, Refusal, What, last_seq, reachable, read, state};
+use super::position::Position;
 use crate::activity::{Arrival, Asker};
 use crate::app::App;
 use crate::browser::{self, Fields, Peer, Value};
 use crate::features::sharing::LinkOutcome;
 use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::NewLink;
-use crate::input::Source;
 use crate::msg::{Msg, StartAt, Waits};
 use crate::page::embed::Embed;
 use crate::page::library::{self, Loading};
-use crate::session::{Action, LessonStep, Travel};
 use crate::work::{News, Sent, WorkFailure};
-
-use super::api::{HostRequest, Level, Read, Refusal, What, last_seq, reachable, read, state};
-use super::position::Position;
 
 /// So many requests can wait for the course.
 const HELD_MAX: usize = 200;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use recraft_session::RulebookPage;
 use recraft_telling::outline::Outline;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::RulebookPage;
 use crate::app::tabs::HeaderTab;
 use crate::app::{App, header};
 use crate::features::outline::view as outline;

@@ -1,13 +1,13 @@
 //! The notice on top of the stage, with the button that leads on from it.
 
+use recraft_session::input::Intent;
+use recraft_session::{Travel, question_counts};
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::app::App;
-use crate::input::Intent;
 use crate::msg::Msg;
 use crate::page::{lesson_closed, run_is_back};
-use crate::session::{Travel, question_counts};
 use crate::ui::element::button;
 use crate::ui::notice::{UNDO_DELETION, notice, way_home};
 use crate::ui::press::{intend, press};

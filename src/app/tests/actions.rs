@@ -2,6 +2,7 @@
 
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_session::{Action, Editor, Selection, Session, Speed};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::presets::Preset;
 
@@ -9,7 +10,6 @@ use super::panels_of;
 use crate::features::inspector::cards::Inspected;
 use crate::features::offers::model::Offers;
 use crate::msg::Tab;
-use crate::session::{Action, Editor, Selection, Session, Speed};
 
 fn session(preset: Preset) -> Session {
     let mut session = Session::new(preset, 1);

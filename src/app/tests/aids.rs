@@ -8,12 +8,12 @@ use recraft_scene::geometry::pt;
 use recraft_scene::hand::Phase;
 use recraft_scene::lanes::Lane;
 use recraft_search::fault_map::Outcome;
+use recraft_session::{Action, PinAction, Selection};
 use recraft_sim::command::Command;
 
 use super::lab::Lab;
 use super::lanes::{CRASH_OF_N1, SLOW_WRITE};
 use crate::msg::{Dialog, LaneItem, LanesMsg, Msg};
-use crate::session::{Action, PinAction, Selection};
 
 impl Lab {
     pub(super) fn slow_write() -> Self {

@@ -3,11 +3,11 @@
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::geometry::pt;
 use recraft_scene::hand::Phase;
+use recraft_session::{Action, Selection};
 use recraft_sim::command::Command;
 
 use super::lab::Lab;
 use crate::msg::Msg;
-use crate::session::{Action, Selection};
 
 const FIVE: &str = "?preset=five&seed=3&chance=keyed";
 

@@ -165,5 +165,5 @@ fn a_double_enter_does_not_play_the_solution() {
     let mut lab = Lab::open("?scenario=chapter-1&step=23");
     lab.run("Enter! Enter");
     let state = lab.session().reader_state();
-    assert_eq!(state, crate::session::ReaderState::Challenge { has_begun: false, can_show: true });
+    assert_eq!(state, recraft_session::ReaderState::Challenge { has_begun: false, can_show: true });
 }

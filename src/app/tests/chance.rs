@@ -1,10 +1,10 @@
 //! Which runs have keyed chance.
 
+use recraft_session::Preset;
 use recraft_sim::chance::Chance;
 
 use super::lab::Lab;
 use crate::msg::Msg;
-use crate::session::Preset;
 
 fn chance(lab: &Lab) -> Chance {
     lab.session().world().setup().chance

@@ -1,13 +1,12 @@
 //! Chapters 5 and 6 on the whole page: their flashbacks, the counter, the finale, and the ways to them.
 
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_session::{Action, Travel};
 
+use super::lab::Lab;
 use crate::features::introductions::offered_scenarios;
 use crate::features::lessons::card::pages;
 use crate::msg::Msg;
-use crate::session::{Action, Travel};
-
-use super::lab::Lab;
 
 /// The step of chapter 5 with its first puzzle.
 const PUZZLE: usize = 24;

@@ -3,11 +3,11 @@
 use recraft_lesson::Part;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::types::ClusterId;
+use recraft_session::{Action, Editor, Selection};
 
 use super::lab::Lab;
 use crate::keep;
 use crate::msg::{Column, ColumnTab, Dialog, Msg, Section, Tab};
-use crate::session::{Action, Editor, Selection};
 
 #[test]
 fn a_selection_opens_the_column_and_takes_it_away_again() {

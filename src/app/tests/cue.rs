@@ -7,6 +7,7 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::name_look::Look;
 use recraft_scene::palette::Theme;
 use recraft_scene::view::View;
+use recraft_session::{Action, LessonStep, MoveStep, Preset, Selection, Session};
 use recraft_sim::command::Command;
 
 use crate::activity::Activity;
@@ -14,7 +15,6 @@ use crate::features::introductions::EARLIER_SPLIT;
 use crate::features::stage::cue::{cue, cue_of_recording};
 use crate::features::stage::picture::still;
 use crate::page::library::scenario;
-use crate::session::{Action, LessonStep, MoveStep, Preset, Selection, Session};
 use crate::ui::names::look;
 
 const N1: Shown = Shown::Node(NodeId(1));

@@ -1,11 +1,11 @@
 //! After a scenario or lesson has ended, the cluster works: a write gets a response.
 
+use recraft_session::{Action, Hold, LessonStep, Preset, Session, Speed, Travel};
 use recraft_sim::command::Command;
 
 use crate::features::lessons::course::english;
 use crate::features::offers::model::Offers;
 use crate::page::library::{scenario, scenarios};
-use crate::session::{Action, Hold, LessonStep, Preset, Session, Speed, Travel};
 
 /// Simulated time within which every cluster elects a leader and responds.
 const RESPONSE_LIMIT_US: u64 = 20_000_000;

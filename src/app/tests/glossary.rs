@@ -2,15 +2,14 @@
 
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::types::NodeId;
+use recraft_session::Selection;
 use recraft_sim::flight::Cargo;
 use recraft_telling::node_log::NodeLog;
 use recraft_telling::words::papers::{Rpc, Variable, message_name};
 
+use super::lab::Lab;
 use crate::features::search::{Entry, found};
 use crate::msg::{Dialog, LessonsMsg, Msg};
-use crate::session::Selection;
-
-use super::lab::Lab;
 
 impl Lab {
     fn results(&mut self, words: &str) -> Vec<Entry> {

@@ -8,13 +8,13 @@ use recraft_history::edit::PinId;
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Detail, Lane, PinKey};
 use recraft_search::explore::{Campaign, Knobs};
+use recraft_session::{Action, PinAction, Selection};
 use recraft_sim::command::Command;
 use recraft_sim::downtime::{Total, totals_by_keys};
 use recraft_telling::words::downtime::total;
 
 use super::lab::Lab;
 use crate::msg::{LaneItem, LanesMsg, Msg};
-use crate::session::{Action, PinAction, Selection};
 
 const TWO_CLUSTERS: &str =
     "recraft scenario 1\nseed 3\nchance keyed\ncluster c1 of n1 n2 n3 with keys up to m

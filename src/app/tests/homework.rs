@@ -2,17 +2,16 @@
 
 use recraft_script::chapters::{ChapterWork, Chapters};
 use recraft_script::library::{Entry, course};
+use recraft_session::{Action, LessonStep, ReaderState};
 use recraft_share::hand_in::{Answer, Work, read};
 use recraft_worker::Piece;
 
+use super::lab::Lab;
 use crate::browser;
 use crate::features::tasks::work::Works;
 use crate::keep::Merged;
 use crate::msg::{Dialog, HandInMsg, MarksMsg, Msg};
 use crate::page::library::scenarios;
-use crate::session::{Action, LessonStep, ReaderState};
-
-use super::lab::Lab;
 
 /// One hand-in for each chapter, from a page that named chapters by their titles. They are in English, Spanish and Chinese.
 const EARLIER_HAND_INS: &str = include_str!("../../../crates/cli/tests/chapter-hand-ins.txt");

@@ -6,12 +6,11 @@
 
 use std::fmt::Write;
 
+use recraft_session::YouCard;
 use recraft_share::hand_in::Answer;
 
-use crate::browser;
-use crate::session::YouCard;
-
 use super::lab::Lab;
+use crate::browser;
 
 const KEYS: &str = "Enter r n PageDown Space ArrowRight . End b PageUp ArrowLeft Home Undo 1 c";
 const BUTTONS: &str = "#lesson-next #task-next #try-it #lecture-next #lesson-back #move-undo #lecture-back #play #choice-0 \

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use recraft_protocol::edition::Edition;
+use recraft_session::Session;
 use recraft_sim::code::{read_own, write};
 use recraft_worker::{Answer, Request};
 use yew::Callback;
@@ -15,7 +16,6 @@ use crate::browser::simulated::{self, BROWSER, Browser};
 use crate::browser::{FIELDS, Field, KeyPress, Peer, now_ms};
 use crate::keep;
 use crate::msg::{Dialog, LectureMsg, Msg, PresentationMsg};
-use crate::session::Session;
 use crate::ui::element::controls::{self, Controls};
 
 const FRAME_MS: f64 = 50.0;

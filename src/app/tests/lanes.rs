@@ -7,14 +7,14 @@ use recraft_scene::geometry::{Point, pt};
 use recraft_scene::hand::{Phase, Pointer};
 use recraft_scene::lanes::{Lane, Picture};
 use recraft_scene::palette::Theme;
+use recraft_session::branches::branches;
+use recraft_session::{Action, Preset, Selection, Travel};
 use recraft_sim::command::Command;
 use recraft_sim::world::World;
 
 use super::lab::Lab;
 use crate::browser::now_ms;
 use crate::msg::{LanesMsg, Msg, Tab};
-use crate::session::branches::branches;
-use crate::session::{Action, Preset, Selection, Travel};
 
 pub const SLOW_WRITE: &str = include_str!("slow-write.scenario");
 /// The pins of that scenario.

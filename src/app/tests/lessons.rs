@@ -8,6 +8,9 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still_at;
 use recraft_scene::lanes::Detail;
 use recraft_scene::view::View;
+use recraft_session::Preset;
+use recraft_session::input::{InputContext, Intent, KeyMeaning, meaning_of_key};
+use recraft_session::{Action, LessonCard, LessonStep, Selection, Session, Travel};
 use recraft_sim::chance::Chance;
 
 use super::lab::Lab;
@@ -15,11 +18,8 @@ use crate::features::lanes::letters::letters;
 use crate::features::lessons::course::english;
 use crate::features::search::found;
 use crate::features::timeline::model::Timeline;
-use crate::input::{InputContext, Intent, KeyMeaning, meaning_of_key};
 use crate::msg::{Dialog, Msg};
 use crate::page::library::scenario;
-use crate::session::Preset;
-use crate::session::{Action, LessonCard, LessonStep, Selection, Session, Travel};
 
 fn begin(lesson: &Rc<Lesson>) -> Session {
     let mut session = Session::new(Preset::Five, 1);

@@ -6,6 +6,7 @@ use recraft_lesson::Part;
 use recraft_protocol::message::Body;
 use recraft_protocol::types::NodeId;
 use recraft_script::library::{Entry, course};
+use recraft_session::{Action, Preset, Selection, Session, Travel};
 use recraft_sim::chance::Chance;
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Cargo, Endpoint, FlightId};
@@ -15,7 +16,6 @@ use recraft_telling::words::papers::Variable;
 use super::lab::Lab;
 use crate::features::inspector::cards::{Arrival, Inspected, MessageCard};
 use crate::features::offers::model::Offers;
-use crate::session::{Action, Preset, Selection, Session, Travel};
 
 const N5: NodeId = NodeId(5);
 /// The entry `C_new` on its way from n1 to n5, which the notice of its commit overtakes.

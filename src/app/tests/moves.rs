@@ -10,6 +10,10 @@ use recraft_script::library::Entry;
 use recraft_script::moves::{Choice, instruction};
 use recraft_script::task::Judge;
 use recraft_script::{parse, play};
+use recraft_session::input::{Effect, InputContext, Source, resolve};
+use recraft_session::{
+    Action, LessonStep, MoveCard, MoveKind, MoveStep, Outcome, Preset, ReaderState, Session, TaskPlayer, Tool,
+};
 use recraft_sim::command::Command;
 
 use crate::activity::Activity;
@@ -17,11 +21,7 @@ use crate::features::introductions::STORIES;
 use crate::features::sharing::address::OnStage;
 use crate::features::sharing::worksheet::Sheet;
 use crate::features::stage::picture::still;
-use crate::input::{Effect, InputContext, Source, resolve};
 use crate::page::library::scenario;
-use crate::session::{
-    Action, LessonStep, MoveCard, MoveKind, MoveStep, Outcome, Preset, ReaderState, Session, TaskPlayer, Tool,
-};
 
 const CHAPTER: &str = "chapter-1";
 const SPLIT: &str = "watch-a-split";

@@ -5,13 +5,13 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still;
 use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View};
+use recraft_session::{Action, Preset, Selection, Session};
 use recraft_sim::command::Command;
 use recraft_soak as soak;
 
 use crate::app::panels::Panels;
 use crate::msg::Tab;
 use crate::page::library::scenarios;
-use crate::session::{Action, Preset, Selection, Session};
 
 /// The words before each number of a node.
 fn before_numbers(text: &str) -> Vec<String> {

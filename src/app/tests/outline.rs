@@ -10,13 +10,13 @@ use recraft_scene::view::{BoardView, View};
 use recraft_script::lesson::script;
 use recraft_script::library::Entry;
 use recraft_script::{parse, play};
+use recraft_session::{Action, Preset, Session};
 use recraft_sim::command::Command;
 use recraft_sim::flight::Endpoint;
 use recraft_telling::outline::{NodeItem, Outline};
 
 use crate::features::lessons::course::english;
 use crate::features::outline::of_session;
-use crate::session::{Action, Preset, Session};
 
 fn line_of(outline: &Outline, id: NodeId) -> String {
     let mut nodes = outline.clusters.iter().flat_map(|cluster| &cluster.nodes).chain(&outline.spares);

@@ -1,13 +1,13 @@
 //! The tabs of the header, the pages behind them, and what these offer.
 
 use recraft_protocol::types::NodeId;
+use recraft_session::Action;
 use recraft_sim::command::Command;
 
 use super::lab::Lab;
 use crate::activity::Activity;
 use crate::features::lecture::list::Lecture;
 use crate::msg::{Dialog, LogMsg, Msg, TeachersMsg};
-use crate::session::Action;
 
 fn is_found(lab: &Lab, title: &str) -> bool {
     lab.app.entries(&[]).iter().any(|entry| entry.title == title)

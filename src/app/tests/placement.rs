@@ -2,12 +2,12 @@
 
 use recraft_history::edit::{Edit, PinId};
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
+use recraft_session::{Action, PinAction, Selection};
 use recraft_sim::command::Command;
 use recraft_sim::placement::Clients;
 
 use super::lab::Lab;
 use crate::msg::Msg;
-use crate::session::{Action, PinAction, Selection};
 
 const K1: ClientId = ClientId(1);
 

@@ -1,14 +1,13 @@
 //! A student loses a point only through an answer or a confirmed skip, and the page says when an answer does not count.
 
 use recraft_history::Stop;
+use recraft_session::{Action, LessonStep, ReaderState, Selection, Travel};
 use recraft_share::hand_in::Answer;
 use recraft_sim::rng::Rng;
 use recraft_soak as soak;
 
-use crate::msg::{Dialog, Msg};
-use crate::session::{Action, LessonStep, ReaderState, Selection, Travel};
-
 use super::lab::Lab;
+use crate::msg::{Dialog, Msg};
 
 const LESSON: &str = "?lesson=02-leader-election";
 const OWN_LESSON: &str = "recraft scenario 1\nnodes 3\n\

@@ -1,10 +1,10 @@
 //! A forced recovery in the Sandbox.
 
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_session::{Action, Selection, Travel};
 
 use super::lab::Lab;
 use crate::msg::Msg;
-use crate::session::{Action, Selection, Travel};
 
 #[test]
 fn the_editor_names_the_lost_writes_before_the_recovery_and_a_reload_keeps_the_result() {

@@ -2,12 +2,12 @@
 
 use recraft_history::edit::{Edit, PinId};
 use recraft_protocol::types::NodeId;
+use recraft_session::{Action, PinAction, Preset, Saved, Session, Travel};
 use recraft_sim::code;
 use recraft_sim::command::Command;
 
 use super::lab::Lab;
 use crate::msg::{Dialog, Msg};
-use crate::session::{Action, PinAction, Preset, Saved, Session, Travel};
 
 const LOAD: PinId = PinId(0);
 const CRASH: PinId = PinId(1);

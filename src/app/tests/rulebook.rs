@@ -6,17 +6,17 @@ use recraft_protocol::rules::Rule;
 use recraft_rules::book::{Line, LineSet, Protocol, function_without};
 use recraft_scene::view::RuleNotes;
 use recraft_script::library::{Entry, course};
+use recraft_session::{Action, Beside, LessonStep, RulebookPage, Selection, Travel};
 use recraft_sim::command::Command;
 use recraft_sim::flight::Cargo;
 
 use super::lab::Lab;
-use crate::activity::{Activity, Beside, RulebookPage};
+use crate::activity::Activity;
 use crate::browser;
 use crate::features::lessons::course as chapters;
 use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::{IncomingRun, shared};
 use crate::msg::{Chapter, Msg, RulebookMsg, Tab};
-use crate::session::{Action, LessonStep, Selection, Travel};
 
 impl Lab {
     fn rulebook_page(&self) -> RulebookPage {

@@ -11,6 +11,8 @@ use recraft_scene::svg::svg;
 use recraft_scene::view::View;
 use recraft_script::library::{Entry, course};
 use recraft_script::practice::{Question as Made, new_question};
+use recraft_session::link::parse;
+use recraft_session::{Action, LessonStep, Preset, Session, TaskStep, Travel, YouCard, YouStep};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_share::scenario::{BEGINS, ScenarioLink};
 use recraft_share::text;
@@ -29,8 +31,6 @@ use crate::features::sharing::students::what_they_get;
 use crate::features::sharing::worksheet::Sheet;
 use crate::msg::Tab;
 use crate::page::library::{scenario, scenario_with};
-use crate::session::link::parse;
-use crate::session::{Action, LessonStep, Preset, Session, TaskStep, Travel, YouCard, YouStep};
 
 const LESSON: &str = "05-repairing-logs";
 const LEVEL: &str = "level-2-whose-log";

@@ -5,12 +5,12 @@ use recraft_protocol::types::NodeId;
 use recraft_script::library::{Entry, course};
 use recraft_script::parse;
 use recraft_script::task::Judge;
+use recraft_session::{Action, Preset, Session, Speed, TaskCard, TaskPlayer, TaskStep, Travel};
 use recraft_sim::command::Command;
 
 use super::lab::Lab;
 use crate::features::offers::model::Offers;
 use crate::msg::Msg;
-use crate::session::{Action, Preset, Session, Speed, TaskCard, TaskPlayer, TaskStep, Travel};
 
 const TASK: &str = r#"recraft scenario 1
 nodes 5

@@ -3,6 +3,8 @@
 use recraft_history::{Kinds, MarkKind, Stop, is_step};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_search::explore::{explore, seed_of};
+use recraft_session::acts::cluster;
+use recraft_session::{Action, Preset, Selection, Session, Travel};
 use recraft_sim::command::Command;
 use recraft_sim::presets::figure_3_script;
 use recraft_telling::words::{Importance, sentence};
@@ -11,8 +13,6 @@ use recraft_words::NUMBERS;
 use super::panels_of;
 use crate::app::panels::Panels;
 use crate::msg::Tab;
-use crate::session::acts::cluster;
-use crate::session::{Action, Preset, Selection, Session, Travel};
 
 fn travel(session: &mut Session, travel: Travel) {
     session.act(Action::Travel(travel));

@@ -3,12 +3,12 @@
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::lanes::{Bar, Fill, Lane};
 use recraft_scene::palette::Theme;
+use recraft_session::diagram_lanes::DiagramLanes;
+use recraft_session::{Action, Selection};
 use recraft_sim::command::Command;
 
 use super::lab::Lab;
 use crate::msg::{DiagramMsg, Level, Msg};
-use crate::session::diagram_lanes::DiagramLanes;
-use crate::session::{Action, Selection};
 
 fn bars(lab: &Lab, node: NodeId, fill: Fill) -> Vec<Bar> {
     let (row, _) = lab.picture().rows.iter().rfind(|(row, _)| row.lane == Lane::Node(node)).expect("a lane");

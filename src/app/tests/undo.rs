@@ -4,6 +4,8 @@ use recraft_history::BranchId;
 use recraft_history::edit::{Edit, PinId};
 use recraft_history::undo::UNDO_MAX;
 use recraft_protocol::types::NodeId;
+use recraft_session::branches::branches;
+use recraft_session::{Action, LessonStep, PinAction, Preset, Saved, Session, Travel};
 use recraft_sim::code;
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
@@ -11,8 +13,6 @@ use recraft_sim::rng::Rng;
 use super::lab::Lab;
 use crate::features::sharing::files::file_text;
 use crate::msg::{LaneItem, LanesMsg, Msg};
-use crate::session::branches::branches;
-use crate::session::{Action, LessonStep, PinAction, Preset, Saved, Session, Travel};
 
 const FOUR_PINS: &str = include_str!("four-pins.scenario");
 const CRASH_OF_N4: PinId = PinId(1);

@@ -1,13 +1,12 @@
 //! Long walks through the course, as a reader makes them. The soak tests repeat them in a browser, for focus and layout.
 
 use recraft_script::library::Entry;
+use recraft_session::ReaderState;
 
+use super::lab::Lab;
 use crate::browser;
 use crate::features::lessons::card::pages;
 use crate::msg::Dialog;
-use crate::session::ReaderState;
-
-use super::lab::Lab;
 
 /// The texts of all steps of a story, as the page shows them.
 fn captions(story: &str) -> Vec<String> {

@@ -8,13 +8,15 @@ use recraft_scene::name_look::Look;
 use recraft_scene::view::Sees;
 use recraft_script::harm::{self, Finding};
 use recraft_script::library::Entry;
+use recraft_session::{
+    Action, Event, Guide, HarmSearch, LessonStep, Preset, Session, Travel, WrongAnswer, YouCard, YouStep,
+};
 use recraft_share::hand_in;
 use recraft_sim::chance::Chance;
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_telling::words::lists::all_of;
 use recraft_words::NUMBERS;
-use recraft_worker::Request;
 
 use super::panels_of;
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
@@ -25,9 +27,6 @@ use crate::features::you::level::LEVELS;
 use crate::features::you::verdict;
 use crate::msg::Tab;
 use crate::page::library::scenario;
-use crate::session::{
-    Action, Event, Guide, HarmSearch, LessonStep, Preset, Session, Travel, YouCard, YouStep,
-};
 use crate::ui::names::look;
 
 fn levels() -> Vec<Rc<Entry>> {
@@ -69,7 +68,7 @@ fn answer(session: &mut Session, turn: &Turn, is_right: bool) {
 
 /// Does what the worker does, and plays the result.
 fn search(session: &mut Session) -> Finding {
-    let Some(Request::Harm { run, node, right }) = session.request_for_harm() else {
+    let Some(WrongAnswer { run, node, right }) = session.answer_to_judge() else {
         panic!("a wrong answer needs a search");
     };
     let finding = harm::judge(&run, node, right);

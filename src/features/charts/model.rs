@@ -5,11 +5,11 @@ use recraft_checks::lineage::Lineage;
 use recraft_history::MarkKind;
 use recraft_history::measure::{AfterFault, Bucket, Column, Figures, Latencies, Series};
 use recraft_protocol::types::ClusterId;
+use recraft_session::Session;
 use recraft_telling::words::environment::simulated;
 use recraft_telling::words::outside::command_words;
 
 use crate::features::timeline::model::span;
-use crate::session::Session;
 
 /// The shortest time of a column, in microseconds.
 const COLUMN_US_MIN: u64 = 100_000;
@@ -195,10 +195,10 @@ fn put(stretches: &mut Vec<(u64, u64, Service)>, next: (u64, u64, Service)) {
 #[cfg(test)]
 mod tests {
     use recraft_protocol::types::NodeId;
+    use recraft_session::{Action, Preset, Travel};
     use recraft_sim::command::Command;
 
     use super::*;
-    use crate::session::{Action, Preset, Travel};
     use crate::ui::draw::{parts, round_up, tick};
 
     fn session_under_load() -> Session {

@@ -1,19 +1,18 @@
 //! The figures below the charts: for the whole run, after each fault, and for a range that the user chooses.
 
 use recraft_history::measure::Figures;
+use recraft_session::{Action, Travel};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::model::Charts;
 use crate::browser::value_of;
 use crate::features::examples::Topic;
 use crate::msg::{Msg, WhatIfMsg};
-use crate::session::{Action, Travel};
 use crate::ui::element::{Element, SLOT, button, div, el, fragment, p};
 use crate::ui::figures::{names, values};
 use crate::ui::press::{act, press, send};
-
-use super::model::Charts;
 
 pub fn figures(charts: &Charts, on: &Callback<Msg>) -> Element {
     let row = |title: Element, figures: &Figures| {

@@ -5,24 +5,23 @@ use std::rc::Rc;
 
 use recraft_history::measure::Column;
 use recraft_scene::palette::{Theme, Tone};
+use recraft_session::Action;
 use recraft_sim::command::Command;
 use recraft_telling::words::lists::duration;
 use recraft_words::punctuation::{signs, with_colon};
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::model::{Charts, Served, Service};
+use super::table;
 use crate::browser::{capture, part_of_width};
 use crate::features::timeline::model::Timeline;
 use crate::msg::{LanesMsg, Msg};
-use crate::session::Action;
 use crate::ui::colour::css;
 use crate::ui::draw::{Block, HIGH, area, edge, parts, percent, round_up, tick};
 use crate::ui::element::{button, div, el, fragment, p, span};
 use crate::ui::figures;
 use crate::ui::press::{act, cluster_link};
-
-use super::model::{Charts, Served, Service};
-use super::table;
 
 /// The load that the page offers if there have been no requests yet.
 const LOAD: Command = Command::Load { clients: 8, pause_us: 20_000 };

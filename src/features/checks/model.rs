@@ -1,10 +1,9 @@
 //! The result of the safety checks, with evidence for each violation.
 
 use recraft_checks::{Property, Violation};
+use recraft_session::feed::Line;
+use recraft_session::past::event;
 use recraft_sim::world::World;
-
-use crate::session::feed::Line;
-use crate::session::past::event;
 
 /// A safety property and its violations.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,20 +1,19 @@
 //! The safety checks: what each property means, whether it is true so far, and the evidence of each
 //! violation.
 
+use recraft_session::Selection;
 use recraft_telling::words::checks::{meaning, title};
 use recraft_telling::words::violations;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::model::{CheckedProperty, Proof};
 use crate::features::ViewProps;
 use crate::features::events::told;
-use crate::session::Selection;
 use crate::ui::element::{div, el, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::node_link;
 use crate::ui::words::milliseconds;
-
-use super::model::{CheckedProperty, Proof};
 
 /// A violation folds the properties that still hold, so that its evidence and the search stay in view.
 pub fn checks(props: &ViewProps<Vec<CheckedProperty>>) -> Html {

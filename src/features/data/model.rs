@@ -4,13 +4,12 @@ use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_session::Session;
 use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_telling::words::log::VALUE_SHOWN;
-
-use crate::session::Session;
 
 /// How many keys of a cluster are shown at most.
 const KEYS_MAX: usize = 60;

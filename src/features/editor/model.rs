@@ -132,12 +132,12 @@ pub fn with_head(written: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use recraft_session::{Action, LessonStep, Preset, Session};
     use recraft_sim::code;
     use recraft_worker::{Answer, PlayedScenario, Request, serve};
 
     use super::*;
     use crate::activity::{Asker, Written};
-    use crate::session::{Action, LessonStep, Preset, Session};
 
     fn ask(request: &Request) -> Answer {
         let mut answers = Vec::new();

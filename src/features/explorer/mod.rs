@@ -9,6 +9,7 @@ use std::rc::Rc;
 use recraft_rules::book::Protocol;
 use recraft_scene::lanes::Detail;
 use recraft_search::explore::hunt::Goal;
+use recraft_session::Selection;
 use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
@@ -16,7 +17,6 @@ use crate::activity::Opening;
 use crate::browser;
 use crate::msg::{ExplorerMsg, Msg, Tab};
 use crate::page::Page;
-use crate::session::Selection;
 use crate::work::{Job, News, WorkFailure};
 use model::Search;
 

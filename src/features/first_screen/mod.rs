@@ -4,12 +4,12 @@
 pub mod model;
 pub mod view;
 
+use recraft_session::{Action, MoveStep, Session};
 use recraft_telling::pace::is_quiet;
 
 use crate::browser;
 use crate::page::Page;
 use crate::page::places::DialogEvent;
-use crate::session::{Action, MoveStep, Session};
 
 #[derive(Default)]
 pub struct FirstScreen {

@@ -70,13 +70,13 @@ fn has_apple(node: &Node) -> bool {
 mod tests {
     use recraft_lesson::Spot;
     use recraft_script::moves::first_toy;
+    use recraft_session::{Action, MoveStep, Preset, Session};
     use recraft_sim::chance::Chance;
     use recraft_sim::command::Command;
 
     use super::*;
     use crate::activity::{Activities, Opening, Setting};
     use crate::features::introductions::YOU;
-    use crate::session::{Action, MoveStep, Preset, Session};
 
     fn begun() -> Session {
         let mut session = Session::new(Preset::Five, 1);

@@ -1,19 +1,18 @@
 //! The texts and buttons around the cluster. `index.html` has the same elements, so that nothing moves when the program starts.
 
+use recraft_session::{Action, MoveStep};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::model::Phase;
 use crate::features::lessons::course;
 use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::Page;
-use crate::session::{Action, MoveStep};
 use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::Names;
 use crate::ui::press::{act, icon_button, press};
-
-use super::model::Phase;
 
 /// `has_begun` says whether the visitor has read a stop of the course before.
 pub fn first_screen(stage: Html, has_begun: bool, page: &Page) -> Element {

@@ -3,6 +3,9 @@
 use std::rc::Rc;
 
 use recraft_scene::lanes::{Lane, PinKey};
+use recraft_session::aids::MapChoice;
+use recraft_session::pins::words::why_idle;
+use recraft_session::{Action, PinAction};
 use recraft_words::punctuation::paragraph;
 use recraft_words::t;
 use recraft_words::wide::columns;
@@ -15,9 +18,6 @@ use crate::features::timeline::model::Timeline;
 use crate::features::timeline::travel::undoing;
 use crate::msg::{LanesMsg, Msg, WhatIfMsg};
 use crate::page::Page;
-use crate::session::aids::MapChoice;
-use crate::session::pins::words::why_idle;
-use crate::session::{Action, PinAction};
 use crate::ui::element::{Element, button, div, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, press, word_button};

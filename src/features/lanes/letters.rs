@@ -2,11 +2,11 @@
 
 use recraft_lesson::Says;
 use recraft_scene::lanes::Picture;
+use recraft_session::{Action, LessonStep, Session};
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;
-use crate::session::{Action, LessonStep, Session};
 use crate::ui::element::{Element, div, el};
 use crate::ui::press::act;
 use crate::ui::words::milliseconds;

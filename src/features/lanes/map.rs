@@ -8,7 +8,8 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Detail, Fill, Lane, PinKey, PinState, Row, Shade, Sign, Window};
 use recraft_scene::palette::{Ink, rgb};
 use recraft_search::fault_map::{Fault, FaultMap, Outcome, Region};
-
+use recraft_session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
+use recraft_session::{PinAction, Session};
 use recraft_telling::words::lists::duration;
 use recraft_words::punctuation::paragraph;
 use recraft_words::{t, tn};
@@ -18,8 +19,6 @@ use super::{Lanes, go_to};
 use crate::features::why::{WHY, request_name, second_fault_button};
 use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
-use crate::session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
-use crate::session::{PinAction, Session};
 use crate::ui::element::{Element, SLOT, button, div, el, fragment, p, section, span};
 use crate::ui::press::press;
 use crate::ui::words::milliseconds;

@@ -1,6 +1,8 @@
 //! The worst case of a fault map in words, and the button that puts the fault there.
 
 use recraft_search::fault_map::{Case, Fault, FaultMap, Outcome};
+use recraft_session::PinAction;
+use recraft_session::aids::MapChoice;
 use recraft_sim::downtime::Total;
 use recraft_telling::words::downtime::total;
 use recraft_telling::words::lists::{duration, sentence};
@@ -10,8 +12,6 @@ use recraft_words::{NodeNames, t};
 use super::map::{outcome_words, side_effect};
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
-use crate::session::PinAction;
-use crate::session::aids::MapChoice;
 use crate::ui::element::{Element, button, div, fragment, p};
 use crate::ui::press::press_all;
 use crate::ui::words::milliseconds;

@@ -38,14 +38,14 @@ use recraft_scene::geometry::Point;
 use recraft_scene::hand::Pointer;
 use recraft_scene::lanes::{self, Detail, Drag, Picture, PinKey, Space, Window};
 use recraft_scene::palette::Theme;
+use recraft_session::aids::{FaultKind, Subject};
+use recraft_session::{Action, PinAction, Travel};
 use yew::NodeRef;
 
 use crate::browser;
 use crate::features::column;
 use crate::msg::{LaneItem, LanesMsg, Msg, Tab};
 use crate::page::Page;
-use crate::session::aids::{FaultKind, Subject};
-use crate::session::{Action, PinAction, Travel};
 use pointer::Press;
 
 /// The width of a saved picture, and of one that has not been measured yet.

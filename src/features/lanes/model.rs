@@ -5,15 +5,15 @@ use std::ops::Range;
 use recraft_history::MarkKind;
 use recraft_scene::kin::hue_of_first;
 use recraft_scene::lanes::{Axis, Bar, Detail, Fill, Lane, Picture, Row, Sign, Source, Space, Window};
+use recraft_session::Session;
+use recraft_session::aids::MapChoice;
 use recraft_sim::order::Order as _;
 use recraft_words::t;
 
 use super::map;
 use crate::features::timeline::frame;
+use crate::log_session::{EVENT_US, LogSession};
 use crate::page::Page;
-use crate::session::aids::MapChoice;
-use crate::session::log::EVENT_US;
-use crate::session::{LogSession, Session};
 
 /// How many phases of a cluster are laid out on each side of the window. They are wider than any screen.
 const PHASES_AROUND: usize = 60;

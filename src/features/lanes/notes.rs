@@ -2,6 +2,7 @@
 
 use recraft_history::Note;
 use recraft_scene::lanes::Picture;
+use recraft_session::notes::NOTE_MAX;
 use recraft_words::t;
 use yew::{Callback, InputEvent, KeyboardEvent, SubmitEvent};
 
@@ -10,7 +11,6 @@ use crate::browser::value_of;
 use crate::features::inspector::view::parts::action_row;
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
-use crate::session::notes::NOTE_MAX;
 use crate::ui::element::{Element, button, el, p};
 use crate::ui::press::{press, send};
 use crate::ui::words::milliseconds;

@@ -16,13 +16,13 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hand::{Phase, Pointer};
 use recraft_scene::lanes::{Detail, Fill, Lane, NamedPin, PinKey};
+use recraft_session::aids::{MapChoice, Subject};
+use recraft_session::{Action, PinAction, Travel};
 
 use super::{Lanes, go_to, is_editable, view};
 use crate::browser;
 use crate::msg::LaneItem;
 use crate::page::Page;
-use crate::session::aids::{MapChoice, Subject};
-use crate::session::{Action, PinAction, Travel};
 
 /// A step attracts a pin or a click from this distance, in pixels.
 const SNAP_PX: f32 = 8.0;

@@ -1,14 +1,14 @@
 //! The lanes as text, for the outline, tooltips and screen readers.
 
 use recraft_scene::lanes::{Fill, Lane, NamedPin, Picture};
+use recraft_session::Session;
+use recraft_session::pins::words::why_idle;
 use recraft_sim::order::Order;
 use recraft_telling::words::steps::step_name;
 use recraft_words::punctuation::{paragraph, with_brackets, with_colon};
 use recraft_words::{NodeNames, t};
 
 use super::notes::note_words;
-use crate::session::Session;
-use crate::session::pins::words::why_idle;
 use crate::ui::words::milliseconds;
 
 /// More lines would take too long to read out.

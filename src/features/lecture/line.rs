@@ -1,6 +1,6 @@
 //! One line of a lecture: its heading, its bullet, and the URLs of the lab in it.
 
-use crate::session::link::parse;
+use recraft_session::link::parse;
 
 use super::target::{names_something, place_in, query_of};
 

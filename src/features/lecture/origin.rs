@@ -1,12 +1,11 @@
 //! Where a lecture comes from, and how a URL names one of its slides.
 
+use recraft_session::link::{Start, parse};
 use recraft_sim::codec_of_choice;
-
-use crate::features::sharing::LECTURE_LINK;
-use crate::session::link::{Start, parse};
 
 use super::saved::LectureId;
 use super::target::query_of;
+use crate::features::sharing::LECTURE_LINK;
 
 /// How the name of the user's own lecture begins in a URL.
 const OWN: &str = "my-";

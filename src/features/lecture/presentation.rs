@@ -1,17 +1,16 @@
 //! Where the lecturer is while presenting.
 
+use recraft_session::input::SlideStep;
 use recraft_words::t;
-
-use crate::input::SlideStep;
-use crate::keep;
-use crate::page::Page;
-use crate::page::browser_tab::SlideEntry;
 
 use super::Lectures;
 use super::list::LectureItem;
 use super::origin::SlideUrl;
 use super::sheet::{BAR, BLANK};
 use super::target::Target;
+use crate::keep;
+use crate::page::Page;
+use crate::page::browser_tab::SlideEntry;
 
 pub struct Presentation {
     /// The index of the item in the list.

@@ -5,23 +5,22 @@
 //! The bar is `#lecture-bar`. `data-place` has the index of the item, from 0, and `data-moments` their number. `data-shows` is
 //! `text`, `opening`, `stage`, `chart`, `logs` or `refused`.
 
+use recraft_session::input::{Intent, Source};
 use recraft_words::{NUMBERS, t};
 
+use super::Lectures;
+use super::formatting::draw;
+use super::list::{Content, LectureItem};
+use super::presentation::Shows;
 use crate::browser;
 use crate::features::sharing::qr;
 use crate::features::sharing::view::Link;
-use crate::input::{Intent, Source};
 use crate::msg::{Dialog, LectureMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::styled;
 use crate::ui::press::{icon_button, press};
-
-use super::Lectures;
-use super::formatting::draw;
-use super::list::{Content, LectureItem};
-use super::presentation::Shows;
 
 pub const BAR: &str = "lecture-bar";
 pub const SHEET: &str = "lecture-sheet";

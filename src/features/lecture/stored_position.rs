@@ -2,14 +2,12 @@
 
 use recraft_sim::{codec_of_choice, codec_of_record};
 
-use crate::browser;
-use crate::input::SlideStep;
-use crate::keep;
-use crate::page::Page;
-
 use super::origin::{Origin, SlideUrl};
 use super::presentation::{LogsAnswer, Presentation, Shows, Trail, Visited};
 use super::{Lectures, saved};
+use crate::browser;
+use crate::keep;
+use crate::page::Page;
 
 struct Position {
     origin: Origin,
@@ -37,7 +35,6 @@ codec_of_record!(Position1 { text, index, is_on_stage, before, visit, began_us, 
 codec_of_record!(Trail { before, visit, began_us, items, detours });
 codec_of_record!(Visited { visit, index });
 codec_of_choice!(LogsAnswer { 0 => Hidden, 1 => Step(step), 2 => WhyImpossible });
-codec_of_choice!(SlideStep { 1 => Question, 2 => Winners, 3 => Safe, 4 => History });
 
 impl Lectures {
     /// Writes the position into the URL and into the tab's storage.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use percent_encoding::percent_decode_str;
 use recraft_script::library::Entry;
 use recraft_script::practice::quiz::Quiz;
+use recraft_session::link::{Start, parse};
 use recraft_share::scenario::BEGINS as SCENARIO_LINK;
 use recraft_slide::Slide;
 use recraft_words::punctuation::signs;
@@ -15,7 +16,6 @@ use crate::features::sharing::RUN_LINK;
 use crate::features::start_logs::link::{self, LogsLink};
 use crate::page::browser_tab::options;
 use crate::page::library::{Library, Loading, named_scenarios, scenario, unknown};
-use crate::session::link::{Start, parse};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Target {

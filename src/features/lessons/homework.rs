@@ -2,12 +2,12 @@
 
 use recraft_lesson::Says;
 use recraft_script::chapters::{self, ChapterWork, Chapters};
+use recraft_session::input::Destination;
 use recraft_share::hand_in::{Answer, Work};
 
 use super::ending::Epilogue;
 use super::{Course, course};
 use crate::activity::Activity;
-use crate::input::Destination;
 use crate::msg::Chapter;
 use crate::page::Page;
 use crate::page::library::scenario;

@@ -19,6 +19,7 @@ use std::rc::Rc;
 
 use recraft_protocol::edition::Edition;
 use recraft_script::library::Entry;
+use recraft_session::{Action, LessonStep};
 use recraft_share::hand_in::{Answer, Work};
 use recraft_words::t;
 
@@ -30,7 +31,6 @@ use crate::msg::{Chapter, Dialog, Tab};
 use crate::page::Page;
 use crate::page::library::unknown;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, LessonStep};
 
 use course::chapter_of;
 use drawing::seed_of_game;

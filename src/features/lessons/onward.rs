@@ -6,6 +6,7 @@ use recraft_lesson::{Link, Part};
 use recraft_rules::book::Line;
 use recraft_script::library::Entry;
 use recraft_script::rulebook::LineRun;
+use recraft_session::{Action, LessonCard, TaskStep};
 use recraft_telling::words::rulebook::short_name;
 use recraft_words::t;
 
@@ -17,7 +18,6 @@ use crate::features::practice;
 use crate::msg::{Chapter, LessonsMsg, Msg, Tab};
 use crate::page::Page;
 use crate::page::library::{Library, scenario};
-use crate::session::{Action, LessonCard, TaskStep};
 use crate::ui::element::{Element, button};
 use crate::ui::press::press;
 

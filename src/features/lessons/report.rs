@@ -2,6 +2,7 @@
 //! view that a caption opens.
 
 use recraft_lesson::{Link, Part};
+use recraft_session::LessonCard;
 use recraft_share::hand_in::Work;
 
 use super::Course;
@@ -18,7 +19,6 @@ use crate::msg::Tab;
 use crate::page::Page;
 use crate::page::library::Loading;
 use crate::page::opening::FORWARD;
-use crate::session::LessonCard;
 
 impl Course {
     /// Call this after the events of the activity.

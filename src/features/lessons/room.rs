@@ -2,12 +2,12 @@
 
 use recraft_lesson::{Says, Script, read_links, with_node_names};
 use recraft_script::moves::Challenge;
+use recraft_session::{Challenges, LessonCard, buttons_max};
 use recraft_words::wide::columns;
 use recraft_words::{NodeNames, t};
 
 use super::onward::linked_line;
 use crate::page::library::scenario;
-use crate::session::{Challenges, LessonCard, buttons_max};
 use crate::ui::rows::Room;
 
 /// The steps of the lesson and of its side roads. `has_links` says whether the card shows the links of its captions.

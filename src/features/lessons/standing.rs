@@ -2,11 +2,11 @@
 //! [`tell_result`](crate::browser::tell_result).
 
 use recraft_lesson::Says;
+use recraft_session::{LessonCard, TaskCard};
 use recraft_share::hand_in::{Answer, Work};
 
 use crate::activity::Activity;
 use crate::browser::Value;
-use crate::session::{LessonCard, TaskCard};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Standing {
@@ -88,9 +88,10 @@ impl Standing {
 
 #[cfg(test)]
 mod tests {
+    use recraft_session::{Action, LessonStep, Preset, Session};
+
     use super::*;
     use crate::features::lessons::course::english;
-    use crate::session::{Action, LessonStep, Preset, Session};
 
     #[test]
     fn the_score_is_the_share_of_right_answers() {

@@ -3,16 +3,16 @@
 use recraft_lesson::with_node_names;
 use recraft_script::chapters::ChapterWork;
 use recraft_script::lesson::{step_count, word_for_next};
+use recraft_session::input::{Destination, Effect, Intent};
+use recraft_session::{LessonCard, ReaderState};
 use recraft_words::t;
 use yew::prelude::*;
 
 use super::card::Around;
 use super::course;
 use crate::features::moves::card as moves;
-use crate::input::{Destination, Effect, Intent};
 use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::opening::FORWARD;
-use crate::session::{LessonCard, ReaderState};
 use crate::ui::element::{Element, button, span};
 use crate::ui::press::{intend, press};
 use crate::ui::rows::Ways;

@@ -1,5 +1,5 @@
 //! Opens the log of any Raft cluster, and shows what it proves: the leaders, the first broken rule, and the lines
-//! of the file beside the stage. The log of a server opens with its timeline. The page plays a log like a run: see [`crate::session::log`].
+//! of the file beside the stage. The log of a server opens with its timeline. The page plays a log like a run: see [`crate::log_session`].
 
 mod ask;
 mod node;
@@ -11,6 +11,7 @@ mod verdict;
 pub mod view;
 
 use recraft_scene::svg::svg;
+use recraft_session::{Action, Travel};
 use recraft_share::{Packing, text};
 use recraft_trace::plain;
 use recraft_words::t;
@@ -21,11 +22,10 @@ use crate::activity::Opening;
 use crate::browser::{Given, Way, address, pack, save, show_within};
 use crate::features::stage::Stage;
 use crate::keep;
+use crate::log_session::{Log, LogSession, name_of_pasted};
 use crate::msg::{Dialog, LogMsg, Msg};
 use crate::page::Page;
 use crate::page::places::DialogEvent;
-use crate::session::log::{Log, name_of_pasted};
-use crate::session::{Action, LogSession, Travel};
 use crate::work::{Job, News, WorkFailure};
 
 pub use ask::asking;

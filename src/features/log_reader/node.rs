@@ -2,14 +2,14 @@
 //! single steps go through its events only.
 
 use recraft_protocol::types::NodeId;
+use recraft_session::{Action, Selection};
 use recraft_trace::event::{Node, Vote};
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;
+use crate::log_session::{LogSession, role_words};
 use crate::msg::Msg;
-use crate::session::log::role_words;
-use crate::session::{Action, LogSession, Selection};
 use crate::ui::element::{Element, el};
 use crate::ui::fact::fact;
 

@@ -4,6 +4,7 @@
 
 use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, rule_for_timers};
 use recraft_script::{time_of, time_text};
+use recraft_session::{Action, Travel};
 use recraft_trace::Timers;
 use recraft_trace::incident::{Failover, Incident};
 use recraft_trace::words::leaders;
@@ -16,10 +17,9 @@ use yew::prelude::*;
 
 use crate::browser::value_of;
 use crate::keep;
+use crate::log_session::{Log, LogSession};
 use crate::msg::{LogMsg, Msg, OutageMsg, WhatIfMsg};
 use crate::page::Page;
-use crate::session::log::Log;
-use crate::session::{Action, LogSession, Travel};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::press::{press, send};
 

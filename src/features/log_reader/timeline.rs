@@ -6,6 +6,7 @@ use recraft_scene::log_timeline::{
     Chart, Document, Group, Look, Piece, Row, Tick, overlap, share, svg, view_around,
 };
 use recraft_scene::palette::{Ink, Theme, rgb};
+use recraft_session::{Action, Travel};
 use recraft_trace::timeline::{Span, Status};
 use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::timeline as words;
@@ -14,10 +15,9 @@ use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{copy, focus_sibling, save, value_of};
+use crate::log_session::{Log, LogSession, TimelineView, Zoom};
 use crate::msg::{LogMsg, Msg, TimelineMsg};
 use crate::page::Page;
-use crate::session::log::{Log, TimelineView, Zoom};
-use crate::session::{Action, LogSession, Travel};
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::memo::memo;
 use crate::ui::press::{press, send};

@@ -1,23 +1,22 @@
 //! The log beside the stage: the present event in words, the selected node, and the lines of the file.
 
+use recraft_session::{Action, Travel};
 use recraft_trace::Format;
 use recraft_trace::words::messages::said;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::msg::{LogMsg, Msg, TimelineMsg};
-use crate::page::Page;
-use crate::session::log::Log;
-use crate::session::{Action, LogSession, Travel};
-use crate::ui::element::{Element, button, div, el, fragment, p, span};
-use crate::ui::memo::memo;
-use crate::ui::notice::notice;
-use crate::ui::press::{act, press};
-
 use super::node::{choose_node, node_facts};
 use super::timeline::{EVENTS, timeline};
 use super::verdict::{self, heading};
 use super::{CURRENT, LogReader, phrases};
+use crate::log_session::{Log, LogSession};
+use crate::msg::{LogMsg, Msg, TimelineMsg};
+use crate::page::Page;
+use crate::ui::element::{Element, button, div, el, fragment, p, span};
+use crate::ui::memo::memo;
+use crate::ui::notice::notice;
+use crate::ui::press::{act, press};
 
 /// The log around its `stage`, with the space-time diagram. An embedded lab shows only the result and the stage.
 pub fn log(shown: &LogSession, reader: &LogReader, page: &Page, stage: Element, diagram: Html) -> Element {

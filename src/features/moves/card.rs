@@ -2,13 +2,13 @@
 
 use recraft_lesson::{Spot, Verb};
 use recraft_script::moves::{Instruction, label};
+use recraft_session::{Action, ChallengeCard, MoveCard, MoveKind, MoveStep, Outcome, Rewind, TaskGoal, Tool};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::pressing;
 use super::words;
 use crate::msg::Msg;
-use crate::session::{Action, ChallengeCard, MoveCard, MoveKind, MoveStep, Outcome, Rewind, TaskGoal, Tool};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::{Names, Words, styled};

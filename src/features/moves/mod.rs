@@ -1,4 +1,4 @@
-//! What the page shows of the reader's move. `crate::session::moves` has its rules.
+//! What the page shows of the reader's move. `recraft_session::moves` has its rules.
 //!
 //! # What tests can rely on
 //!
@@ -9,10 +9,10 @@ pub mod card;
 pub mod targets;
 mod words;
 
+use recraft_session::{Action, MoveStep};
 use yew::prelude::*;
 
 use crate::msg::Msg;
-use crate::session::{Action, MoveStep};
 use crate::ui::press::send;
 
 /// Sends a press. After a press with a key, time does not start by itself: it takes long to reach the next target with Tab.

@@ -4,12 +4,12 @@ use recraft_lesson::{Press, Spot};
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::Scene;
 use recraft_script::moves::label;
+use recraft_session::{MoveCard, MoveStep};
 use recraft_words::t;
 
 use super::{pressing, words};
 use crate::browser::set_variable;
 use crate::page::Page;
-use crate::session::{MoveCard, MoveStep};
 use crate::ui::element::{Element, button, div, span};
 
 /// Where a target stands whose thing is not in the picture: this far above the lower edge, with this size.

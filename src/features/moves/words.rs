@@ -3,9 +3,9 @@
 use recraft_lesson::Verb;
 use recraft_scene::icons;
 use recraft_script::moves::{self, Choice, Instruction};
+use recraft_session::{MoveCard, MoveKind, Session, Tool};
 use recraft_words::t;
 
-use crate::session::{MoveCard, MoveKind, Session, Tool};
 use crate::ui::element::{Element, span};
 use crate::ui::icon;
 

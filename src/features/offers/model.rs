@@ -6,6 +6,8 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_session::acts::{Act, client, cluster, node};
+use recraft_session::{Action, Selection, Session};
 use recraft_sim::command::Command;
 use recraft_sim::order::Order;
 use recraft_sim::presets::{Preset, figure_3_parts};
@@ -16,9 +18,6 @@ use recraft_sim::world::World;
 use recraft_telling::account::caution;
 use recraft_telling::facts::{ClusterFacts, Facts};
 use recraft_words::t;
-
-use crate::session::acts::{Act, client, cluster, node};
-use crate::session::{Action, Selection, Session};
 
 /// The smallest cluster for which a split is offered.
 const SPLIT_MIN: usize = 4;
@@ -223,7 +222,7 @@ pub fn led<'a>(
 
 #[cfg(test)]
 mod tests {
-    use crate::session::Preset;
+    use recraft_session::Preset;
 
     use super::*;
 

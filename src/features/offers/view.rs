@@ -1,16 +1,15 @@
 //! The things to try, in the bar below the stage.
 
+use recraft_session::acts::Act;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::model::{Offers, Words};
 use crate::browser;
 use crate::msg::Msg;
-use crate::session::acts::Act;
 use crate::ui::element::{Element, button, div, el, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::acting;
-
-use super::model::{Offers, Words};
 
 /// `has_members` says whether there is room for Members….
 pub fn offers(offers: &Offers, has_members: bool, on: &Callback<Msg>) -> Html {

@@ -9,8 +9,7 @@ use recraft_trace::words::messages::{names, said};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
-use crate::session::LogSession;
-use crate::session::log::role_words;
+use crate::log_session::{LogSession, role_words};
 
 pub fn of_log(shown: &LogSession) -> Outline {
     let trace = &shown.log.trace;
@@ -56,7 +55,7 @@ fn client(trace: &Trace, exchange: &Exchange<'_>) -> ClientItem {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::log::log_of;
+    use crate::log_session::log_of;
 
     const LOG: &str = r#"{"raft-trace":1,"nodes":["alpha","beta","gamma"],"unit":"us"}
 {"t":0,"node":"alpha","event":"state","role":"leader","term":7}

@@ -1,11 +1,10 @@
 //! Fills the outline with what the reader may know of the run.
 
+use recraft_session::Session;
 use recraft_telling::facts::Facts;
 use recraft_telling::outline::{OnStage, Outline, data};
 use recraft_telling::words::turn::{knowledge, knowledge_without_logs};
 use recraft_words::punctuation::signs;
-
-use crate::session::Session;
 
 pub fn of_session(session: &Session) -> Outline {
     let world = session.world();

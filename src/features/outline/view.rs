@@ -19,6 +19,7 @@
 
 use std::rc::Rc;
 
+use recraft_session::{Action, Selection};
 use recraft_telling::outline::{ClientItem, ClusterItem, NodeItem, Outline};
 use recraft_words::NodeNames;
 use recraft_words::{NUMBERS, t};
@@ -26,7 +27,6 @@ use yew::prelude::*;
 
 use crate::browser::{focus, focused_id};
 use crate::msg::Msg;
-use crate::session::{Action, Selection};
 use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::memo::memo;
 use crate::ui::press::act;

@@ -1,17 +1,16 @@
 //! The button that starts to practise, and what the card of a question has in addition to that of a lesson.
 
+use recraft_session::{Action, LessonCard, LessonStep};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::{Practice, names};
 use crate::activity::Question;
 use crate::msg::{Dialog, LessonsMsg, Msg};
 use crate::page::Page;
-use crate::session::{Action, LessonCard, LessonStep};
 use crate::ui::caption::Addition;
 use crate::ui::element::{button, div, fragment, p, text};
 use crate::ui::press::{act, press};
-
-use super::{Practice, names};
 
 /// At the end of the map.
 pub fn start(practice: &Practice, page: &Page) -> Html {

@@ -2,6 +2,8 @@
 
 use recraft_lesson::Layout;
 use recraft_protocol::types::NodeId;
+use recraft_session::acts::client;
+use recraft_session::{Action, Selection, Session};
 use recraft_sim::command::Command;
 use recraft_words::t;
 use yew::prelude::*;
@@ -11,8 +13,6 @@ use crate::features::offers::model::running;
 use crate::msg::{Dialog, Msg, PresenterPanel, StartLogsMsg};
 use crate::page::Page;
 use crate::page::public_url::is_lab_public;
-use crate::session::acts::client;
-use crate::session::{Action, Selection, Session};
 use crate::ui::element::{Element, button, div, el};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, acting, add_to_lecture_icon, icon_button, layout_button, press, send, unless};

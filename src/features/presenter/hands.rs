@@ -2,13 +2,13 @@
 
 use recraft_lesson::Says;
 use recraft_protocol::table::Table;
+use recraft_session::LessonCard;
 use recraft_words::full_width::narrowed;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{focus, value_of};
 use crate::msg::Msg;
-use crate::session::LessonCard;
 use crate::ui::element::{Element, el, fragment, span};
 
 const HANDS_MAX: u32 = 9_999;

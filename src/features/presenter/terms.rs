@@ -3,10 +3,10 @@
 use recraft_protocol::types::{ClusterId, EpochTerm, NodeId, Term};
 use recraft_scene::facts::Facts;
 use recraft_scene::palette::{Tone, rgb};
+use recraft_session::{Selection, Session};
 use recraft_words::t;
 
 use crate::page::Page;
-use crate::session::{Selection, Session};
 use crate::ui::element::{Element, el, span};
 
 /// The line has only the latest terms.

@@ -5,14 +5,13 @@ use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::node::Node;
 use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+use recraft_session::{Selection, Session};
 use recraft_sim::server::Server;
 use recraft_telling::facts::Facts;
 use recraft_telling::waiting::{Tally, Waiting, waiting_for};
 use recraft_telling::words::reconfiguration::stage;
 use recraft_words::punctuation::{signs, with_colon};
 use recraft_words::{NodeNames, t};
-
-use crate::session::{Selection, Session};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Quorums {

@@ -1,21 +1,20 @@
 //! The rulebook in the side column. A switch changes the run from this moment on, and one Undo takes it back.
 
 use recraft_rules::book::{Line, LineSet};
+use recraft_session::{Beside, RulebookPage};
 use recraft_telling::words::rulebook::source_file;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::{Beside, RulebookPage};
+use super::list::{List, parts};
+use super::page::opening;
+use super::{LineList, LiveLines};
 use crate::features::help::source_url;
 use crate::features::rules::view::decision;
 use crate::msg::{ExplorerMsg, Msg, RulebookMsg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, fragment};
 use crate::ui::press::press;
-
-use super::list::{List, parts};
-use super::page::opening;
-use super::{LineList, LiveLines};
 
 pub fn lines(state: &LineList, live: &LiveLines, page: &Page) -> Element {
     let Page { session, on, .. } = page;

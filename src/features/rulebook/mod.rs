@@ -20,15 +20,15 @@ pub mod run;
 
 use recraft_protocol::types::NodeId;
 use recraft_rules::book::{self, Line, LineSet, Part, Protocol};
+use recraft_session::{Beside, RulebookPage, Session};
 use recraft_words::t;
 
-use crate::activity::{Beside, Opening, RulebookPage};
+use crate::activity::Opening;
 use crate::browser;
 use crate::features::rules::decided;
 use crate::features::rules::model::Decided;
 use crate::msg::{ExplorerMsg, Msg, RulebookMsg, RulesMsg};
 use crate::page::Page;
-use crate::session::Session;
 
 /// What the run says about the lines at this moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,12 +1,15 @@
 //! The page of the rulebook: the list, and beside it a run.
 
 use recraft_rules::book::{Group, Line, LineSet, Part};
+use recraft_session::{Beside, RulebookPage};
 use recraft_telling::words::rulebook::caveat;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::{Beside, RulebookPage};
+use super::handout::handout;
+use super::list::{List, parts};
+use super::{LineList, LiveLines};
 use crate::browser;
 use crate::features::lessons::course;
 use crate::msg::{Chapter, LessonsMsg, Msg};
@@ -14,10 +17,6 @@ use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::memo::memo;
 use crate::ui::press::press;
-
-use super::handout::handout;
-use super::list::{List, parts};
-use super::{LineList, LiveLines};
 
 /// The groups that begin the second column of their part.
 const SECOND_COLUMNS: [Group; 3] = [Group::Followers, Group::Merge, Group::Lagging];

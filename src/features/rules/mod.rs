@@ -8,6 +8,8 @@ use std::rc::Rc;
 use recraft_protocol::rules::Rule;
 use recraft_rules::book::{LineSet, clashing_helper, function_without, own_function, with_function};
 use recraft_rules::text_of;
+use recraft_session::past::event;
+use recraft_session::{Action, Selection, Session};
 use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
 use recraft_telling::words::sentence;
@@ -19,8 +21,6 @@ use crate::browser;
 use crate::keep::TypedText;
 use crate::msg::{Column, Msg, RulesMsg, Section};
 use crate::page::Page;
-use crate::session::past::event;
-use crate::session::{Action, Selection, Session};
 use crate::ui::place::place_of;
 use crate::work::{Job, News};
 

@@ -5,20 +5,19 @@ use std::rc::Rc;
 use recraft_rules::book::LineSet;
 use recraft_rules::{Flaw, Line};
 use recraft_search::explore::rule_check::Effort;
+use recraft_session::Action;
 use recraft_telling::words::rules::{answer_words, rule_hints, rule_question, rule_source, rule_values};
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::model::{Broken, Checked, Decided, Rules};
 use crate::browser::value_of;
 use crate::msg::{Msg, RulebookMsg, RulesMsg};
-use crate::session::Action;
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::press::{act, press};
 use crate::ui::rule_line::numbers;
 use crate::ui::words::milliseconds;
-
-use super::model::{Broken, Checked, Decided, Rules};
 
 /// The id of the field with the text of the rule.
 pub const CODE: &str = "rule-code";

@@ -2,7 +2,7 @@
 
 use recraft_protocol::settings::{Delay, Timing};
 
-pub use crate::session::extensions::{Extension, extensions};
+pub use recraft_session::extensions::{Extension, extensions};
 
 /// Sets election timeouts between `ms` and twice `ms`, the same ratio as in the Raft paper.
 pub const fn with_election_ms(timing: Timing, ms: u64) -> Timing {
@@ -11,13 +11,15 @@ pub const fn with_election_ms(timing: Timing, ms: u64) -> Timing {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::features::inspector::cards::Inspected;
-    use crate::session::{Action, Preset, Selection, Session, Speed};
+    use std::collections::BTreeSet;
+
     use recraft_protocol::settings::{Extensions, Settings};
     use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
+    use recraft_session::{Action, Preset, Selection, Session, Speed};
     use recraft_sim::command::Command;
-    use std::collections::BTreeSet;
+
+    use super::*;
+    use crate::features::inspector::cards::Inspected;
 
     fn leader(session: &Session) -> Option<NodeId> {
         session.world().clusters()[0].leader

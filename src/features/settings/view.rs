@@ -4,6 +4,8 @@
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::settings::{Settings, Timing};
 use recraft_rules::book::Protocol;
+use recraft_session::acts::LOAD_CLIENTS;
+use recraft_session::{Action, Session};
 use recraft_sim::command::Command;
 use recraft_sim::like::Like;
 use recraft_telling::words::Kind;
@@ -11,20 +13,17 @@ use recraft_telling::words::settings::{mistake_meaning, mistake_title, subject};
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::model::{Extension, extensions, with_election_ms};
 use crate::browser::value_of;
 use crate::features::inspector::cards::StartCard;
 use crate::features::inspector::view::network::{network, spread};
 use crate::features::inspector::view::parts::titled;
 use crate::msg::Msg;
-use crate::session::acts::LOAD_CLIENTS;
-use crate::session::{Action, Session};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::memo::memo;
 use crate::ui::press::{act, press, send};
 use crate::ui::slider::{self, slider};
-
-use super::model::{Extension, extensions, with_election_ms};
 
 #[derive(PartialEq)]
 pub struct Props {

@@ -7,13 +7,13 @@ use recraft_history::Moment;
 use recraft_lesson::{Layout, Lesson, Says};
 use recraft_protocol::edition::Edition;
 use recraft_script::write::time;
+use recraft_session::{LessonCard, RulebookPage, Session, YouCard};
 use recraft_words::t;
 
 use super::model::text_to_share;
-use crate::activity::{Activity, QuestionLink, RulebookPage, Seed};
+use crate::activity::{Activity, QuestionLink, Seed};
 use crate::page::Page;
 use crate::page::library::scenario;
-use crate::session::{LessonCard, Session, YouCard};
 
 /// What is on the stage.
 #[derive(Clone, Copy)]

@@ -3,6 +3,7 @@
 use recraft_protocol::edition::Edition;
 use recraft_script::with_edition;
 use recraft_script::write::quoted;
+use recraft_session::Action;
 use recraft_share::hand_in::MARK;
 use recraft_words::punctuation::{ends_sentence, signs};
 use recraft_words::t;
@@ -14,7 +15,6 @@ use crate::activity::Asker;
 use crate::browser::{self, Given, Timeout};
 use crate::msg::{LectureMsg, LogMsg, MarksMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
-use crate::session::Action;
 use crate::ui::words::file_part;
 use crate::work::News;
 

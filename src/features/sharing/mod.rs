@@ -17,6 +17,8 @@ use std::rc::Rc;
 use recraft_protocol::edition::Edition;
 use recraft_scene::lanes::Detail;
 use recraft_scene::view::View;
+use recraft_session::Action;
+use recraft_session::link::parse;
 use recraft_share::scenario::{BEGINS as SCENARIO_LINK, ScenarioLink};
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX, WORTH_PACKING, library, text};
 use recraft_words::t;
@@ -31,8 +33,6 @@ use crate::msg::Dialog;
 use crate::msg::{LessonsMsg, Linked, LogMsg, Msg, PresentationMsg, SharingMsg, StartAt, StartLogsMsg};
 use crate::page::Page;
 use crate::page::library::scenario_with;
-use crate::session::Action;
-use crate::session::link::parse;
 use crate::work::Job;
 use address::Address;
 

@@ -3,6 +3,7 @@
 
 use recraft_history::{History, Moment, Restoring};
 use recraft_protocol::edition::Edition;
+use recraft_session::{Action, Selection, Session, Speed, Travel, selection_numbers, selection_of};
 use recraft_share::library::LibraryRun;
 use recraft_share::origin::{Origin, in_common};
 use recraft_share::scenario::ScenarioLink;
@@ -11,12 +12,10 @@ use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 use recraft_words::t;
 
+use super::RUN_LINK;
 use crate::browser::{Way, pack};
 use crate::msg::{StartAt, Tab};
 use crate::page::library::{scenario, scenarios};
-use crate::session::{Action, Selection, Session, Speed, Travel, selection_numbers, selection_of};
-
-use super::RUN_LINK;
 
 /// How many steps of the simulator a frame plays on the way to the moment of a link. A link can name any
 /// moment, and the page must stay responsive.
@@ -216,11 +215,12 @@ pub fn start_of(link: &ScenarioLink<'_>) -> StartAt {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, LogId, NodeId};
     use recraft_share::text::read;
     use recraft_sim::command::Command;
     use recraft_sim::flight::FlightId;
+
+    use super::*;
 
     /// Shares a session's run as a link, and opens the link in another session.
     fn open_shared_link(session: &Session, from_the_beginning: bool) -> Session {

@@ -2,6 +2,7 @@
 
 use recraft_lesson::Layout;
 use recraft_script::write::quoted;
+use recraft_session::Session;
 use recraft_words::{t, tn};
 use recraft_worker::{Answer, Request};
 use yew::{Callback, Event};
@@ -11,7 +12,6 @@ use super::model::NewLink;
 use super::view::{Form, Link};
 use crate::msg::{Msg, SharingMsg};
 use crate::page::Page;
-use crate::session::Session;
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::Element;
 use crate::work::News;

@@ -8,20 +8,19 @@ use recraft_scene::palette;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
 use recraft_scene::view::{Grip, View};
+use recraft_session::{Action, Session};
 use recraft_sim::world::World;
 use recraft_words::t;
-
-use crate::browser::{self, Recorded, VideoRecorder};
-use crate::features::stage::cue::cue_of_recording;
-use crate::features::stage::picture::still;
-use crate::msg::{Msg, SharingMsg};
-use crate::page::Page;
-use crate::session::{Action, Session};
 
 use super::Sharing;
 use super::address::OnStage;
 use super::files::file_name;
 use super::span::Span;
+use crate::browser::{self, Recorded, VideoRecorder};
+use crate::features::stage::cue::cue_of_recording;
+use crate::features::stage::picture::still;
+use crate::msg::{Msg, SharingMsg};
+use crate::page::Page;
 
 /// The sizes of videos and animations, in pixels.
 const VIDEO: (f32, f32) = (1280.0, 720.0);

@@ -1,7 +1,7 @@
 //! Recordings of a part of the run. A video takes as long as playing it. An animation is a short series of
 //! pictures.
 
-use crate::session::{Session, Speed};
+use recraft_session::{Session, Speed};
 
 /// How much time can be recorded, in simulated microseconds.
 pub const SPANS_US: [u64; 7] = [100_000, 200_000, 500_000, 1_000_000, 2_000_000, 5_000_000, 10_000_000];

@@ -6,6 +6,7 @@ use recraft_scene::compose::still_at;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, View};
+use recraft_session::{Session, YouCard};
 use recraft_telling::words::turn as words;
 use recraft_words::punctuation::two_sentences;
 use recraft_words::t;
@@ -17,7 +18,6 @@ use super::view::{Form, Link};
 use crate::browser;
 use crate::features::stage::cue::cue;
 use crate::page::Page;
-use crate::session::{Session, YouCard};
 use crate::ui::element::{Element, button, div, el, p};
 use crate::ui::picture::picture;
 

@@ -6,6 +6,7 @@ pub mod view;
 use recraft_scene::hand::Pointer;
 use recraft_scene::spacetime::diagram::NAMES;
 use recraft_scene::spacetime::{self, Diagram, Verdict, hit};
+use recraft_session::{Action, LookAt, Selection};
 use recraft_telling::words::fate::Mood;
 use recraft_words::t;
 use yew::NodeRef;
@@ -14,7 +15,6 @@ use crate::browser;
 use crate::features::inspector::cards::Inspected;
 use crate::msg::{DiagramMsg, Msg};
 use crate::page::Page;
-use crate::session::{Action, LookAt, Selection};
 
 /// How near the pointer must be to an item, in pixels: for a mouse and for a finger.
 const REACH: (f32, f32) = (7.0, 16.0);

@@ -3,6 +3,8 @@
 use recraft_protocol::types::ClusterId;
 use recraft_scene::spacetime::diagram::{Weight, weight};
 use recraft_scene::spacetime::involves;
+use recraft_session::past::place_of;
+use recraft_session::{Selection, Session};
 use recraft_sim::flight::Endpoint;
 use recraft_sim::order::Order;
 use recraft_sim::traffic::{End, Sent};
@@ -11,9 +13,7 @@ use recraft_telling::words::lists::duration;
 use recraft_telling::words::{Importance, messages};
 use recraft_words::{NodeNames, t, tn};
 
-use crate::session::log::EVENT_US;
-use crate::session::past::place_of;
-use crate::session::{LogSession, Selection, Session};
+use crate::log_session::{EVENT_US, LogSession};
 
 /// How many lines the list has at most.
 const LINES_MAX: usize = 60;

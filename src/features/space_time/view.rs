@@ -2,21 +2,20 @@
 
 use std::rc::Rc;
 
+use recraft_session::diagram_lanes::DiagramLanes;
+use recraft_session::{Action, LookAt, Selection};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::model::{Line, SpaceTime, Words};
 use crate::browser::{capture, pressed};
 use crate::features::events::told;
 use crate::msg::{DiagramMsg, Msg};
-use crate::session::diagram_lanes::DiagramLanes;
-use crate::session::{Action, LookAt, Selection};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::menu::menu;
 use crate::ui::press::{act, icon_button, press, send};
-
-use super::model::{Line, SpaceTime, Words};
 
 #[derive(PartialEq)]
 pub struct Props {

@@ -3,13 +3,12 @@
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::scene::RowMark;
 use recraft_scene::view::Target;
+use recraft_session::Action;
 use recraft_sim::world::World;
 use recraft_telling::node_log::NodeLog;
 
-use crate::page::Page;
-use crate::session::Action;
-
 use super::Stage;
+use crate::page::Page;
 
 /// An entry in the log of one node.
 struct Cell {

@@ -3,11 +3,11 @@
 
 use recraft_lesson::{Cue, Kind, Kinds, Marks, Verb};
 use recraft_scene::palette::Theme;
+use recraft_session::{Choice, Guide, LessonCard, ReaderState, Selection, Session, YouCard};
 use recraft_sim::turn::Answer;
 
 use crate::activity::Activity;
 use crate::features::you::verdict;
-use crate::session::{Choice, Guide, LessonCard, ReaderState, Selection, Session, YouCard};
 
 /// The cue of the stage at this moment.
 pub fn cue(activity: &Activity, session: &Session, theme: Theme) -> Cue {

@@ -3,14 +3,13 @@
 use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::Point;
 use recraft_scene::hit::snipped;
+use recraft_session::Action;
 use recraft_sim::command::Command;
 use recraft_words::t;
 
+use super::Stage;
 use crate::msg::Msg;
 use crate::page::Page;
-use crate::session::Action;
-
-use super::Stage;
 
 impl Stage {
     /// Cuts or restores both directions of a link. Lessons and tasks count single commands, so there it is only one direction.

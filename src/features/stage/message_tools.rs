@@ -1,5 +1,6 @@
 //! The buttons beside a message: hold, release, delay, drop, duplicate or deliver it.
 
+use recraft_session::acts::Act;
 use recraft_sim::flight::Flight;
 use recraft_words::t;
 use yew::prelude::*;
@@ -7,7 +8,6 @@ use yew::prelude::*;
 use super::pointer::within_reach;
 use crate::msg::Msg;
 use crate::page::Page;
-use crate::session::acts::Act;
 use crate::ui::element::{button, div};
 use crate::ui::icon::Icon;
 use crate::ui::press::acting;

@@ -2,10 +2,10 @@
 //! its run.
 
 use recraft_protocol::types::NodeId;
+use recraft_session::Selection;
 use yew::prelude::*;
 
 use crate::page::Page;
-use crate::session::Selection;
 use crate::ui::element::{button, div};
 use crate::ui::press::acting;
 

@@ -9,6 +9,7 @@ use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::staging::Staging;
 use recraft_scene::view::{BoardView, Covered, Labels, RuleNotes, Target, Time, View};
+use recraft_session::{ReaderState, Session};
 use recraft_sim::world::World;
 use recraft_words::t;
 
@@ -23,7 +24,6 @@ use crate::features::moves::targets;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
 use crate::msg::StageMsg;
 use crate::page::Page;
-use crate::session::{ReaderState, Session};
 
 /// Below this share of real time, the reader can follow single messages.
 const SLOW: f64 = 0.015;

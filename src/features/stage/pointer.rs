@@ -8,6 +8,8 @@ use recraft_scene::hand::{Gesture, Phase, Pointer, Pull};
 use recraft_scene::hit::{crown_at, is_manager_at, key_at, link_at, log_cell_at};
 use recraft_scene::scene::CellKind;
 use recraft_scene::view::Target;
+use recraft_session::draft::{Draft, Redraft};
+use recraft_session::{Action, MoveStep};
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
 use recraft_sim::world::World;
@@ -16,8 +18,6 @@ use recraft_telling::node_log::NodeLog;
 use super::Stage;
 use crate::msg::{Msg, StartLogsMsg};
 use crate::page::Page;
-use crate::session::draft::{Draft, Redraft};
-use crate::session::{Action, MoveStep};
 
 /// After the last press of a move, another one within this time is its second half. It must not open the card of a node.
 const DOUBLE_PRESS_MS: f64 = 400.0;

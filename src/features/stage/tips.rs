@@ -2,13 +2,13 @@
 
 use recraft_lesson::Layout;
 use recraft_scene::view::Target;
+use recraft_session::draft::Draft;
 use recraft_telling::facts::plain_raft;
 use recraft_telling::words::lists::time_in_brief;
 use recraft_words::t;
 
 use super::Stage;
 use crate::page::Page;
-use crate::session::draft::Draft;
 
 impl Stage {
     /// Explains the badge under the pointer, unless the user is dragging.

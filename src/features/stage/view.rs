@@ -8,6 +8,8 @@ use recraft_scene::hand::{Hand, Phase};
 use recraft_scene::proposal::Proposal;
 use recraft_scene::view::View;
 use recraft_script::task::ActionKind;
+use recraft_session::draft::Draft;
+use recraft_session::{Action, Guide, Hold, Selection, Session};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::server::Server;
 use recraft_telling::words::keys::keys;
@@ -24,8 +26,6 @@ use crate::features::introductions::YOU;
 use crate::features::stage::questions::is_slide;
 use crate::msg::{Msg, StageMsg};
 use crate::page::Page;
-use crate::session::draft::Draft;
-use crate::session::{Action, Guide, Hold, Selection, Session};
 use crate::ui::element::{Element, button, div, el, fragment, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{

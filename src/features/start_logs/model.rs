@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use recraft_protocol::types::{NodeId, Term};
 use recraft_scene::view::Crowning;
+use recraft_session::{Selection, Session};
 use recraft_sim::codec_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
@@ -12,7 +13,6 @@ use recraft_slide::{Change, MoreNodes, Objection, Slide, TERM_MAX, Unreadable, t
 use recraft_words::t;
 
 use super::link::LogsLink;
-use crate::session::{Selection, Session};
 
 /// The logs to begin with, if those of the run cannot be written as rows.
 const EXAMPLE: &str = "n1: 1 1 2 2\nn2: 1 1 2\nn3: 1 1 1 1 1";
@@ -219,8 +219,9 @@ impl Draft {
 
 #[cfg(test)]
 mod tests {
+    use recraft_session::Preset;
+
     use super::*;
-    use crate::session::Preset;
 
     fn after(us: u64) -> Session {
         let mut session = Session::new(Preset::Three, 1);

@@ -1,6 +1,7 @@
 //! Tells a student which answers their hand-in lacks.
 
 use recraft_script::chapters::ChapterWork;
+use recraft_session::Session;
 use recraft_share::hand_in::{Answer, Work};
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
@@ -8,7 +9,6 @@ use yew::Callback;
 
 use crate::features::lessons::course::title_of_work;
 use crate::msg::{LessonsMsg, Msg};
-use crate::session::Session;
 use crate::ui::element::{Element, button, el, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;

@@ -10,6 +10,8 @@
 //!
 //! Its buttons are `#task-hint`, `#task-undo`, `#task-again`, `#task-watch`, `#task-hand-in`, `#task-next` and `#task-close`.
 
+use recraft_session::input::Intent;
+use recraft_session::{Action, MoveCard, TaskCard, TaskStep, Travel};
 use recraft_telling::words::lists::{all_of, duration};
 use recraft_words::punctuation::signs;
 use recraft_words::t;
@@ -17,9 +19,7 @@ use yew::prelude::*;
 
 use crate::activity::{Activity, Asker};
 use crate::features::moves::card as moves;
-use crate::input::Intent;
 use crate::msg::{Dialog, Msg, RulesMsg};
-use crate::session::{Action, MoveCard, TaskCard, TaskStep, Travel};
 use crate::ui::caption::{Close, Heading};
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::icon::Icon;

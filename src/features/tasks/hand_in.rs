@@ -5,12 +5,16 @@
 
 use recraft_script::chapters::{ChapterWork, Chapters};
 use recraft_script::practice::quiz::Quiz;
+use recraft_session::Solution;
+use recraft_session::link::Asks;
 use recraft_share::hand_in::{HandIn as Code, NAME_MAX, SubmittedRun, Work};
 use recraft_telling::words::outside::command_words;
 use recraft_words::punctuation::signs;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::answer_notes;
+use super::work::{Works, on_stage};
 use crate::activity::{Activity, Event};
 use crate::browser::{self, value_of};
 use crate::features::lessons::homework::open_questions;
@@ -18,16 +22,11 @@ use crate::features::sharing::WORK_LINK;
 use crate::keep::{self, Merged};
 use crate::msg::{HandInMsg, Msg};
 use crate::page::Page;
-use crate::session::Solution;
-use crate::session::link::Asks;
 use crate::ui::checkbox::checkbox;
 use crate::ui::copy_field::{self, CopyField};
 use crate::ui::element::{Element, button, component, div, el, p};
 use crate::ui::press::press;
 use crate::ui::words::file_part;
-
-use super::answer_notes;
-use super::work::{Works, on_stage};
 
 /// With more actions than this, the dialog shows only their number.
 const ACTIONS_MAX: usize = 6;

@@ -1,5 +1,5 @@
 //! Tasks: the panel beside the stage, and the controls for it. The session knows how far the user has come: see
-//! `crate::session::task`.
+//! `recraft_session::task`.
 
 pub mod answer_notes;
 pub mod card;

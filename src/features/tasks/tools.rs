@@ -2,6 +2,7 @@
 //! Where there is no inspector, they also include those of the selected node.
 
 use recraft_script::task::ActionKind;
+use recraft_session::TaskCard;
 use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
@@ -11,7 +12,6 @@ use crate::features::inspector::view::key_form::key_form;
 use crate::features::inspector::view::network::{Partition, PartitionProps};
 use crate::features::inspector::view::parts::{action_grid, folded, rare_actions, titled};
 use crate::msg::Msg;
-use crate::session::TaskCard;
 use crate::ui::element::{Element, component, div, p};
 
 /// The controls while nothing is selected.

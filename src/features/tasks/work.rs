@@ -3,11 +3,11 @@
 //! The browser keeps it in the form of a hand-in, so that it can be handed in later, also after a reload.
 
 use recraft_script::chapters::present_name;
+use recraft_session::{Session, Solution};
 use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work, read};
 
 use crate::activity::Activity;
 use crate::keep::{self, Merge, MergedKey};
-use crate::session::{Session, Solution};
 
 /// The user's work on the stage. `None` if there are neither questions nor a task.
 pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {

@@ -1,12 +1,12 @@
 //! The list of the messages in flight. It reaches those that are too small or too close together for a click on the stage.
 
+use recraft_session::{Selection, Session};
 use recraft_sim::flight::Flight;
 use recraft_telling::words::messages::{end, name};
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;
-use crate::session::{Selection, Session};
 use crate::ui::element::{button, el, p, span};
 use crate::ui::press::press;
 

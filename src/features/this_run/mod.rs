@@ -4,6 +4,7 @@ pub mod earlier;
 pub mod flights;
 pub mod start;
 
+use recraft_session::Action;
 use recraft_words::t;
 
 use crate::features::inspector::cards::StartCard;
@@ -11,7 +12,6 @@ use crate::features::inspector::view::key_form::key_form;
 use crate::features::inspector::view::network::{Partition, PartitionProps};
 use crate::features::inspector::view::parts::{TITLE, action_grid, folded};
 use crate::page::Page;
-use crate::session::Action;
 use crate::ui::element::{Element, button, component, div, el};
 use crate::ui::memo::memo;
 use crate::ui::press::{act, change_in_sandbox};

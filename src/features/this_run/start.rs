@@ -1,5 +1,7 @@
 //! How a run starts: its nodes and its seed.
 
+use recraft_session::Preset;
+use recraft_session::preset::{named, title};
 use recraft_words::full_width::narrowed;
 use recraft_words::t;
 use yew::prelude::*;
@@ -7,8 +9,6 @@ use yew::prelude::*;
 use crate::browser::{close_popup, show_choice, value_of};
 use crate::msg::{Dialog, Msg};
 use crate::page::Page;
-use crate::session::Preset;
-use crate::session::preset::{named, title};
 use crate::ui::element::{Element, button, div, el, span};
 use crate::ui::press::press;
 

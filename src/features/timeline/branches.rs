@@ -2,20 +2,19 @@
 
 use std::rc::Rc;
 
+use recraft_session::branches::BranchItem;
+use recraft_session::{Action, Travel};
 use recraft_words::punctuation::with_brackets;
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::model::Timeline;
 use crate::browser::{close_popup, focus, value_of};
 use crate::msg::Msg;
-use crate::session::branches::BranchItem;
-use crate::session::{Action, Travel};
 use crate::ui::element::{button, component, el, fragment, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button};
 use crate::ui::words::milliseconds;
-
-use super::model::Timeline;
 
 /// The menu. It is empty while the run has only one branch.
 pub fn branches_menu(

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use recraft_protocol::types::NodeId;
+use recraft_session::branches::{BranchItem, branches};
+use recraft_session::{Selection, Session};
 
-use crate::session::branches::{BranchItem, branches};
-use crate::session::log::{EVENT_US, Log};
-use crate::session::{LogSession, Selection, Session};
+use crate::log_session::{EVENT_US, Log, LogSession};
 
 /// The shortest length of an even time axis.
 const SPAN_US_MIN: u64 = 1_000_000;

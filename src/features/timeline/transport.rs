@@ -3,23 +3,22 @@
 use std::rc::Rc;
 
 use recraft_history::Stop;
+use recraft_session::{Action, Playback, Speed, Travel};
 use recraft_words::{t, tn};
 use yew::prelude::*;
 
+use super::branches::branches_menu;
+use super::model::Timeline;
+use super::travel::{menu, past, undo_and_redo};
 use crate::browser::value_of;
 use crate::features::column::details_button;
+use crate::log_session::{EVENT_US, Log};
 use crate::msg::Msg;
-use crate::session::log::{EVENT_US, Log};
-use crate::session::{Action, Playback, Speed, Travel};
 use crate::ui::element::{Element, div, el, fragment, section, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button, layout_button, send, unless, word_button};
 use crate::ui::whole_lab::open_in_lab;
 use crate::ui::words::milliseconds;
-
-use super::branches::branches_menu;
-use super::model::Timeline;
-use super::travel::{menu, past, undo_and_redo};
 
 /// The id of the menu of speeds.
 pub const SPEED: &str = "speed-menu";

@@ -1,17 +1,16 @@
 //! The controls for moving through the history: Undo, Redo, and a menu with everything else.
 
 use recraft_history::{Kinds, Stop};
+use recraft_session::{Action, Travel};
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::model::Timeline;
 use crate::browser::take_choice;
 use crate::msg::Msg;
-use crate::session::{Action, Travel};
 use crate::ui::element::{Element, button, el, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::{act, icon_button, send, unless};
-
-use super::model::Timeline;
 
 pub fn undo_and_redo(line: &Timeline, on: &Callback<Msg>) -> Html {
     let what = |command: &Option<String>| command.clone().unwrap_or_default();

@@ -3,6 +3,9 @@
 use recraft_history::edit::Edit;
 use recraft_protocol::keys::KeyRanges;
 use recraft_scene::lanes::NamedPin;
+use recraft_session::aids::{Judgement, Variant, Why};
+use recraft_session::pins::words::group_words;
+use recraft_session::{PinAction, Session};
 use recraft_telling::why::{Answer, Question, Verdict};
 use recraft_telling::words::downtime::total;
 use recraft_telling::words::keys::keys;
@@ -14,9 +17,6 @@ use super::{answered, request_name};
 use crate::features::inspector::view::parts::folded;
 use crate::msg::{LanesMsg, Msg};
 use crate::page::Page;
-use crate::session::aids::{Judgement, Variant, Why};
-use crate::session::pins::words::group_words;
-use crate::session::{PinAction, Session};
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::press::press;
 

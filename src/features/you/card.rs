@@ -8,26 +8,25 @@
 use std::mem::discriminant;
 
 use recraft_protocol::types::NodeId;
+use recraft_session::input::{Effect, Intent};
+use recraft_session::{Action, HarmSearch, LessonCard, YouCard, YouStep, key_at_turn};
 use recraft_sim::turn::Turn;
 use recraft_telling::words::turn as words;
 use recraft_words::{NUMBERS, NodeNames, t};
 use yew::prelude::*;
 
+use super::verdict::verdict;
 use crate::browser::focused_id;
 use crate::features::moves::card::small;
 use crate::features::presenter::hands::Hands;
-use crate::input::{Effect, Intent};
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::page::opening::FORWARD;
-use crate::session::{Action, HarmSearch, LessonCard, YouCard, YouStep, key_at_turn};
 use crate::ui::caption::{Close, Heading};
 use crate::ui::element::{Element, button, div, el, fragment, p, section};
 use crate::ui::names::{Names, Words};
 use crate::ui::press::{act, intend};
 use crate::ui::rows::{Room, Rows, Ways};
-
-use super::verdict::verdict;
 
 /// The id of the text.
 const SAYS: &str = "you-says";

@@ -1,6 +1,7 @@
 //! What a level adds to the card of a lesson.
 
 use recraft_lesson::{Part, Says};
+use recraft_session::LessonCard;
 use recraft_words::t;
 use yew::prelude::*;
 
@@ -8,7 +9,6 @@ use super::You;
 use super::card::other_answer;
 use crate::features::moves::card::good;
 use crate::msg::{LessonsMsg, Msg};
-use crate::session::LessonCard;
 use crate::ui::caption::Addition;
 use crate::ui::element::{Element, button, div, el, fragment, p};
 use crate::ui::press::press;

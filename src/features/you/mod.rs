@@ -6,12 +6,12 @@ pub mod verdict;
 
 use recraft_lesson::Part;
 use recraft_protocol::table::Table;
+use recraft_session::{Action, Event, WrongAnswer, YouStep};
 use recraft_words::t;
-use recraft_worker::Answer;
+use recraft_worker::{Answer, Request};
 
 use crate::msg::Msg;
 use crate::page::Page;
-use crate::session::{Action, Event, YouStep};
 use crate::work::{Job, Sent};
 
 use level::Score;
@@ -47,8 +47,8 @@ impl You {
         if self.search.is_some() {
             return;
         }
-        if let Some(request) = page.session.request_for_harm() {
-            page.start_job(&mut self.search, &request, Msg::Harm);
+        if let Some(WrongAnswer { run, node, right }) = page.session.answer_to_judge() {
+            page.start_job(&mut self.search, &Request::Harm { run, node, right }, Msg::Harm);
         }
     }
 

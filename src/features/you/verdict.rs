@@ -1,6 +1,7 @@
 //! What an answer has led to: one caption that names what happened, and a quiet line that says what Raft does instead.
 
 use recraft_script::harm::{Finding, Harm};
+use recraft_session::{Action, Choice, HarmSearch, YouStep};
 use recraft_sim::turn::Answer;
 use recraft_telling::words::checks::title;
 use recraft_telling::words::lists::{all_of, sentence};
@@ -10,7 +11,6 @@ use recraft_words::{NUMBERS, t, tn};
 use yew::prelude::*;
 
 use crate::msg::{Msg, Tab};
-use crate::session::{Action, Choice, HarmSearch, YouStep};
 use crate::ui::element::{Element, button, el, fragment, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::names::{Names, Words};

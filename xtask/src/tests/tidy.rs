@@ -11,11 +11,11 @@ const BROWSER_CRATES: [&str; 5] = ["web_sys", "js_sys", "wasm_bindgen", "wasm_bi
 const BROWSER_FOLDER: &str = "src/browser/";
 
 /// The folders of the page, from the lowest to the highest. A folder uses only itself and those before it.
-const PAGE_LAYERS: [&str; 11] =
-    ["browser", "keep", "work", "session", "activity", "input", "msg", "ui", "page", "features", "app"];
+const PAGE_LAYERS: [&str; 10] =
+    ["browser", "keep", "work", "log_session", "activity", "msg", "ui", "page", "features", "app"];
 
 /// The folders that must not use Yew.
-const WITHOUT_YEW: [&str; 4] = ["src/session/", "src/activity/", "src/input/", "crates/"];
+const WITHOUT_YEW: [&str; 3] = ["src/log_session/", "src/activity/", "crates/"];
 
 /// Marks of unfinished work. They are split here, so that this file does not contain them.
 const UNFINISHED: [&str; 3] = [concat!("to", "do!("), concat!("unimple", "mented!("), concat!("FIX", "ME")];

@@ -4,12 +4,10 @@ use recraft_trace::Change;
 use recraft_trace::event::{Cluster, Config, Node, Role, What};
 use recraft_trace::state::NodeState;
 
-use crate::browser::Value;
-use crate::session::LogSession;
-use crate::session::log::EVENT_US;
-
 use super::Level;
 use super::report::EVENTS_MAX;
+use crate::browser::Value;
+use crate::log_session::{EVENT_US, LogSession};
 
 /// What the log shows at this moment. A log has no seed and no hash.
 pub fn fields(shown: &LogSession) -> Vec<(&'static str, Value)> {
@@ -144,9 +142,10 @@ fn event(shown: &LogSession, at: usize) -> (bool, Value) {
 
 #[cfg(test)]
 mod tests {
+    use recraft_session::{Action, Travel};
+
     use super::*;
-    use crate::session::log::log_of;
-    use crate::session::{Action, Travel};
+    use crate::log_session::log_of;
 
     /// The members and the quorum that are reported for three nodes and a learner. `more` has further fields of the leader.
     fn reported(more: &str) -> [Value; 2] {

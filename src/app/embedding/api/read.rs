@@ -1,15 +1,14 @@
 //! Reads a message, and checks each of its fields.
 
 use recraft_history::Stop;
+use recraft_session::link::{Theme, parse};
+use recraft_session::preset::named;
+use recraft_session::{Action, LessonStep, Preset, Speed, Travel};
 use recraft_words::t;
 
+use super::{AHEAD_MS, Level, Refusal};
 use crate::activity::Arrival;
 use crate::browser::{FIELDS, Field, Fields, VERSION, Value};
-use crate::session::link::{Theme, parse};
-use crate::session::preset::named;
-use crate::session::{Action, LessonStep, Preset, Speed, Travel};
-
-use super::{AHEAD_MS, Level, Refusal};
 
 /// The longest name, id or type, in bytes.
 const NAME_MAX: usize = 64;

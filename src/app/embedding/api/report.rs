@@ -3,18 +3,17 @@
 use std::rc::Rc;
 
 use recraft_protocol::types::{EpochTerm, NodeSet};
+use recraft_session::feed::Line;
+use recraft_session::{Playback, Session};
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_telling::learners::learners;
 use recraft_words::NUMBERS;
 
+use super::{Level, log};
 use crate::app::embedding::position::Position;
 use crate::browser::Value;
 use crate::page::Page;
-use crate::session::feed::Line;
-use crate::session::{Playback, Session};
-
-use super::{Level, log};
 
 /// How many events one report contains at most. Older ones are left out.
 pub(super) const EVENTS_MAX: usize = 200;
@@ -153,10 +152,10 @@ fn node(server: &Server, learners: &NodeSet) -> Value {
 #[cfg(test)]
 mod tests {
     use recraft_protocol::types::{ClusterId, NodeId};
+    use recraft_session::{Action, Preset, Speed};
     use recraft_sim::command::Command;
 
     use super::*;
-    use crate::session::{Action, Preset, Speed};
 
     /// A run with a leader and a committed entry.
     fn session_with_leader() -> Session {

@@ -2,11 +2,11 @@
 
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_search::fault_map::Outcome;
+use recraft_session::{Action, Selection};
 
 use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
 use crate::app::tests::lab::Lab;
 use crate::msg::{LaneItem, Msg};
-use crate::session::{Action, Selection};
 
 impl Lab {
     fn causes(&self) -> Vec<String> {

@@ -1,12 +1,12 @@
 //! What Before and Now says after an edit.
 
 use recraft_protocol::types::NodeId;
+use recraft_session::{Action, PinAction};
 use recraft_sim::tracks::{Ending, Goal};
 
 use super::{FIVE, THREE, TWO_CLUSTERS, with_seed};
 use crate::app::tests::lab::Lab;
 use crate::msg::{LaneItem, Msg};
-use crate::session::{Action, PinAction};
 
 impl Lab {
     fn first_difference_without(&mut self, label: &str) -> String {

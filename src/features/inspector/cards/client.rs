@@ -4,14 +4,13 @@ use std::rc::Rc;
 
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_session::feed::Line;
+use recraft_session::{Action, Session};
 use recraft_sim::client::{ClientView, is_of_load};
 use recraft_sim::command::Command;
 use recraft_sim::placement::Clients;
 use recraft_telling::words::lists::duration;
 use recraft_words::t;
-
-use crate::session::feed::Line;
-use crate::session::{Action, Session};
 
 use super::{Asking, RECENT_MAX};
 

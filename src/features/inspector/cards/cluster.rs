@@ -7,18 +7,17 @@ use recraft_protocol::config::Configuration;
 use recraft_protocol::node::Node;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClusterId, Epoch, Index, NodeId, NodeSet, Term};
+use recraft_session::acts::Act;
+use recraft_session::recovery::RecoveryPlan;
+use recraft_session::{Selection, Session};
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 use recraft_telling::words::roles;
 
+use super::{Asking, DATA_MAX};
 use crate::features::data::model::{Stored, furthest};
 use crate::features::quorums::model::Quorums;
-use crate::session::acts::Act;
-use crate::session::recovery::RecoveryPlan;
-use crate::session::{Selection, Session};
-
-use super::{Asking, DATA_MAX};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClusterCard {

@@ -1,6 +1,9 @@
 //! The inspector's card of an event: what happened, what caused it, and what it caused.
 
 use recraft_rules::book::{Line as RuleLine, LineSet};
+use recraft_session::feed::Line;
+use recraft_session::past::{cause, consequences};
+use recraft_session::{Selection, Session};
 use recraft_sim::event::Event;
 use recraft_sim::flight::FlightId;
 use recraft_sim::traffic::Sent;
@@ -9,9 +12,6 @@ use recraft_telling::words::messages;
 use recraft_words::t;
 
 use crate::features::rules::rule_behind;
-use crate::session::feed::Line;
-use crate::session::past::{cause, consequences};
-use crate::session::{Selection, Session};
 use crate::ui::words::target;
 
 /// How many of the sent messages are shown at most.

@@ -2,6 +2,8 @@
 
 use recraft_history::MessageFate;
 use recraft_rules::book::{Line, LineSet};
+use recraft_session::acts::Act;
+use recraft_session::{Selection, Session};
 use recraft_sim::delivery::{Delivery, Handling};
 use recraft_sim::event::Event;
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
@@ -19,8 +21,6 @@ use recraft_words::punctuation::with_brackets;
 use recraft_words::{NodeNames, t};
 
 use super::has_epochs;
-use crate::session::acts::Act;
-use crate::session::{Selection, Session};
 
 /// How many of the messages that the receiver sends are listed at most.
 const SENT_MAX: usize = 6;

@@ -13,13 +13,12 @@ use std::rc::Rc;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_script::task::ActionKind;
+use recraft_session::acts::Act;
+use recraft_session::acts::client::key_in;
+use recraft_session::past::event as event_of;
+use recraft_session::{Selection, Session};
 use recraft_sim::setup::NetworkSetup;
 use recraft_sim::world::World;
-
-use crate::session::acts::Act;
-use crate::session::acts::client::key_in;
-use crate::session::past::event as event_of;
-use crate::session::{Selection, Session};
 
 pub use client::ClientCard;
 pub use cluster::{ClusterCard, Member};

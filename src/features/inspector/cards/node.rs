@@ -6,6 +6,9 @@ use recraft_protocol::io::Timer;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
 use recraft_script::task::ActionKind;
+use recraft_session::acts::Act;
+use recraft_session::feed::Line;
+use recraft_session::{NodeChanges, Selection, Session, Variables};
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -15,12 +18,8 @@ use recraft_telling::node_log::NodeLog;
 use recraft_telling::words::roles;
 use recraft_words::t;
 
-use crate::features::data::model::Stored;
-use crate::session::acts::Act;
-use crate::session::feed::Line;
-use crate::session::{NodeChanges, Selection, Session, Variables};
-
 use super::{Asking, DATA_MAX, RECENT_MAX, has_epochs};
+use crate::features::data::model::Stored;
 
 /// How many entries at the end of the log are shown.
 const CELLS_MAX: u64 = 8;

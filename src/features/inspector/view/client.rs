@@ -1,6 +1,7 @@
 //! The inspector of a client.
 
 use recraft_protocol::types::NodeId;
+use recraft_session::Action;
 use recraft_sim::command::Command;
 use recraft_telling::words::placement::beside;
 use recraft_words::{NodeNames, t};
@@ -11,7 +12,6 @@ use super::parts::{action_row, event_list, folded, heading, waiting};
 use crate::browser::value_of;
 use crate::features::inspector::cards::ClientCard;
 use crate::msg::Msg;
-use crate::session::Action;
 use crate::ui::element::{Element, div, el, p};
 use crate::ui::press::send;
 

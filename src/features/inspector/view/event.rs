@@ -1,5 +1,6 @@
 //! The inspectors of events and of log entries.
 
+use recraft_session::{Action, Selection, Travel, time_fact};
 use recraft_sim::flight::FlightId;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
@@ -7,7 +8,6 @@ use yew::prelude::*;
 use super::parts::{action_row, folded, heading, titled};
 use crate::features::inspector::cards::{EntryCard, EventCard};
 use crate::msg::{Msg, RulebookMsg, RulesMsg};
-use crate::session::{Action, Selection, Travel, time_fact};
 use crate::ui::element::{Element, SLOT, button, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;
 use crate::ui::icon::Icon;

@@ -1,12 +1,12 @@
 //! A form that writes or reads one key, as a client does.
 
+use recraft_session::Action;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;
 use crate::features::inspector::cards::Asking;
 use crate::msg::Msg;
-use crate::session::Action;
 use crate::ui::element::{button, el, keyed, p};
 use crate::ui::press::grey;
 

@@ -1,13 +1,13 @@
 //! The links of a node, separately for each direction.
 
 use recraft_protocol::types::NodeId;
+use recraft_session::acts::{Act, link};
 use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;
 use crate::msg::Msg;
-use crate::session::acts::{Act, link};
 use crate::ui::element::{div, el};
 use crate::ui::press::act_button;
 

@@ -4,24 +4,23 @@ use std::rc::Rc;
 
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeSet;
+use recraft_session::Action;
+use recraft_session::draft::{only_copy, toggle};
+use recraft_session::extensions::membership_schemes;
 use recraft_sim::command::Command;
 use recraft_telling::words::refusals::refusal;
 use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::parts::{edit, finish};
 use crate::browser::{show_choice, value_of};
 use crate::features::inspector::cards::ClusterCard;
 use crate::features::inspector::members::MembersDraft;
 use crate::msg::Msg;
-use crate::session::Action;
-use crate::session::draft::{only_copy, toggle};
-use crate::session::extensions::membership_schemes;
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::press::send;
-
-use super::parts::{edit, finish};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

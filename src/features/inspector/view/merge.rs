@@ -1,20 +1,19 @@
 //! The editor of a merge: the other clusters, and the nodes of the merged cluster. The stage shows the same draft.
 
 use recraft_protocol::types::NodeId;
+use recraft_session::Action;
+use recraft_session::draft::{MergeDraft, Redraft, only_copy};
 use recraft_sim::view::ClusterView;
 use recraft_telling::words::keys::keys_alone;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
+use super::parts::{finish, outcome};
 use crate::features::inspector::cards::ClusterCard;
 use crate::msg::Msg;
-use crate::session::Action;
-use crate::session::draft::{MergeDraft, Redraft, only_copy};
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{div, el, p, section, span};
 use crate::ui::gloss::glossed;
-
-use super::parts::{finish, outcome};
 
 pub fn merge_editor(card: &ClusterCard, draft: &MergeDraft, on: &Callback<Msg>, names: &NodeNames) -> Html {
     let candidates = &card.candidates;

@@ -1,5 +1,6 @@
 //! The inspector of a message: its fate, its fields beside the receiver's values, and how to change its delivery.
 
+use recraft_session::{Action, Selection};
 use recraft_sim::flight::Endpoint;
 use recraft_telling::fate::fields::{CarriedEntry, Field, Name, Value};
 use recraft_telling::words::fate::Mood;
@@ -12,7 +13,6 @@ use yew::prelude::*;
 use super::parts::{action_row, folded, heading, titled};
 use crate::features::inspector::cards::{Arrival, DecidingLine, Happening, MessageCard};
 use crate::msg::{LanesMsg, Msg, RulebookMsg};
-use crate::session::{Action, Selection};
 use crate::ui::element::{Element, button, div, el, p, span, text};
 use crate::ui::gloss::{variable, with_variables};
 use crate::ui::icon::Icon;

@@ -18,13 +18,13 @@ mod split;
 mod variables;
 
 use recraft_scene::palette::Theme;
+use recraft_session::Editor;
+use recraft_session::draft::Planned;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::cards::Inspected;
 use crate::msg::Msg;
-use crate::session::Editor;
-use crate::session::draft::Planned;
 use crate::ui::element::div;
 use crate::ui::words::target;
 use client::client_card;

@@ -2,21 +2,20 @@
 
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::NodeSet;
+use recraft_session::Action;
+use recraft_session::draft::toggle;
 use recraft_sim::command::Command;
 use recraft_sim::setup::NetworkSetup;
 use recraft_words::NodeNames;
 use recraft_words::t;
 use yew::prelude::*;
 
+use super::parts::{edit, folded};
 use crate::msg::Msg;
-use crate::session::Action;
-use crate::session::draft::toggle;
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{button, div, el};
 use crate::ui::press::unless;
 use crate::ui::slider::{self, slider};
-
-use super::parts::{edit, folded};
 
 const LATENCY_MS_MAX: u64 = 150;
 const LOSS_PERCENT_MAX: u64 = 60;

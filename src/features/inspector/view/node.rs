@@ -1,6 +1,7 @@
 //! The inspector of a node: its state, what it waits for, and how to change it.
 
 use recraft_scene::palette::{Theme, Tone, step_of_term};
+use recraft_session::{Part, time_fact};
 use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
@@ -12,7 +13,6 @@ use super::parts::{
 use super::variables::variables;
 use crate::features::inspector::cards::NodeCard;
 use crate::msg::Msg;
-use crate::session::{Part, time_fact};
 use crate::ui::colour::css;
 use crate::ui::element::{Element, SLOT, component, div, el, fragment, p, span, text};
 use crate::ui::fact::fact;

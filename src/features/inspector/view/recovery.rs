@@ -1,12 +1,12 @@
 //! The editor of a forced recovery: the survivors, and the writes that they would lose.
 
 use recraft_protocol::types::ClusterId;
+use recraft_session::Action;
+use recraft_session::recovery::RecoveryPlan;
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::msg::Msg;
-use crate::session::Action;
-use crate::session::recovery::RecoveryPlan;
 use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, p, section};
 use crate::ui::press::{act, send};

@@ -3,20 +3,19 @@
 
 use recraft_protocol::types::NodeSet;
 use recraft_scene::palette::{Theme, Tone};
+use recraft_session::Action;
+use recraft_session::draft::{Redraft, SplitDraft, parts_max};
 use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
+use super::parts::{finish, outcome};
 use crate::browser::value_of;
 use crate::features::inspector::cards::ClusterCard;
 use crate::msg::Msg;
-use crate::session::Action;
-use crate::session::draft::{Redraft, SplitDraft, parts_max};
 use crate::ui::colour::css;
 use crate::ui::element::{button, div, el, p, section, span};
 use crate::ui::gloss::glossed;
 use crate::ui::press::{act, send};
-
-use super::parts::{finish, outcome};
 
 /// `hues` are the colours of the new clusters on the stage.
 pub fn split_editor(

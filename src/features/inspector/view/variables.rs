@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::palette::{Theme, Tone};
+use recraft_session::{Follower, Variables};
 use recraft_telling::words::lists::time;
 use recraft_telling::words::papers::Variable;
 use recraft_words::{NodeNames, t};
@@ -12,7 +13,6 @@ use yew::prelude::*;
 use super::parts::titled;
 use crate::features::inspector::cards::{LogCell, NodeCard, Vote};
 use crate::msg::Msg;
-use crate::session::{Follower, Variables};
 use crate::ui::colour::css;
 use crate::ui::element::{Element, Piece, div, el, fragment, p, span};
 use crate::ui::fact::fact;

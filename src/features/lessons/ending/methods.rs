@@ -7,16 +7,15 @@ use recraft_protocol::membership::steps;
 use recraft_protocol::quorum::{SizeChange, majority};
 use recraft_protocol::settings::MembershipScheme;
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_session::input::Destination;
 use recraft_words::punctuation::signs;
 use recraft_words::t;
 
+use super::view::{chapters, last_page, onward, want_more};
 use crate::features::lessons::Course;
-use crate::input::Destination;
 use crate::msg::Chapter;
 use crate::page::Page;
 use crate::ui::element::{Element, div, el, p, span};
-
-use super::view::{chapters, last_page, onward, want_more};
 
 const OLD_MEMBERS: usize = 5;
 const NEW_MEMBERS: usize = 7;

@@ -11,6 +11,7 @@ use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_script::library::Entry;
 use recraft_script::moves::{self, AttemptRun, Challenge};
+use recraft_session::Challenges;
 use recraft_sim::world::World;
 use recraft_words::punctuation::{paragraph, signs, with_colon, with_full_stop};
 use recraft_words::t;
@@ -21,7 +22,6 @@ use crate::browser::{self, Home};
 use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::library::scenario;
-use crate::session::Challenges;
 
 /// A saved card has this many pixels for each one on the screen.
 const SAVED_SCALE: f64 = 2.0;

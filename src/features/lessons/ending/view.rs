@@ -2,18 +2,21 @@
 
 use recraft_scene::compose::{CARD_SIZE, CardWords};
 use recraft_scene::scene::Scene;
+use recraft_session::RulebookPage;
+use recraft_session::input::{Destination, Intent};
 use recraft_sim::world::World;
 use recraft_telling::words::rulebook::short_name;
 use recraft_words::punctuation::{paragraph, signs, split_sentences};
 use recraft_words::t;
 use yew::prelude::*;
 
-use crate::activity::RulebookPage;
+use super::finale::finale;
+use super::methods::methods;
+use super::{Ending, Epilogue, fruit_in_words};
 use crate::features::lessons::card::hand_in;
 use crate::features::lessons::map::{self, apple};
 use crate::features::lessons::ways::name_of_work;
 use crate::features::lessons::{Course, course};
-use crate::input::{Destination, Intent};
 use crate::msg::{Chapter, EndingMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
@@ -21,10 +24,6 @@ use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::picture::picture;
 use crate::ui::press::{intend, press};
-
-use super::finale::finale;
-use super::methods::methods;
-use super::{Ending, Epilogue, fruit_in_words};
 
 /// The ending, or its epilogue if the reader has gone on.
 pub fn ending(ending: &Ending, course: &Course, after: &Destination, page: &Page) -> Element {
