@@ -12,12 +12,12 @@ use std::rc::Rc;
 
 use recraft_history::{MarkKind, Stop};
 use recraft_protocol::types::NodeId;
-use recraft_scene::compose::Logged;
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{Diagram, Look};
 use recraft_session::past::{LookAt, TimeWindow};
 use recraft_session::{Action, Playback, Selection, Speed, Travel};
 use recraft_trace::event::Node;
+use recraft_trace_scene::Logged;
 use recraft_words::t;
 
 #[cfg(test)]
@@ -137,7 +137,7 @@ impl LogSession {
             cone: None,
             annotations: None,
         };
-        Diagram::of_log(&self.moment(), EVENT_US as f64, &look)
+        recraft_trace_scene::diagram(&self.moment(), EVENT_US as f64, &look)
     }
 
     /// The time that the diagram follows. It is ahead of the present, because a log also shows what comes next.

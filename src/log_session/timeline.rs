@@ -1,7 +1,7 @@
 //! What the page shows of a server's timeline. The Raft group and the outage follow the moment on the stage.
 
-use recraft_scene::log_timeline::view_of_outage;
 use recraft_trace::timeline::Span;
+use recraft_trace_scene::timeline::view_of_outage;
 
 use super::{Log, LogSession};
 

@@ -381,7 +381,7 @@ pub enum LogMsg {
 /// The messages about the timeline of a server's log.
 #[derive(Clone, Debug)]
 pub enum TimelineMsg {
-    Press(Box<recraft_scene::log_timeline::Piece>),
+    Press(Box<recraft_trace_scene::timeline::Piece>),
     Zoom(crate::log_session::Zoom),
     /// Bring the pressed piece close.
     ZoomToPressed,

@@ -3,13 +3,13 @@
 use std::ops::Range;
 
 use recraft_scene::animate::Animation;
-use recraft_scene::compose::{Logged, logged};
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::spacetime::diagram::{AXIS, NAMES};
-use recraft_scene::spacetime::{self, Diagram, Look};
+use recraft_scene::spacetime::{self, Look};
 use recraft_trace::Trace;
 use recraft_trace::rules::Broken;
+use recraft_trace_scene::{Logged, logged};
 
 use crate::Style;
 
@@ -46,7 +46,7 @@ pub fn log_diagram(
         cone: None,
         annotations: None,
     };
-    spacetime::svg(&Diagram::of_log(&log, 1.0, &look), theme)
+    spacetime::svg(&recraft_trace_scene::diagram(&log, 1.0, &look), theme)
 }
 
 /// A picture of the cluster after an event.

@@ -15,9 +15,9 @@
 //!                                   together                       stage
 //! ```
 //!
-//! - The `subject` is plain data: what is known about nodes, clusters, clients and messages at one moment. A run fills
-//!   it for each frame, from its [`facts`]. The log of another cluster fills it, too, and leaves out what it does not
-//!   prove. No later step knows which of them it draws, so a change of the picture is made once.
+//! - The [`subject`] is plain data: what is known about nodes, clusters, clients and messages at one moment. A run fills
+//!   it for each frame, from its [`facts`]. The log of another cluster fills it, too, in
+//!   `recraft-trace-scene`. No later step knows which of them it draws, so a change of the picture is made once.
 //! - [`kin`] gives each cluster its colour, which depends only on its lineage.
 //! - [`layout`] computes where everything *belongs*. The same structure always has the same places.
 //! - [`motion`] computes where everything *is* now. Only this part has a state, and it uses real time
@@ -38,7 +38,6 @@
 //! - A name in a caption has the [look](name_look) of its thing, and the sign of a move has one of the [`icons`].
 //! - [`spacetime`] draws the past: all messages, and which events could have influenced which others.
 //! - [`lanes`] draws a whole run: its steps, a lane for each node, and a pin for each command.
-//! - [`log_timeline`] draws who was down when, from the logs of real servers.
 //! - [`palette`] gives each meaning a colour, in OKLCH ([`color`]), for light and dark mode. Tests check the
 //!   contrast.
 //!
@@ -49,8 +48,8 @@
 //!
 //! # Examples
 //!
-//! `posters` writes the first picture of each scenario as an SVG file. `steps` draws each step of each lesson,
-//! and `logs` draws logs at several moments. `frames` draws splits and merges in motion. `pace` measures the time for a frame.
+//! `posters` writes the first picture of each scenario as an SVG file. `steps` draws each step of each lesson.
+//! `frames` draws splits and merges in motion. `pace` measures the time for a frame.
 
 pub mod animate;
 pub mod board;
@@ -70,7 +69,6 @@ pub mod icons;
 pub mod kin;
 pub mod lanes;
 pub mod layout;
-pub mod log_timeline;
 pub mod magnification;
 pub mod motion;
 pub mod name_look;
@@ -84,7 +82,7 @@ mod short_names;
 pub mod spacetime;
 pub mod spring;
 pub mod staging;
-mod subject;
+pub mod subject;
 pub mod svg;
 pub mod text;
 pub mod thing;

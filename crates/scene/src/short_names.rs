@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use recraft_protocol::table::Table;
 use recraft_protocol::types::NodeId;
-use recraft_trace::{all_differ, short};
 use recraft_words::NodeNames;
 use recraft_words::safe_name::safe_name;
+use recraft_words::short::{all_differ, short};
 use recraft_words::wide::columns;
 
 use crate::subject::Node;

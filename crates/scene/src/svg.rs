@@ -39,14 +39,16 @@ pub(crate) fn adaptive((width, height): (f32, f32), draw: impl Fn(&mut dyn Brush
 }
 
 /// Only the elements that `draw` draws, without a document.
-pub(crate) fn elements(theme: Theme, draw: impl FnOnce(&mut dyn Brush)) -> String {
+#[must_use]
+pub fn elements(theme: Theme, draw: impl FnOnce(&mut dyn Brush)) -> String {
     let mut brush = SvgBrush { out: String::new(), path: String::new(), theme };
     draw(&mut brush);
     brush.out
 }
 
 /// The background of the stage.
-pub(crate) fn ground(theme: Theme) -> String {
+#[must_use]
+pub fn ground(theme: Theme) -> String {
     format!("<rect width=\"100%\" height=\"100%\" fill=\"{}\"/>", rgb(Ink::Stage, theme).hex())
 }
 
@@ -61,7 +63,8 @@ pub fn legend_mark(mark: Sign, hue: u16, theme: Theme, size: f32) -> String {
     document(size, size, &marks(&sample(mark, hue, theme, size)))
 }
 
-pub(crate) fn document(width: f32, height: f32, body: &str) -> String {
+#[must_use]
+pub fn document(width: f32, height: f32, body: &str) -> String {
     let language = svg_language();
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\" viewBox=\"0 0 {0} {1}\"{language} \

@@ -45,7 +45,7 @@ pub fn wrap(text: &str, size: f32, limit: f32, lines: usize) -> Vec<String> {
 }
 
 /// Shortens `text` to `limit` pixels. A shortened text ends with an ellipsis.
-pub(crate) fn clip(text: &str, size: f32, limit: f32) -> String {
+pub fn clip(text: &str, size: f32, limit: f32) -> String {
     if width(text, size) <= limit {
         return text.to_owned();
     }

@@ -16,7 +16,7 @@
 //! 4. A wrong answer in a level, and each answer in another run, becomes a [command](Turn::command) and is kept as a [`Choice`].
 //!    When the message arrives or the timer runs out, it replaces one rule of the node (`world/turns.rs` in `recraft_sim`).
 //! 5. A wrong answer leaves [`Event::AnsweredWrongly`]. `app/events.rs` passes it to `features::you`, which gives
-//!    [`Session::request_for_harm`] to a worker. The worker (`crates/worker/src/serve.rs`) runs the search of
+//!    [`Session::answer_to_judge`] to a worker. The worker (`crates/worker/src/serve.rs`) runs the search of
 //!    `crates/script/src/player/harm.rs`.
 //! 6. The [`Finding`] comes back as `Msg::Harm`, to `hear_worker` in `features::you`. [`Session::show_harm`] adds its steps to the
 //!    branch, and plays them.

@@ -50,6 +50,7 @@ mod message;
 pub mod node_names;
 pub mod punctuation;
 pub mod safe_name;
+pub mod short;
 pub mod table;
 pub mod wide;
 pub mod xml;

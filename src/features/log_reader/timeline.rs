@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use recraft_scene::log_timeline::{
-    Chart, Document, Group, Look, Piece, Row, Tick, overlap, share, svg, view_around,
-};
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_session::{Action, Travel};
 use recraft_trace::timeline::{Span, Status};
 use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::timeline as words;
+use recraft_trace_scene::timeline::{
+    Chart, Document, Group, Look, Piece, Row, Tick, overlap, share, svg, view_around,
+};
 use recraft_words::punctuation::with_colon;
 use recraft_words::t;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Decides what the picture on the stage shows, and draws it.
 
 use recraft_lesson::{Cue, Kind, Layout, Spot};
-use recraft_scene::compose::{frame, frame_with, logged};
+use recraft_scene::compose::{frame, frame_with};
 use recraft_scene::first_screen;
 use recraft_scene::geometry::{Point, pt};
 use recraft_scene::magnification::magnification;
@@ -11,6 +11,7 @@ use recraft_scene::staging::Staging;
 use recraft_scene::view::{BoardView, Covered, Labels, RuleNotes, Target, Time, View};
 use recraft_session::{ReaderState, Session};
 use recraft_sim::world::World;
+use recraft_trace_scene::logged;
 use recraft_words::t;
 
 use super::Stage;

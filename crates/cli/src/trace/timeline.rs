@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 use std::fmt::Write as _;
 
-use recraft_scene::log_timeline::{Document, Group, svg};
 use recraft_scene::palette::Theme;
 use recraft_trace::Trace;
 use recraft_trace::event::Node;
@@ -13,6 +12,7 @@ use recraft_trace::timeline::{
 };
 use recraft_trace::wall_clock::{WallClock, zone_name};
 use recraft_trace::words::timeline::{self as words, Outages, Sources};
+use recraft_trace_scene::timeline::{Document, Group, svg};
 use serde::Serialize;
 
 use super::{Analysis, Evidence};

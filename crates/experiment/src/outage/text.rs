@@ -13,8 +13,9 @@ use recraft_script::write::{delay, quoted, set, time};
 use recraft_sim::order::Order;
 use recraft_trace::event::Node;
 use recraft_trace::incident::Failover;
-use recraft_trace::{Length, OnsetKind, short};
+use recraft_trace::{Length, OnsetKind};
 use recraft_words::node_names::NODE_NAME_MAX;
+use recraft_words::short::short;
 use recraft_words::t;
 
 use super::{Fault, Plan};

@@ -15,7 +15,7 @@ use crate::scene::{Align, BOLD, CheckMark, Words};
 use crate::text::width;
 
 /// The entry of one node in a comparison.
-pub(crate) struct Compared {
+pub struct Compared {
     node: NodeId,
     index: Index,
     /// The longest first.

@@ -6,7 +6,7 @@
 //!           bands     where       belong           have room
 //! ```
 //!
-//! A [`Board`] is plain data, so a run (`of_run`) and the log of another cluster (`of_log`) can both fill it. Nodes,
+//! A [`Board`] is plain data, so a run (`of_run`) and the log of another cluster (`recraft-trace-scene`) can both fill it. Nodes,
 //! messages and clients are the same marks as in the ring, at other places.
 
 mod cells;
@@ -16,7 +16,6 @@ mod frames;
 pub(crate) mod grid;
 mod harm;
 mod headings;
-mod of_log;
 mod of_node;
 mod of_run;
 mod rows;
@@ -52,11 +51,11 @@ pub(crate) const READABLE: f32 = 7.0;
 /// With more rows than this, the board shows only one cluster.
 const ROWS_MAX: usize = 9;
 /// What a row has in the place of a vote that its node has not given yet.
-const NO_VOTE: &str = "–";
+pub const NO_VOTE: &str = "–";
 
 /// What the board shows.
 #[derive(Default)]
-pub(crate) struct Board<'a> {
+pub struct Board<'a> {
     /// From top to bottom.
     pub groups: Vec<Group<'a>>,
     /// The nodes without a cluster.
@@ -89,7 +88,7 @@ pub(crate) struct Board<'a> {
 
 /// What the reader does not know of a log.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Veil {
+pub struct Veil {
     pub node: NodeId,
     /// The first entry that is known.
     pub first: Index,
@@ -99,7 +98,7 @@ pub(crate) struct Veil {
 
 /// A cluster, as the board names it.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct ClusterName {
+pub struct ClusterName {
     pub cluster: ClusterId,
     /// Empty if there has always been only this cluster.
     pub text: String,
@@ -107,7 +106,7 @@ pub(crate) struct ClusterName {
 }
 
 /// Neighbouring rows of one cluster.
-pub(crate) struct Group<'a> {
+pub struct Group<'a> {
     pub name: ClusterName,
     /// In the order of their indexes.
     pub bands: Vec<CommittedRange>,
@@ -116,7 +115,7 @@ pub(crate) struct Group<'a> {
 
 /// The indexes that some node of a cluster has committed, or those of the safe entries.
 #[derive(Clone, Debug)]
-pub(crate) struct CommittedRange {
+pub struct CommittedRange {
     pub cluster: ClusterId,
     pub first: Index,
     pub last: Index,
@@ -126,7 +125,7 @@ pub(crate) struct CommittedRange {
     pub ends_epoch: bool,
 }
 
-pub(crate) struct Row<'a> {
+pub struct Row<'a> {
     pub node: NodeId,
     pub is_down: bool,
     pub term: String,
@@ -148,7 +147,7 @@ pub(crate) struct Row<'a> {
     pub chance: Option<Votes>,
 }
 
-pub(crate) struct Entry {
+pub struct Entry {
     pub term: Option<Term>,
     pub ink: Ink,
     pub content: Content,
@@ -173,7 +172,7 @@ impl Entry {
 }
 
 /// What an entry says. It becomes a face only if the entry has a cell.
-pub(crate) enum Content {
+pub enum Content {
     Of(Arc<recraft_protocol::log::Entry>),
     Text(Arc<str>),
     Unknown,
@@ -181,7 +180,7 @@ pub(crate) enum Content {
 
 /// What a leader believes about the log of a follower.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Progress {
+pub struct Progress {
     pub next: Index,
     pub matched: Index,
 }
@@ -202,7 +201,7 @@ pub struct Votes {
 
 /// The entry that the follower of the selected message will compare with its own.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ConsistencyCheck {
+pub struct ConsistencyCheck {
     pub leader: NodeId,
     pub follower: NodeId,
     pub index: Index,
@@ -244,7 +243,7 @@ impl Board<'_> {
     }
 
     /// If there are too many rows, keeps only those of the selected cluster, or of the first one.
-    fn narrow_to(&mut self, selected: Option<ClusterId>) {
+    pub fn narrow_to(&mut self, selected: Option<ClusterId>) {
         let is_there = |cluster: &ClusterId| self.groups.iter().any(|group| group.name.cluster == *cluster);
         let kept = selected.filter(is_there).or(self.groups.first().map(|group| group.name.cluster));
         if self.rows().count() <= ROWS_MAX {

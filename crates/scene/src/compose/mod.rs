@@ -1,6 +1,6 @@
-//! Turns a subject into a picture. [`frame`] takes the subject from a run, and [`logged`] from a log.
+//! Turns a subject into a picture. [`frame`] takes the subject from a run, and [`compose`] from any source, such as a log.
 //!
-//! Only this file knows these two sources. The others read the subject, and each makes one kind of mark. The marks are in
+//! Only this file knows the source. The others read the subject, and each makes one kind of mark. The marks are in
 //! drawing order, from the back to the front: hulls, islands, lines and cuts, logs, messages, nodes, labels. The lines are made
 //! after the labels, because they leave gaps for words.
 
@@ -54,11 +54,9 @@ use crate::board::Board;
 use crate::motion::Motion;
 use crate::proposal::Proposal;
 use crate::scene::{LinkKind, Mark, Scene, VoteArrow};
-use crate::subject::of_log::LogSource;
-pub use crate::subject::of_log::Logged;
 use crate::subject::of_run::RunSource;
 use crate::subject::{Reader, Subject};
-use crate::view::{Grip, View};
+use crate::view::View;
 
 pub use card::{CARD_SIZE, CardWords, card};
 use cut::Division;
@@ -101,16 +99,9 @@ pub fn frame_with(
     compose(&source.subject(), view, motion, dt_s)
 }
 
-/// Draws a moment of a log, with everything where it belongs.
+/// Lets `dt_s` seconds of real time pass, and draws a subject from any source.
 #[must_use]
-pub fn logged(moment: &Logged<'_>, view: &View) -> Scene {
-    // A log has no captions and no lesson, and no gesture can change it.
-    let view = View { captions: false, terms: false, tidy: false, grip: Grip::Free, ..*view };
-    let source = LogSource::new(*moment);
-    compose(&source.subject(&view), &view, &mut Motion::new(), 0.0)
-}
-
-fn compose(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
+pub fn compose(subject: &Subject, view: &View, motion: &mut Motion, dt_s: f32) -> Scene {
     motion.advance_to(subject, view, dt_s);
     let mut scene = match (&subject.board, &subject.viewpoint) {
         (Some(board), Some(viewpoint)) => {

@@ -2,9 +2,8 @@
 
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
-use crate::geometry::Point;
-
 use super::ring::even;
+use crate::geometry::Point;
 
 /// The nodes of one cluster, or of a future one.
 #[derive(Clone, Debug, PartialEq)]
@@ -41,7 +40,7 @@ impl Block {
 
 impl NodeGroup {
     /// A cluster with these nodes.
-    pub(crate) fn of(cluster: ClusterId, nodes: Vec<NodeId>) -> Self {
+    pub fn of(cluster: ClusterId, nodes: Vec<NodeId>) -> Self {
         Self { cluster, blocks: vec![Block::of(nodes)], shell: cluster }
     }
 

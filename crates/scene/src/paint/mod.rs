@@ -64,7 +64,7 @@ impl Stroke {
         self
     }
 
-    pub(crate) const fn dashed(mut self, dash: f32, gap: f32) -> Self {
+    pub const fn dashed(mut self, dash: f32, gap: f32) -> Self {
         self.dash = Dash::Every(dash, gap);
         self
     }
@@ -148,7 +148,7 @@ impl dyn Brush + '_ {
     }
 
     /// A box with round corners, as a background.
-    pub(crate) fn plate(&mut self, rect: Rect, corner: f32, ink: Ink, alpha: f32) {
+    pub fn plate(&mut self, rect: Rect, corner: f32, ink: Ink, alpha: f32) {
         self.begin();
         self.pill(rect, corner);
         self.fill(ink, alpha);
@@ -160,7 +160,7 @@ impl dyn Brush + '_ {
         self.stroke(stroke);
     }
 
-    pub(crate) fn line(&mut self, from: Point, to: Point) {
+    pub fn line(&mut self, from: Point, to: Point) {
         self.move_to(from);
         self.line_to(to);
     }

@@ -1,6 +1,6 @@
 //! What happened in the time that a diagram shows.
 //!
-//! A [`Chronicle`] is plain data, so a run (`of_run`) and the log of another cluster (`of_log`) can both fill it. It has no
+//! A [`Chronicle`] is plain data, so a run (`of_run`) and the log of another cluster (`recraft-trace-scene`) can both fill it. It has no
 //! pixels. Times are in microseconds, and can be before the beginning.
 
 use recraft_protocol::types::{ClusterId, NodeId, Term};
@@ -9,7 +9,7 @@ use recraft_telling::glyph::Glyph;
 
 use super::lives::Sign;
 
-pub(super) struct Chronicle<'a> {
+pub struct Chronicle<'a> {
     pub now_us: f64,
     pub axis: Axis,
     /// From top to bottom.
@@ -27,7 +27,7 @@ pub(super) struct Chronicle<'a> {
     pub way: Box<dyn Fn(FlightId) -> Option<Way> + 'a>,
 }
 
-pub(super) enum Axis {
+pub enum Axis {
     Time,
     /// The times are not real, so the axis shows where each new term begins, with its name.
     Terms(Vec<(f64, String)>),
@@ -35,12 +35,12 @@ pub(super) enum Axis {
 
 /// The colour of a cluster, and a term that decides about its shade.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Colour {
+pub struct Colour {
     pub hue: u16,
     pub term: Term,
 }
 
-pub(super) struct Life {
+pub struct Life {
     pub node: NodeId,
     pub name: String,
     /// Its present cluster, if the nodes are in the order of their clusters.
@@ -52,7 +52,7 @@ pub(super) struct Life {
 
 /// A time in which the state of a node does not change.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Period {
+pub struct Period {
     pub from_us: f64,
     pub to_us: f64,
     pub state: Standing,
@@ -60,14 +60,14 @@ pub(super) struct Period {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Standing {
+pub struct Standing {
     /// `None` if its cluster or its term is unknown, or if it has no cluster.
     pub colour: Option<Colour>,
     pub leads: bool,
     pub is_up: bool,
 }
 
-pub(super) struct Event {
+pub struct Event {
     pub seq: u64,
     pub node: NodeId,
     pub at_us: f64,
@@ -78,7 +78,7 @@ pub(super) struct Event {
     pub is_outside_cone: bool,
 }
 
-pub(super) struct Way {
+pub struct Way {
     pub from: Endpoint,
     pub to: Endpoint,
     pub sent_us: f64,
@@ -93,7 +93,7 @@ pub(super) struct Way {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Waypoint {
+pub struct Waypoint {
     pub at_us: f64,
     /// From 0 at the sender to 1 at the receiver.
     pub share: f32,

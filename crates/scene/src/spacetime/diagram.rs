@@ -6,16 +6,15 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::order::Order;
-use recraft_words::t;
-
-use crate::geometry::{Point, pt};
-use crate::palette::{Theme, step_of_term};
-use crate::view::Target;
 use recraft_telling::glyph::Glyph;
+use recraft_words::t;
 
 use super::chronicle::{Axis, Chronicle, Colour, Period, Waypoint};
 use super::cone::Cone;
 use super::lives::Sign;
+use crate::geometry::{Point, pt};
+use crate::palette::{Theme, step_of_term};
+use crate::view::Target;
 
 /// The settings of a diagram.
 #[derive(Clone)]
@@ -184,7 +183,7 @@ impl Diagram {
     }
 
     /// Gives everything in a chronicle its place, and leaves out what has no room.
-    pub(super) fn draw(chronicle: &Chronicle<'_>, look: &Look<'_>) -> Self {
+    pub fn draw(chronicle: &Chronicle<'_>, look: &Look<'_>) -> Self {
         let plan = Plan::new(chronicle, look);
         let now_x = plan.x(chronicle.now_us);
         let lines = plan.lines();

@@ -9,25 +9,22 @@
 //! ```
 //!
 //! [`lives`] has the history of each node in a run, and [`cone`] computes causes and effects. A run and the log of
-//! another Raft cluster both fill the `chronicle`, which is plain data. [`diagram`] computes the places of everything
+//! another Raft cluster both fill the [`chronicle`], which is plain data. [`diagram`] computes the places of everything
 //! in it, and [`paint`] draws it with any brush. [`hit`] finds the item under the pointer.
 //!
 //! The colour of a lane shows the cluster, and its shade shows the term. So you see a change of colour when
 //! an epoch ends. The lane is thick while the node is leader, and missing while it is down. If messages are
 //! left out, the diagram says how many.
 
-mod chronicle;
+pub mod chronicle;
 pub mod cone;
 pub mod diagram;
 pub mod hit;
 pub mod lives;
-mod of_log;
 mod of_run;
 mod paint;
 
 use recraft_sim::world::World;
-
-use crate::compose::Logged;
 
 pub use cone::{Cone, Focus};
 pub use diagram::{Annotations, Diagram, Look, Verdict};
@@ -45,11 +42,5 @@ impl Diagram {
             diagram.note = of_run::note(&diagram, annotations, look.selection, world);
         }
         diagram
-    }
-
-    /// Draws a part of a log, as if each event took `event_us` microseconds. Events are numbered as in the trace.
-    #[must_use]
-    pub fn of_log(log: &Logged<'_>, event_us: f64, look: &Look<'_>) -> Self {
-        Self::draw(&of_log::chronicle(log, event_us, look), look)
     }
 }

@@ -4,7 +4,7 @@ use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_telling::waiting::Tally;
 
 /// The votes of one candidate in its own term, those that a new leader needs in a joint phase, or the quorum of a leader.
-pub(crate) struct Election {
+pub struct Election {
     pub cluster: ClusterId,
     pub seeker: Seeker,
     /// One for each majority that is needed.
@@ -12,7 +12,7 @@ pub(crate) struct Election {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Seeker {
+pub enum Seeker {
     Candidate {
         node: NodeId,
         is_pre_vote: bool,

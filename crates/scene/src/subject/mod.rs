@@ -1,6 +1,6 @@
 //! The subject of a picture: what is known about nodes, clusters, clients and messages at one moment.
 //!
-//! A [`Subject`] is plain data. A run ([`of_run`]) and the log of another cluster ([`of_log`]) can both fill it. They
+//! A [`Subject`] is plain data. A run (`of_run`) and the log of another cluster (`recraft-trace-scene`) can both fill it. They
 //! decide what is *true*. Layout, motion and [`crate::compose`] read nothing else, and decide how it is *shown*.
 //!
 //! - What a source does not know is `None` or empty, and the picture leaves it out. A source never guesses.
@@ -9,7 +9,6 @@
 //!   the entries of a log, and the contents of a message.
 
 mod election;
-pub(crate) mod of_log;
 pub(crate) mod of_run;
 mod reader;
 
@@ -33,11 +32,11 @@ use crate::palette::{Ink, Tone, step_of_term};
 use crate::scene::Part;
 use crate::thing::Thing;
 
-pub(crate) use election::{Election, Seeker};
-pub(crate) use reader::{Decision, Exchange, Reader, Vote};
+pub use election::{Election, Seeker};
+pub use reader::{Decision, Exchange, Reader, Vote};
 
 #[derive(Default)]
-pub(crate) struct Subject<'a> {
+pub struct Subject<'a> {
     /// The simulated time. A log has none, and leaves it at 0.
     pub now_us: u64,
     /// In the order of their ids.
@@ -99,7 +98,7 @@ pub(crate) struct Subject<'a> {
     pub cue: Cue,
 }
 
-pub(crate) struct Node<'a> {
+pub struct Node<'a> {
     pub id: NodeId,
     pub name: String,
     pub role: Role,
@@ -148,7 +147,7 @@ impl Node<'_> {
     }
 
     /// A node of which only the name is known.
-    pub(crate) const fn named(id: NodeId, name: String) -> Self {
+    pub const fn named(id: NodeId, name: String) -> Self {
         Self {
             id,
             name,
@@ -176,7 +175,7 @@ impl Node<'_> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Role {
+pub enum Role {
     Unknown,
     Follower,
     Learner,
@@ -192,7 +191,7 @@ pub(crate) enum Role {
     Down,
 }
 
-pub(crate) struct Log<'a> {
+pub struct Log<'a> {
     /// The highest index. It is 0 for an empty log, and for one whose end is unknown.
     pub last: Index,
     /// Up to this index, a snapshot has replaced the entries that the node lacks.
@@ -204,7 +203,7 @@ pub(crate) struct Log<'a> {
 }
 
 /// A committed entry that a violation is about.
-pub(crate) struct Harm {
+pub struct Harm {
     pub index: Index,
     pub face: CellFace,
     /// The nodes that had it, and no longer have it.
@@ -221,7 +220,7 @@ impl Harm {
 }
 
 #[derive(Default)]
-pub(crate) struct Entry {
+pub struct Entry {
     pub origin: Option<Origin>,
     pub ends_epoch: bool,
     /// Whether it is the N of a merge, and not that of a split.
@@ -236,12 +235,12 @@ pub(crate) struct Entry {
 
 /// The cluster and the term in which an entry was made, or a message was sent. Together they decide about its colour.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Origin {
+pub struct Origin {
     pub cluster: ClusterId,
     pub term: Term,
 }
 
-pub(crate) struct Cluster {
+pub struct Cluster {
     pub id: ClusterId,
     pub name: String,
     pub hue: u16,
@@ -266,7 +265,7 @@ pub(crate) struct Cluster {
 
 impl Cluster {
     /// A cluster of which only the name and the colour are known.
-    pub(crate) const fn named(id: ClusterId, name: String, hue: u16) -> Self {
+    pub const fn named(id: ClusterId, name: String, hue: u16) -> Self {
         Self {
             id,
             name,
@@ -285,7 +284,7 @@ impl Cluster {
 }
 
 /// Nodes that stand together: a cluster, or a future one.
-pub(crate) struct Group<'a> {
+pub struct Group<'a> {
     pub nodes: NodeGroup,
     /// Whether they are still in the cluster that will split.
     pub is_future: bool,
@@ -297,14 +296,14 @@ pub(crate) struct Group<'a> {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ProposedPart {
+pub struct ProposedPart {
     /// Its number among the parts of the split, counted from 0.
     pub number: usize,
     pub members: usize,
 }
 
 /// What a group means for the clients of its keys.
-pub(crate) struct Service<'a> {
+pub struct Service<'a> {
     /// The cluster that is responsible for these keys now.
     pub cluster: ClusterId,
     /// Whether the group answers requests now.
@@ -315,7 +314,7 @@ pub(crate) struct Service<'a> {
     pub stored: usize,
 }
 
-pub(crate) struct KeyValue<'a> {
+pub struct KeyValue<'a> {
     pub key: &'a Key,
     pub has_value: bool,
     /// Its committed value, if all leaders agree on it.
@@ -323,14 +322,14 @@ pub(crate) struct KeyValue<'a> {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Merge {
+pub struct Merge {
     pub coordinator: ClusterId,
     pub other: ClusterId,
     pub phase: MergePhase,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum MergePhase {
+pub enum MergePhase {
     /// The other cluster is asked, or the user is planning to ask it.
     Asked,
     /// The coordinator has its answer.
@@ -339,7 +338,7 @@ pub(crate) enum MergePhase {
 }
 
 /// A client with its latest request.
-pub(crate) struct Client<'a> {
+pub struct Client<'a> {
     pub id: ClientId,
     pub name: String,
     pub key: Option<&'a str>,
@@ -363,7 +362,7 @@ impl Client<'_> {
 }
 
 #[derive(Default)]
-pub(crate) struct Speech {
+pub struct Speech {
     /// The request, and then the answer.
     pub parts: Vec<Part>,
     /// How long it has waited. `None` as long as nobody waits long.
@@ -378,7 +377,7 @@ pub(crate) struct Speech {
     pub fault: Option<&'static str>,
 }
 
-pub(crate) struct AnyClient<'a> {
+pub struct AnyClient<'a> {
     pub id: ClientId,
     pub open_request: Option<OpenRequest<'a>>,
     /// If it belongs to a load that is placed: the node beside which the load is.
@@ -388,12 +387,12 @@ pub(crate) struct AnyClient<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct OpenRequest<'a> {
+pub struct OpenRequest<'a> {
     pub key: &'a str,
     pub since_us: u64,
 }
 
-pub(crate) struct Message<'a> {
+pub struct Message<'a> {
     pub id: FlightId,
     pub from: Endpoint,
     pub to: Endpoint,
@@ -425,7 +424,7 @@ pub(crate) struct Message<'a> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Transit {
+pub enum Transit {
     Flying,
     /// It arrives in this very moment.
     Arriving,
@@ -437,7 +436,7 @@ pub(crate) enum Transit {
 
 /// What a message carries.
 #[derive(Default)]
-pub(crate) struct Contents {
+pub struct Contents {
     /// The values of keys that the reader follows.
     pub things: Vec<Thing>,
     /// The origins of its first [`Contents::ENTRIES_MAX`] entries.
@@ -446,11 +445,11 @@ pub(crate) struct Contents {
 }
 
 impl Contents {
-    pub(crate) const ENTRIES_MAX: usize = 4;
+    pub const ENTRIES_MAX: usize = 4;
 }
 
 /// What one node can know of the others.
-pub(crate) struct Viewpoint {
+pub struct Viewpoint {
     pub node: NodeId,
     /// The messages that it sees.
     pub messages: Vec<FlightId>,
@@ -460,7 +459,7 @@ pub(crate) struct Viewpoint {
 
 /// A message, and what it says about its sender.
 #[derive(Clone, Copy)]
-pub(crate) struct Turn {
+pub struct Turn {
     pub message: FlightId,
     pub sender: NodeId,
     pub role: Role,

@@ -3,7 +3,7 @@
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::flight::FlightId;
 
-pub(crate) struct Reader {
+pub struct Reader {
     pub node: NodeId,
     /// `None` if the picture is the usual one.
     pub decision: Option<Decision>,
@@ -11,7 +11,7 @@ pub(crate) struct Reader {
 
 /// A turn of the reader: on the way to it, while it is open, or after its answer.
 #[derive(Default)]
-pub(crate) struct Decision {
+pub struct Decision {
     /// The nodes that it is about. All others step back.
     pub nodes: NodeSet,
     /// The term of the reader's node, in words. `None` if it does not matter.
@@ -28,7 +28,7 @@ pub(crate) struct Decision {
 
 /// The one vote that the reader has in a term.
 #[derive(Clone, Copy)]
-pub(crate) enum Vote {
+pub enum Vote {
     Unused,
     /// `share` is how much of its way it has come.
     Sent {
@@ -50,7 +50,7 @@ impl Vote {
 }
 
 /// The message that a turn is about.
-pub(crate) enum Exchange {
+pub enum Exchange {
     /// A candidate asks for the reader's vote. `term` is in words.
     Request { from: NodeId, term: String },
     /// The reader has refused to vote for this node.

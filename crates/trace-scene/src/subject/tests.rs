@@ -1,11 +1,11 @@
 //! Tests pictures of logs.
 
+use recraft_scene::scene::{Face, Link, LinkKind, Look, Mark, Scene};
+use recraft_scene::view::{Labels, View};
 use recraft_trace::rules::{Broken, Rule};
 use recraft_trace::{Source, open};
 
-use crate::compose::{Logged, logged};
-use crate::scene::{Face, Link, LinkKind, Look, Mark, Scene};
-use crate::view::{Labels, View};
+use crate::{Logged, logged};
 
 const LOG: &str = r#"{"raft-trace":1,"nodes":["alpha","beta","gamma"],"unit":"us"}
 {"t":0,"node":"alpha","event":"state","role":"leader","term":7,"log":[{"index":1,"term":7}],"commit":1}
@@ -44,13 +44,13 @@ fn a_message_travels_between_its_send_and_receive_events() {
 
 #[test]
 fn a_recording_shows_its_partition_its_client_and_its_late_message() {
-    let text = include_str!("../../../../../docs/sample-recording.jsonl");
+    let text = include_str!("../../../../docs/sample-recording.jsonl");
     let trace = open(&[Source { name: "log", text }]).unwrap();
     let findings = recraft_trace::rules::check(&trace);
     let broken = recraft_trace::rules::broken(&findings).next();
     let moment =
         Logged { trace: &trace, event: broken.unwrap().events[1], share: 0.0, selected: None, broken };
-    for board in [None, Some(crate::view::BoardView::default())] {
+    for board in [None, Some(recraft_scene::view::BoardView::default())] {
         let scene = logged(&moment, &View { board, ..View::sized(900.0, 500.0) });
         let has = |fits: fn(&Mark) -> bool| scene.marks.iter().any(fits);
         assert!(has(|mark| matches!(mark, Mark::Cut(_) | Mark::Link(Link { kind: LinkKind::Severed, .. }))));
@@ -150,7 +150,7 @@ fn in_a_crowd_the_message_of_the_event_still_shows_all_its_entries() {
     let text = format!("{{\"raft-trace\":1,\"nodes\":[\"a\",\"b\"],\"unit\":\"us\"}}\n{}", lines.join("\n"));
     let trace = open(&[Source { name: "log", text: &text }]).unwrap();
     let moment = Logged { trace: &trace, event: 39, share: 0.0, selected: None, broken: None };
-    let phone = View { board: Some(crate::view::BoardView::default()), ..View::sized(390.0, 150.0) };
+    let phone = View { board: Some(recraft_scene::view::BoardView::default()), ..View::sized(390.0, 150.0) };
     let scene = logged(&moment, &phone);
     let [flight] = scene.flights().collect::<Vec<_>>()[..] else { panic!("the others are dots") };
     assert_eq!((flight.cells.len(), flight.more), (4, 2));
@@ -201,7 +201,7 @@ fn a_committed_entry_that_a_node_overwrites_is_lost_in_its_row() {
         format!("{{\"raft-trace\":1,\"nodes\":[\"a\",\"b\",\"c\"],\"unit\":\"us\"}}\n{}", lines.join("\n"));
     let trace = open(&[Source { name: "log", text: &text }]).unwrap();
     let broken = Broken { rule: Rule::CommittedStays, what: String::new(), events: vec![0, 2] };
-    let view = View { board: Some(crate::view::BoardView::default()), ..View::sized(1280.0, 500.0) };
+    let view = View { board: Some(recraft_scene::view::BoardView::default()), ..View::sized(1280.0, 500.0) };
     let marks = |event| {
         let scene = logged(
             &Logged { trace: &trace, event, share: 0.0, selected: None, broken: Some(&broken) },

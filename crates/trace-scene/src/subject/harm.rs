@@ -1,12 +1,11 @@
 //! The committed entry that a node has lost, if the log proves it.
 
 use recraft_protocol::types::NodeSet;
+use recraft_scene::face::CellFace;
+use recraft_scene::subject::Harm;
 use recraft_trace::event::Entry;
 use recraft_trace::rules::Rule;
 use recraft_trace::state::NodeState;
-
-use crate::face::CellFace;
-use crate::subject::Harm;
 
 use super::{LogSource, id};
 

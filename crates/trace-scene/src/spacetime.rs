@@ -5,24 +5,31 @@
 use std::ops::Range;
 
 use recraft_protocol::types::NodeId;
+use recraft_scene::kin::hue_of_first;
+use recraft_scene::spacetime::chronicle::{
+    Axis, Chronicle, Colour, Event, Life, Period, Standing, Way, Waypoint,
+};
+use recraft_scene::spacetime::diagram::{Diagram, Look};
+use recraft_scene::spacetime::lives::Sign;
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_telling::glyph::Glyph;
 use recraft_trace::event::{Cluster, MessageId, Role, Term, What};
-use recraft_trace::short;
 use recraft_trace::state::NodeState;
+use recraft_words::short::short;
 
-use crate::kin::hue_of_first;
-use crate::subject::of_log::{Logged, glyph};
-
-use super::chronicle::{Axis, Chronicle, Colour, Event, Life, Period, Standing, Way, Waypoint};
-use super::diagram::Look;
-use super::lives::Sign;
+use crate::subject::{Logged, glyph};
 
 /// How many characters of a name fit beside a lane.
 const NAME_MAX: usize = 7;
 
+/// Draws a part of a log, as if each event took `event_us` microseconds. Events are numbered as in the trace.
+#[must_use]
+pub fn diagram(log: &Logged<'_>, event_us: f64, look: &Look<'_>) -> Diagram {
+    Diagram::draw(&chronicle(log, event_us, look), look)
+}
+
 /// The part of a log that `look` shows, as if each event took `event_us` microseconds.
-pub(super) fn chronicle<'a>(log: &'a Logged<'a>, event_us: f64, look: &Look<'_>) -> Chronicle<'a> {
+fn chronicle<'a>(log: &'a Logged<'a>, event_us: f64, look: &Look<'_>) -> Chronicle<'a> {
     let trace = log.trace;
     let count = trace.events().len();
     let first = (look.from_us / event_us).ceil().max(0.0) as usize;
@@ -164,12 +171,12 @@ fn way(log: &Logged<'_>, id: MessageId, event_us: f64) -> Option<Way> {
 
 #[cfg(test)]
 mod tests {
+    use recraft_scene::geometry::pt;
+    use recraft_scene::palette::Theme;
+    use recraft_scene::spacetime::diagram::{AXIS, NAMES};
     use recraft_trace::{Source, open};
 
     use super::*;
-    use crate::geometry::pt;
-    use crate::palette::Theme;
-    use crate::spacetime::diagram::{AXIS, Diagram, NAMES};
 
     const LOG: &str = r#"{"raft-trace":1,"nodes":["n1","n2"],"unit":"us"}
 {"t":0,"node":"n1","event":"state","role":"candidate","term":1}
@@ -198,7 +205,7 @@ mod tests {
             cone: None,
             annotations: None,
         };
-        Diagram::of_log(&log, 10.0, &look)
+        super::diagram(&log, 10.0, &look)
     }
 
     #[test]

@@ -1,21 +1,22 @@
 //! A timeline as a document for a post-mortem: with its story, its date, a legend, and the causes of its outages.
 
+use recraft_scene::geometry::{Rect, pt};
+use recraft_scene::paint::{Brush, Face, Stroke};
+use recraft_scene::palette::{Ink, Theme};
+use recraft_scene::scene::Align;
+use recraft_scene::svg::{document, elements, ground};
+use recraft_scene::text::{clip, width, wrap};
+use recraft_trace::Trace;
 use recraft_trace::timeline::{Span, Status, Timeline};
 use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::notices;
 use recraft_trace::words::timeline::{self as words, Note, Outages};
-use recraft_trace::{Trace, short};
 use recraft_words::punctuation::{paragraph, with_colon};
+use recraft_words::short::short;
 use recraft_words::t;
 use recraft_words::xml::escape;
 
 use super::{Chart, Look, Piece, SHORT, overlap, share, view_of_outage};
-use crate::geometry::{Rect, pt};
-use crate::paint::{Brush, Face, Stroke};
-use crate::palette::{Ink, Theme};
-use crate::scene::Align;
-use crate::svg::{document, elements, ground};
-use crate::text::{clip, width, wrap};
 
 /// All sizes are in pixels.
 const WIDTH: f32 = 960.0;

@@ -8,6 +8,8 @@ mod svg;
 #[cfg(test)]
 mod tests;
 
+use recraft_scene::kin::hue_of_first;
+use recraft_scene::palette::{Ink, Tone};
 use recraft_sim::order::Order;
 use recraft_trace::Trace;
 use recraft_trace::timeline::{Bar, Span, Status, Timeline, WithoutLeader};
@@ -15,9 +17,6 @@ use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::timeline::{self as words, Outages};
 use recraft_words::punctuation::with_colon;
 use recraft_words::t;
-
-use crate::kin::hue_of_first;
-use crate::palette::{Ink, Tone};
 
 pub use axis::Tick;
 pub use svg::{Document, Group, svg};

@@ -1,9 +1,9 @@
+use recraft_scene::palette::Theme;
 use recraft_trace::event::Node;
 use recraft_trace::timeline::{Stretch, WithoutLeader, WithoutMajority};
 use recraft_trace::{Source, open};
 
 use super::*;
-use crate::palette::Theme;
 
 const SECOND_US: u64 = 1_000_000;
 const DAY_S: u64 = 86_400;

@@ -6,17 +6,17 @@ mod harm;
 mod messages;
 
 use recraft_protocol::types::{ClusterId, Index, NodeId};
+use recraft_scene::kin::hue_of_first;
+use recraft_scene::layout::NodeGroup;
+use recraft_scene::subject::{Cluster, Entry, Group, Log, Node, Origin, Role, Subject};
+use recraft_scene::view::View;
 use recraft_trace::event::{self as log, Vote};
 use recraft_trace::rules::Broken;
 use recraft_trace::state::NodeState;
-use recraft_trace::{ClusterState, Trace, short};
+use recraft_trace::{ClusterState, Trace};
+use recraft_words::short::short;
 
-use crate::board::Board;
-use crate::kin::hue_of_first;
-use crate::layout::NodeGroup;
-use crate::view::View;
-
-use super::{Cluster, Entry, Group, Log, Node, Origin, Role, Subject};
+use crate::board;
 
 pub(crate) use messages::glyph;
 
@@ -74,7 +74,7 @@ impl<'a> LogSource<'a> {
             messages: messages::all(self),
             cut_links: self.states().flat_map(cuts).collect(),
             harm: harm::lost_entry(self).into_iter().collect(),
-            board: view.board.is_some().then(|| Board::of_log(self, view)),
+            board: view.board.is_some().then(|| board::of_log(self, view)),
             ..Subject::default()
         }
     }

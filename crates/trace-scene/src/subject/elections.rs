@@ -2,9 +2,8 @@
 
 use recraft_protocol::quorum::majority;
 use recraft_protocol::types::NodeSet;
+use recraft_scene::subject::{Election, Seeker};
 use recraft_telling::waiting::Tally;
-
-use crate::subject::{Election, Seeker};
 
 use super::{LogSource, NodeState, Vote, id, log};
 

@@ -1,6 +1,6 @@
 //! Draws logs of other clusters at several moments, to compare the pictures before and after a change.
 //!
-//! `cargo run -p recraft-scene --example logs -- FOLDER LOG…` writes `NAME.EVENT.LAYOUT.SIZE.svg`. A `LOG` is a file, or a
+//! `cargo run -p recraft-trace-scene --example logs -- FOLDER LOG…` writes `NAME.EVENT.LAYOUT.SIZE.svg`. A `LOG` is a file, or a
 //! folder with one file for each node. The layouts are `ring`, `board` and `space-time`, and the sizes `wide` and `phone`.
 
 use std::collections::BTreeSet;
@@ -8,13 +8,13 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use recraft_scene::compose::{Logged, logged};
 use recraft_scene::palette::Theme;
-use recraft_scene::spacetime::{self, Diagram, Look};
+use recraft_scene::spacetime::{self, Look};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View};
 use recraft_trace::rules::{Broken, broken, check};
 use recraft_trace::{Source, Trace, open};
+use recraft_trace_scene::{Logged, logged};
 
 /// The stage of a laptop and of a phone, with the number of events in the space-time diagram.
 const SIZES: [Size; 2] = [
@@ -94,5 +94,5 @@ fn space_time(moment: &Logged<'_>, size: &Size) -> String {
         cone: None,
         annotations: None,
     };
-    spacetime::svg(&Diagram::of_log(moment, 1.0, &look), Some(Theme::Light))
+    spacetime::svg(&recraft_trace_scene::diagram(moment, 1.0, &look), Some(Theme::Light))
 }

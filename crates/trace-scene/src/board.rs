@@ -1,41 +1,37 @@
 //! Fills the board with what the log of another cluster shows. What it does not show is a question mark, or is left out.
 
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
+use recraft_scene::board::{Board, ClusterName, CommittedRange, Content, Entry, Group, NO_VOTE, Row};
+use recraft_scene::kin::hue_of_first;
+use recraft_scene::palette::{Ink, Tone, step_of_term};
+use recraft_scene::view::{Target, View};
 use recraft_trace::ClusterState;
 use recraft_trace::event::{Node, Role, Vote};
 use recraft_trace::state::NodeState;
 use recraft_words::t;
 
-use crate::kin::hue_of_first;
-use crate::palette::{Ink, Tone, step_of_term};
-use crate::subject::of_log::{LogSource, log_end};
-use crate::view::{Target, View};
+use crate::subject::{LogSource, log_end};
 
-use super::{Board, ClusterName, CommittedRange, Content, Entry, Group, NO_VOTE, Row};
-
-impl<'a> Board<'a> {
-    pub(crate) fn of_log(source: &'a LogSource<'_>, view: &View) -> Self {
-        let LogSource { moment, state, homes, .. } = source;
-        let mut board =
-            Self { sides: sides(state), index_shift: moment.trace.index_shift, ..Self::default() };
-        for (id, (home, node)) in (0..).map(NodeId).zip(homes.iter().zip(&state.nodes)) {
-            let Some(cluster) = *home else {
-                board.spares.push(id);
-                continue;
-            };
-            let row = row(source, id, node, cluster);
-            match board.groups.iter_mut().find(|group| group.name.cluster == cluster) {
-                Some(group) => group.rows.push(row),
-                None => board.groups.push(Group { rows: vec![row], ..empty_group(source, cluster) }),
-            }
+pub(crate) fn of_log<'a>(source: &'a LogSource<'_>, view: &View) -> Board<'a> {
+    let LogSource { moment, state, homes, .. } = source;
+    let mut board = Board { sides: sides(state), index_shift: moment.trace.index_shift, ..Board::default() };
+    for (id, (home, node)) in (0..).map(NodeId).zip(homes.iter().zip(&state.nodes)) {
+        let Some(cluster) = *home else {
+            board.spares.push(id);
+            continue;
+        };
+        let row = row(source, id, node, cluster);
+        match board.groups.iter_mut().find(|group| group.name.cluster == cluster) {
+            Some(group) => group.rows.push(row),
+            None => board.groups.push(Group { rows: vec![row], ..empty_group(source, cluster) }),
         }
-        board.narrow_to(match view.selection {
-            Some(Target::Node(node)) => homes.get(node.0 as usize).copied().flatten(),
-            Some(Target::Cluster(cluster)) => Some(cluster),
-            _ => None,
-        });
-        board
     }
+    board.narrow_to(match view.selection {
+        Some(Target::Node(node)) => homes.get(node.0 as usize).copied().flatten(),
+        Some(Target::Cluster(cluster)) => Some(cluster),
+        _ => None,
+    });
+    board
 }
 
 /// The name and the band of a cluster.

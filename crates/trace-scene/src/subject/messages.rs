@@ -1,12 +1,11 @@
 //! The messages of a log that are on their way, and the message of its last event.
 
+use recraft_scene::subject::{Contents, Message, Transit};
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_telling::glyph::Glyph;
 use recraft_trace::event::{self as log, Kind, MessageId, What};
 use recraft_trace::words;
 use recraft_words::t;
-
-use crate::subject::{Contents, Message, Transit};
 
 use super::{LogSource, Logged, id};
 
