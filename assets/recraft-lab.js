@@ -300,7 +300,7 @@ import { hasSimulator, noSimulatorError, noSimulatorText, siteSimulator } from "
       return this.#stageHeight() + BESIDE[this.#isNarrow() ? "narrow" : "wide"] + (this.#hasCaptions() ? CAPTIONS : 0) + 2;
     }
 
-    /** A film has the same height on every page: see crates/film/src/shape.rs. */
+    /** A film has the same height on every page: see crates/embed/film/src/shape.rs. */
     #heightOfFilm() {
       return this.#stageHeight() + BESIDE.wide + CAPTIONS + 2;
     }

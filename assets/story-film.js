@@ -1,4 +1,4 @@
-// Plays the first captions of a story while the program loads (crates/film/src/page.rs draws them). The film covers the page, and the program
+// Plays the first captions of a story while the program loads (crates/embed/film/src/page.rs draws them). The film covers the page, and the program
 // starts behind it. The URL names the story and the reader's step, so Back, Forward and a reload work.
 import { fetchFilm } from "./element/film-file.js";
 import { pointOutSigns, wantsNoMotion } from "./element/film-parts.js";

@@ -1,5 +1,5 @@
 // A fenced block with the language `recraft` becomes a figure: ```recraft size=small at=300ms title="A crash"
-// recraft_mkdocs.py and crates/figure/src/options.rs read the same options. The examples in crates/figure/tests/options test all three.
+// recraft_mkdocs.py and crates/embed/figure/src/options.rs read the same options. The examples in crates/embed/figure/tests/options test all three.
 const ATTRIBUTES = [
   "scenario",
   "size",

@@ -40,7 +40,7 @@ PLACEHOLDER = '<{tag} data-recraft-block="{index}"></{tag}>'
 # Comments match too, so that the placeholders inside them are skipped. In a script, `<!--` does not start a comment.
 PLACEHOLDER_IN_HTML = re.compile(r'<!--.*?-->|<script\b.*?</script>|(<p>)?<\w+ data-recraft-block="(?P<index>\d+)"></\w+>(?(1)</p>)', re.DOTALL)
 PLACEHOLDER_IN_CODE = re.compile(r'&lt;\w+ data-recraft-block=(?:"|&quot;)(?P<index>\d+)(?:"|&quot;)&gt;&lt;/\w+&gt;')
-# fence.js and crates/figure/src/options.rs read the same options. The examples in crates/figure/tests/options test all three.
+# fence.js and crates/embed/figure/src/options.rs read the same options. The examples in crates/embed/figure/tests/options test all three.
 ATTRIBUTES = ["scenario", "size", "controls", "theme", "layout", "start", "autoplay", "speed", "play", "at", "step", "title", "lang", "keys", "sandbox"]
 FOR_PICTURES = ["animate", "from", "to"]
 CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools", "none"]

@@ -1,4 +1,4 @@
-// Loads and checks the file of a film. crates/film/src/file.rs describes its format.
+// Loads and checks the file of a film. crates/embed/film/src/file.rs describes its format.
 //
 // A film becomes a part of the author's page. So nothing of the file is put there as it is: only known tags and attributes are copied.
 

@@ -1,5 +1,5 @@
 // A film looks like the lab that takes over from it. So these are the colours of styles/critical.css, and the sizes of styles/embed.css,
-// styles/lesson.css and styles/moves.css. crates/film/src/shape.rs counts on the sizes of the card.
+// styles/lesson.css and styles/moves.css. crates/embed/film/src/shape.rs counts on the sizes of the card.
 // The status lies on the line between the stage and the card, where both have an empty margin.
 export const FILM_STYLES = `
 .film, .hint { all: initial; position: absolute; inset: 0 0 auto; display: flex; flex-direction: column; box-sizing: border-box; height: 100%; overflow: hidden;

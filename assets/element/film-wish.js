@@ -3,7 +3,7 @@ import { hasSimulator } from "./simulator.js";
 
 /** @import { Film } from "./film-file.js" */
 
-/** The attributes that only the program can follow, whatever their value. crates/film/src/request.rs has the same rules. */
+/** The attributes that only the program can follow, whatever their value. crates/embed/film/src/request.rs has the same rules. */
 const FOR_PROGRAM = ["at", "lesson", "preset", "seed", "load", "link", "href", "trace"];
 
 /** Whether a film can stand in for the lab in this element, for this reader. @param {HTMLElement} element */

@@ -556,7 +556,7 @@ fn visits_of_an_earlier_edition_come_back_with_their_lessons_and_tasks() {
 }
 
 /// Its start takes another time in each edition.
-const TASK_BY_CHANCE: &str = include_str!("../../crates/cli/tests/saved/own-lesson.scenario");
+const TASK_BY_CHANCE: &str = include_str!("../../crates/apps/cli/tests/saved/own-lesson.scenario");
 
 #[test]
 fn a_text_from_a_link_keeps_its_edition_in_its_task_and_for_students() {

@@ -1,5 +1,5 @@
 //! Checks whether the browser tests use every control that they find. The tests write notes about both
-//! (`crates/e2e/src/controls.rs`), and this module compares them.
+//! (`crates/tools/e2e/src/controls.rs`), and this module compares them.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -27,9 +27,9 @@ pub struct IgnoredTest {
 }
 
 /// The sources of the tests that need no browser, as patterns for git.
-pub const NATIVE: &[&str] = &["src/*.rs", "crates/*.rs", "fuzz/*.rs", ":!crates/e2e"];
+pub const NATIVE: &[&str] = &["src/*.rs", "crates/*.rs", "fuzz/*.rs", ":!crates/tools/e2e"];
 /// The sources of the browser tests.
-pub const IN_BROWSERS: &[&str] = &["crates/e2e/*.rs"];
+pub const IN_BROWSERS: &[&str] = &["crates/tools/e2e/*.rs"];
 
 /// The ignored tests in these sources.
 pub fn tests_in(sources: &[&str]) -> Outcome<Vec<IgnoredTest>> {

@@ -21,8 +21,8 @@ const OTHERS: [&str; 24] = [
     "LICENSE-WHATWG",
     "Trunk.toml",
     "assets",
-    "crates/figure",
-    "crates/translations",
+    "crates/embed/figure",
+    "crates/tools/translations",
     "docs/how-a-cluster-splits",
     "docs/how-a-cluster-splits.md",
     "experiments",
@@ -110,7 +110,7 @@ mod tests {
         let Sources(sources) = Sources::find().unwrap();
         assert!(sources.iter().all(|source| source.exists()), "{sources:?}");
         let has = |folder: &str| sources.contains(&project::root().join(folder));
-        assert!(has("crates/protocol") && has("crates/logs"), "{sources:?}");
-        assert!(!has("crates/cli") && !has("crates/workspace-hack"), "{sources:?}");
+        assert!(has("crates/protocol") && has("crates/engine/logs"), "{sources:?}");
+        assert!(!has("crates/apps/cli") && !has("crates/tools/workspace-hack"), "{sources:?}");
     }
 }

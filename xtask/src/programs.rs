@@ -15,11 +15,16 @@ pub fn test(options: &Tests) -> Outcome<Verdict> {
     if !missing.is_empty() {
         return Ok(Verdict::Skipped(format!("it needs {}", missing.join(" and "))));
     }
-    let unformatted = process::output(command("gofmt").arg("-l").arg(project::root().join("crates/cli")));
+    let unformatted =
+        process::output(command("gofmt").arg("-l").arg(project::root().join("crates/apps/cli")));
     if unformatted.is_none_or(|files| !files.trim().is_empty()) {
-        return Err(Failure::new("some files in Go are not formatted").advice("run `gofmt -w crates/cli`"));
+        return Err(
+            Failure::new("some files in Go are not formatted").advice("run `gofmt -w crates/apps/cli`")
+        );
     }
-    process::run(command("python3").arg(project::root().join("crates/figure/tests/options/mkdocs_test.py")))?;
+    process::run(
+        command("python3").arg(project::root().join("crates/embed/figure/tests/options/mkdocs_test.py")),
+    )?;
     let name = options.name.as_deref().unwrap_or("programs::");
     process::run(cargo_natively("test").args(["--test", "cli", name, "--", "--ignored"]))?;
     Ok(Verdict::Passed)

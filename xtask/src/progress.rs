@@ -149,7 +149,7 @@ mod tests {
 
     #[test]
     fn the_line_follows_cargo_and_both_test_runners() {
-        let compiling = "   Compiling serde v1.0.2\n    Checking recraft-sim v0.1.0 (crates/sim)\n";
+        let compiling = "   Compiling serde v1.0.2\n    Checking recraft-sim v0.1.0 (crates/engine/sim)\n";
         assert_eq!(after(compiling), ("compiling recraft-sim".to_owned(), Vec::new()));
         let nextest = "    Starting 30 tests across 4 binaries (2 tests skipped)\n        PASS [   0.004s] ( 1/30) a b::c\n";
         assert_eq!(after(&format!("{compiling}{nextest}")), ("1 of 30 tests".to_owned(), Vec::new()));

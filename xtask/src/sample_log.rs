@@ -9,7 +9,7 @@ use flate2::read::GzDecoder;
 use crate::failure::{OrFail, Outcome};
 use crate::project;
 
-pub(crate) const SOURCE: &str = "crates/trace/tests/real/logs/etcd-3";
+pub(crate) const SOURCE: &str = "crates/analysis/trace/tests/real/logs/etcd-3";
 const MEMBERS: [&str; 3] = ["m1", "m2", "m3"];
 
 /// Adds the file to the page in this folder. Each log begins with its name on a line, and ends with a form feed.

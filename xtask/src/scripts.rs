@@ -52,7 +52,7 @@ fn code_blocks() -> Command {
     let mut node = command("node");
     node.arg("--test");
     for name in ["blocks", "drawer", "fence"] {
-        node.arg(format!("crates/figure/tests/options/{name}.test.mjs"));
+        node.arg(format!("crates/embed/figure/tests/options/{name}.test.mjs"));
     }
     node
 }

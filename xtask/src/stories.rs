@@ -206,7 +206,7 @@ mod tests {
     /// The source of a listed test's group, and the beginning of its name.
     fn source_of(listed: &str) -> (String, &str) {
         let (group, name) = listed.split_once("::").unwrap();
-        let file = crate::project::root().join(format!("crates/e2e/tests/stories/{group}.rs"));
+        let file = crate::project::root().join(format!("crates/tools/e2e/tests/stories/{group}.rs"));
         (std::fs::read_to_string(file).unwrap_or_default(), name)
     }
 

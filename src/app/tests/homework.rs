@@ -14,7 +14,7 @@ use crate::msg::{Dialog, HandInMsg, MarksMsg, Msg};
 use crate::page::library::scenarios;
 
 /// One hand-in for each chapter, from a page that named chapters by their titles. They are in English, Spanish and Chinese.
-const EARLIER_HAND_INS: &str = include_str!("../../../crates/cli/tests/chapter-hand-ins.txt");
+const EARLIER_HAND_INS: &str = include_str!("../../../crates/apps/cli/tests/chapter-hand-ins.txt");
 
 fn on_stage(lab: &Lab) -> String {
     lab.app.page.activity().chapter_work().map_or_default(ChapterWork::name)

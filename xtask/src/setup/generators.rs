@@ -1,5 +1,5 @@
 //! Bundlers and generators of documentation sites. The tests build real sites with them, and embed the lab there. Their
-//! versions are beside the sites, in `crates/e2e/sites`.
+//! versions are beside the sites, in `crates/tools/e2e/sites`.
 
 use std::fs;
 use std::path::PathBuf;
@@ -18,7 +18,7 @@ const REQUIREMENTS: &str = "requirements.txt";
 
 /// The folder with the site for a generator, and with the versions to install.
 pub fn site(generator: &str) -> PathBuf {
-    project::root().join("crates/e2e/sites").join(generator)
+    project::root().join("crates/tools/e2e/sites").join(generator)
 }
 
 /// The folder in which a generator is installed.

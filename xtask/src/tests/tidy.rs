@@ -245,7 +245,7 @@ fn lower_layers_do_not_depend_on_higher_layers() {
     );
 }
 
-/// The crates in the first table of the map, from the top. A row begins like this: ``| `crates/sim` |``.
+/// The crates in the first table of the map, from the top. A row begins like this: ``| `crates/engine/sim` |``.
 fn crates_of_the_map() -> Vec<String> {
     let text = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
     let table = text.lines().skip_while(|line| !line.starts_with("| Crate |"));

@@ -49,7 +49,7 @@ fn the_tests_of_one_package_compile_no_library_again() {
         assert!(
             again.is_empty(),
             "`cargo test -p {package}` compiles {again:#?}. Add the features that `cargo test` uses, as \
-             crates/workspace-hack/Cargo.toml explains."
+             crates/tools/workspace-hack/Cargo.toml explains."
         );
     }
 }

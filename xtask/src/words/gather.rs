@@ -16,7 +16,8 @@ use crate::{page_sources, project};
 fn folders() -> Outcome<Vec<PathBuf>> {
     let root = project::root();
     // This crate contains only examples of texts.
-    let crates = page_sources::crates()?.into_iter().filter(|folder| !folder.ends_with("crates/words"));
+    let crates =
+        page_sources::crates()?.into_iter().filter(|folder| !folder.ends_with("crates/engine/words"));
     let crates = crates.map(|folder| folder.join("src"));
     Ok(iter::once(root.join("src")).chain(crates).chain([root.join("assets")]).collect())
 }
