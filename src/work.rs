@@ -9,7 +9,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use recraft_sim::code::{read_own, write};
+use recraft_sim::codec::{read_own, write};
 use recraft_worker::{Answer, Program, Request, Team};
 
 use crate::browser::{Worker, cores, read_log_here};

@@ -17,8 +17,8 @@ fn main() -> std::io::Result<()> {
     let mut files: Vec<_> = std::fs::read_dir(root.join("../scenarios"))?.collect::<Result<_, _>>()?;
     files.sort_by_key(std::fs::DirEntry::path);
     for file in files.iter().map(std::fs::DirEntry::path).filter(|path| path.is_file()) {
-        let Ok(scenario) = recraft_script::parse(&std::fs::read_to_string(&file)?) else { continue };
-        let run = recraft_script::play(&scenario).run;
+        let Ok(scenario) = recraft_scenario::parse(&std::fs::read_to_string(&file)?) else { continue };
+        let run = recraft_scenario::play(&scenario).run;
         let name = file.file_stem().unwrap_or_default();
         std::fs::write(corpus.join(name), serde_json::to_string(&run)?)?;
     }

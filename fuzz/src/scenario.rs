@@ -1,6 +1,6 @@
 //! The text of a scenario. `recraft check` and `recraft run` read any file.
 
-use recraft_script::parse;
+use recraft_scenario::parse;
 
 /// How long an artificial scenario is played, in simulated microseconds.
 const UNTIL_US: u64 = 300_000;
@@ -15,14 +15,14 @@ pub fn check(data: &[u8]) {
             errors.iter().for_each(|error| drop(error.to_string()));
         }
         Ok(scenario) => {
-            let mut player = recraft_script::player::Player::new(&scenario);
+            let mut player = recraft_scenario::player::Player::new(&scenario);
             for _ in 0..8 {
                 if player.world().now_us() > UNTIL_US || !player.step() {
                     break;
                 }
             }
             let report = player.finish();
-            let told = recraft_script::write(&report.run, UNTIL_US);
+            let told = recraft_scenario::write(&report.run, UNTIL_US);
             if let Err(errors) = parse(&told) {
                 panic!("what was written is not read: {errors:?}\n{told}");
             }

@@ -1,11 +1,11 @@
 //! Where a link leads inside its activity: the step, the moment, and the node that the reader is.
 
 use recraft_history::Moment;
+use recraft_i18n::t;
 use recraft_lesson::Part;
 use recraft_protocol::types::NodeId;
 use recraft_session::link::Start;
 use recraft_session::{Action, LessonStep, Session, YouStep};
-use recraft_words::t;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Arrival {

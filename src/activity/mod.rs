@@ -22,8 +22,8 @@ mod way_back;
 
 use recraft_lesson::Layout;
 use recraft_protocol::edition::Edition;
-use recraft_script::chapters::{ChapterWork, teaching_step};
-use recraft_script::rulebook::LineRun;
+use recraft_scenario::chapters::{ChapterWork, teaching_step};
+use recraft_scenario::rulebook::LineRun;
 use recraft_session::{LessonCard, RulebookPage, Session};
 use recraft_share::hand_in::Practised;
 use recraft_worker::PlayedScenario;

@@ -1,9 +1,9 @@
 //! The only door to the stage. It never has to ask, because it keeps what it replaces.
 
+use recraft_i18n::punctuation::signs;
 use recraft_lesson::{Beat, Link, Says};
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 use recraft_session::{Action, Session};
-use recraft_words::punctuation::signs;
 
 use super::opening::Begun;
 use super::way_back::PendingReturn;

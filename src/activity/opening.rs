@@ -2,20 +2,20 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::punctuation::paragraph;
+use recraft_i18n::t;
 use recraft_lesson::{Lesson, Part, Script};
 use recraft_protocol::edition::Edition;
 use recraft_rules::book::{LineSet, Protocol};
-use recraft_script::lesson::script;
-use recraft_script::library::Entry;
-use recraft_script::moves::first_toy;
-use recraft_script::task::Judge;
-use recraft_script::{parse, practice};
+use recraft_scenario::lesson::script;
+use recraft_scenario::library::Entry;
+use recraft_scenario::moves::first_toy;
+use recraft_scenario::task::Judge;
+use recraft_scenario::{parse, practice};
 use recraft_session::{Action, Beside, Preset, RulebookPage, Selection, Session, Solution, TaskPlayer};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::chance::Chance;
 use recraft_sim::run::Run;
-use recraft_words::punctuation::paragraph;
-use recraft_words::t;
 
 use super::{Activity, Asker, Question, Written};
 use crate::log_session::LogSession;

@@ -2,9 +2,9 @@
 //! `03-winner-r4711-e4`, it is the seed of the question's run.
 
 use recraft_protocol::edition::Edition;
-use recraft_script::library::Entry;
-use recraft_script::practice::{Question, again, question};
-use recraft_script::with_edition;
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::{Question, again, question};
+use recraft_scenario::with_edition;
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

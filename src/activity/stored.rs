@@ -4,7 +4,7 @@
 use std::hash::Hasher;
 
 use recraft_session::{Saved, Session};
-use recraft_sim::code::{Codec, Reader, Unreadable, write_number};
+use recraft_sim::codec::{Codec, Reader, Unreadable, write_number};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::{codec_of_choice, codec_of_record};
 

@@ -7,12 +7,12 @@ use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_rules::book::Line;
-use recraft_script::library::{Entry, course, library, line_runs};
-use recraft_script::practice::question;
+use recraft_scenario::library::{Entry, course, library, line_runs};
+use recraft_scenario::practice::question;
 use recraft_session::{Action, LessonStep, Preset, Saved, Selection, Speed, TaskStep, Travel};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::chance::Chance;
-use recraft_sim::code;
+use recraft_sim::codec;
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
 use recraft_worker::{Answer, LogFile, Request, read_log, serve};
@@ -111,8 +111,8 @@ fn of_text(text: &str, asker: Asker) -> Opening {
 
 fn as_of(text: &str, edition: Edition, asker: Asker) -> Opening {
     let mut answer = None;
-    let request = code::write(&Request::Play { text: text.into(), edition });
-    serve(&request, &mut |bytes| answer = code::read_own(bytes).ok());
+    let request = codec::write(&Request::Play { text: text.into(), edition });
+    serve(&request, &mut |bytes| answer = codec::read_own(bytes).ok());
     let Some(Answer::Played(played)) = answer else { panic!("{answer:?}") };
     Opening::Written(Box::new(Written { played, asker }), StartAt::Beginning)
 }

@@ -6,8 +6,8 @@
 use std::rc::Rc;
 
 use recraft_history::Restoring;
-use recraft_script::library::Entry;
-use recraft_script::practice::again;
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::again;
 use recraft_session::{Saved, Session};
 use recraft_sim::setup::Setup;
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_session::Action;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::App;

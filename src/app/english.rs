@@ -1,7 +1,7 @@
 //! The English texts beside those of another language. People know many things by their English names, and search for these.
 
-use recraft_script::library::Entry;
-use recraft_words::table::{self, Table};
+use recraft_i18n::table::{self, Table};
+use recraft_scenario::library::Entry;
 
 use crate::browser;
 use crate::msg::Msg;
@@ -24,7 +24,7 @@ pub enum English {
 impl English {
     /// Loads the texts, if the page needs them and they are not there yet.
     pub fn fetch(&mut self, page: &Page) {
-        if recraft_words::language() == "en" || !matches!(self, Self::Missing) {
+        if recraft_i18n::language() == "en" || !matches!(self, Self::Missing) {
             return;
         }
         *self = Self::Coming;

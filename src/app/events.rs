@@ -3,7 +3,7 @@
 //! Events come from the activity and its session ([`Event`]), from the dialogs ([`DialogEvent`]), and from links that have been
 //! read ([`LinkOutcome`]). Their sources cannot call the listeners, so the events wait until the page takes them.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::activity::Event;
 use crate::browser;

@@ -1,16 +1,16 @@
 //! The words of the papers in the search. Each has a definition, and leads to a place that shows it.
 
 use recraft_checks::Property;
+use recraft_explain::words::checks;
+use recraft_explain::words::papers::{Rpc, Variable, is_reply};
+use recraft_i18n::punctuation::{paragraph, with_full_stop};
+use recraft_i18n::t;
 use recraft_protocol::config::{ConfigEntry, MembershipStep};
 use recraft_protocol::message::{Body, Candidacy};
 use recraft_session::examples::{Examples, Wanted};
 use recraft_session::input::Source;
 use recraft_session::preset::title;
 use recraft_session::{Action, Preset, Selection};
-use recraft_telling::words::checks;
-use recraft_telling::words::papers::{Rpc, Variable, is_reply};
-use recraft_words::punctuation::{paragraph, with_full_stop};
-use recraft_words::t;
 
 use super::App;
 use crate::features::inspector::view::parts::TITLE;

@@ -1,9 +1,9 @@
 //! Which questions count for a hand-in, and what the card says about an answer that does not.
 
+use recraft_i18n::t;
 use recraft_session::input::Source;
 use recraft_session::{Grading, LessonCard, QuestionStatus, ReaderState};
 use recraft_share::hand_in::Answer;
-use recraft_words::t;
 
 use super::App;
 use crate::features::tasks::answer_notes::missing_answers;

@@ -1,7 +1,7 @@
 //! The header: the name of the lab, the tabs, Search and Help. The Sandbox adds New run, Share and Details, and a lesson its heading.
 
+use recraft_i18n::t;
 use recraft_session::Preset;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::tabs::{HeaderTab, tabs};

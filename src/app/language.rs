@@ -1,6 +1,6 @@
 //! Changes the language: the page is loaded again in the new language, at the same place.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::activity::Activity;
 use crate::browser;

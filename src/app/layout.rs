@@ -7,10 +7,10 @@ mod stage_notes;
 
 use std::rc::Rc;
 
+use recraft_explain::outline::Outline;
+use recraft_i18n::t;
 use recraft_lesson::{Layout, Spot};
 use recraft_session::{Action, Guide, MoveStep, ReaderState, Selection, TaskCard};
-use recraft_telling::outline::Outline;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::tabs::HeaderTab;

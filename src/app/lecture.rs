@@ -1,10 +1,10 @@
 //! Presents a lecture: opens each item through the feature that it belongs to, and leads from one item to the next.
 
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
 use recraft_session::input::{Intent, LectureContext, SlideStep, Source, StepRange};
 use recraft_session::link::Start;
 use recraft_session::{Action, LessonStep};
-use recraft_words::t;
 
 use super::App;
 use crate::activity::{Arrival, Opening};

@@ -1,6 +1,6 @@
 //! Opens the slide that a URL names: from a bookmark or a link, after a reload, and with the browser's Back and Forward buttons.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::browser;
 use crate::features::lecture::list::Lecture;

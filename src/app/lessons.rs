@@ -1,7 +1,7 @@
 //! Connects the library, the course and practice. A message that needs the library waits until it is loaded.
 
+use recraft_i18n::t;
 use recraft_session::{Action, Grading, LessonStep, RulebookPage};
-use recraft_words::t;
 
 use super::App;
 use crate::features::introductions::STORIES;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use super::{App, header};

@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
+use recraft_explain::facts::Facts;
+use recraft_explain::now::Now;
+use recraft_explain::outline::Outline;
 use recraft_session::draft::Planned;
 use recraft_session::feed::Feed;
 use recraft_session::{LessonCard, MoveCard, Playback, ReaderState, Session, TaskCard, YouCard};
-use recraft_telling::facts::Facts;
-use recraft_telling::now::Now;
-use recraft_telling::outline::Outline;
 
 use crate::app::views::View;
 use crate::features::inspector::cards::Inspected;

@@ -1,11 +1,11 @@
 //! The ways into the Sandbox: with the user's own run, with the run of a lesson, or with a new one.
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_protocol::settings::Settings;
 use recraft_scene::lanes::Detail;
 use recraft_session::branches::protocol_changes;
 use recraft_session::{Action, Preset, Travel};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use super::App;
 use crate::activity::{Activity, Opening};

@@ -2,21 +2,21 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::rulebook::{plain_text, result};
+use recraft_explain::words::rules::{rule_question, rule_source};
+use recraft_explain::words::settings::{mistake_meaning, mistake_title};
+use recraft_i18n::t;
+use recraft_i18n::table::using;
 use recraft_lesson::Part;
 use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::settings::Extensions;
 use recraft_rules::book::Line;
-use recraft_script::library::{self, Shelf};
+use recraft_scenario::library::{self, Shelf};
 use recraft_session::acts::{Act, client};
 use recraft_session::preset::title;
 use recraft_session::{Action, PinAction, Preset, RulebookPage, Selection, Travel};
 use recraft_sim::like::Like;
-use recraft_telling::words::rulebook::{plain_text, result};
-use recraft_telling::words::rules::{rule_question, rule_source};
-use recraft_telling::words::settings::{mistake_meaning, mistake_title};
-use recraft_words::t;
-use recraft_words::table::using;
 
 use crate::app::App;
 use crate::app::english::English;

@@ -2,10 +2,10 @@
 //! stored.
 
 use recraft_film::page::FIRST_CHAPTER;
+use recraft_i18n::punctuation::signs;
 use recraft_session::link::{Start, parse};
 use recraft_session::{Action, LessonStep, RulebookPage, Session, measure};
 use recraft_sim::command::Command;
-use recraft_words::punctuation::signs;
 use yew::Callback;
 
 use super::frame::Clock;

@@ -1,7 +1,7 @@
 //! The tabs of the header. Sandbox shows the user's own run, and Rules a run of its own. The others open a page over the run.
 
+use recraft_i18n::t;
 use recraft_session::RulebookPage;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::rulebook::page::opening;

@@ -1,6 +1,6 @@
 //! The timeline of the whole page. Closed, it is the row of steps. Open, it shows the nodes, the messages or the charts.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::features::lanes::{self, bar};

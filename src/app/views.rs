@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_session::Session;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::App;

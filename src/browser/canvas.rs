@@ -26,7 +26,7 @@ thread_local! {
 pub(super) fn hidden() -> Option<(HtmlCanvasElement, CanvasRenderingContext2d)> {
     let canvas = document()?.create_element("canvas").ok()?.dyn_into::<HtmlCanvasElement>().ok()?;
     // It cannot inherit the language, which decides the shapes of Chinese characters.
-    canvas.set_lang(recraft_words::language_tag());
+    canvas.set_lang(recraft_i18n::language_tag());
     let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     Some((canvas, context))
 }

@@ -1,7 +1,7 @@
 //! The files with the hand-ins of a class. `assets/hand-ins.js` gives them to the unpacker.
 
-use recraft_sim::code::read_own;
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_sim::codec::read_own;
 use recraft_worker::Piece;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

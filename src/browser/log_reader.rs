@@ -15,7 +15,7 @@ fn main() {
 #[must_use]
 pub fn answer(request: &[u8], words: Option<String>) -> Vec<u8> {
     // The page has already loaded the same table.
-    let _ = words.map(recraft_words::load);
+    let _ = words.map(recraft_i18n::load);
     let mut last = Vec::new();
     recraft_worker::serve_logs(request, &mut |answer| last = answer.to_vec());
     last

@@ -4,7 +4,7 @@
 
 mod serve;
 
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 fn main() {
@@ -22,7 +22,7 @@ fn main() {
 #[wasm_bindgen]
 #[must_use]
 pub fn speak(table: String) -> bool {
-    recraft_words::load(table).is_ok()
+    recraft_i18n::load(table).is_ok()
 }
 
 /// Draws a figure. The request and the answer are JSON, and `library` has the scenarios in the form that the page loads.

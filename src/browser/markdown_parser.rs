@@ -1,7 +1,7 @@
 //! The page's side of the program in `markdown.rs`.
 
 use recraft_markdown::Document;
-use recraft_sim::code;
+use recraft_sim::codec;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
@@ -25,8 +25,8 @@ impl MarkdownParser {
 
     /// `None` if the program has failed.
     pub fn parse(&self, texts: impl Iterator<Item = String>) -> Option<Vec<Document>> {
-        let request = code::write(&texts.collect::<Vec<_>>());
+        let request = codec::write(&texts.collect::<Vec<_>>());
         let response = self.0.call1(&JsValue::NULL, &Uint8Array::from(&request[..])).ok()?;
-        code::read_own(&response.dyn_into::<Uint8Array>().ok()?.to_vec()).ok()
+        codec::read_own(&response.dyn_into::<Uint8Array>().ok()?.to_vec()).ok()
     }
 }

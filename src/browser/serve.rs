@@ -18,7 +18,7 @@ pub fn serve_page(serve: impl Fn(&[u8], &mut dyn FnMut(&[u8])) + 'static) -> boo
     let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
         // A string contains the texts in the reader's language. It comes before the first request.
         if let Some(words) = event.data().as_string() {
-            let _ = recraft_words::load(words);
+            let _ = recraft_i18n::load(words);
         }
         if let Ok(request) = event.data().dyn_into::<Uint8Array>() {
             serve(&request.to_vec(), &mut |answer| post(&page, answer));

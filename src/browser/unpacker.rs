@@ -3,7 +3,7 @@
 
 use std::io::{self, BufReader, Read, Seek, SeekFrom};
 
-use recraft_marks::Piece;
+use recraft_grading::Piece;
 use recraft_unpacker::Unpacker;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -20,7 +20,7 @@ fn main() {}
 #[wasm_bindgen]
 pub fn unpack(words: String, places: Vec<String>, files: Vec<JsValue>, are_tables: bool) -> Vec<u8> {
     // The page has already loaded the same table.
-    let _ = recraft_words::load(words);
+    let _ = recraft_i18n::load(words);
     let mut pieces: Vec<Piece> = Vec::new();
     let mut keep = |piece| pieces.push(piece);
     // The page stops a worker by ending it.
@@ -30,7 +30,7 @@ pub fn unpack(words: String, places: Vec<String>, files: Vec<JsValue>, are_table
         let file = file.map(|blob| BufReader::with_capacity(CHUNK_BYTES, File { blob, at: 0 }));
         if are_tables { unpacker.add_table(&place, file) } else { unpacker.add_file(&place, file) }
     }
-    recraft_sim::code::write(&pieces)
+    recraft_sim::codec::write(&pieces)
 }
 
 /// A file on the teacher's disk. The zip of a class can contain films, and be larger than the memory.

@@ -16,7 +16,7 @@ fn left(field: &str) -> Option<JsValue> {
 pub fn load_words() {
     if let Some(table) = left("table").and_then(|table| table.as_string()) {
         // A table from another build is ignored.
-        let _ = recraft_words::load(table);
+        let _ = recraft_i18n::load(table);
     }
 }
 

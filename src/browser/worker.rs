@@ -8,7 +8,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use recraft_words::t;
+use recraft_i18n::t;
 use recraft_worker::Program;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -129,7 +129,7 @@ impl Inner {
             Some(bytes) if self.ready.get() => self.tell(Ok(bytes)),
             Some(_) => {
                 self.ready.set(true);
-                if let Some(words) = recraft_words::source() {
+                if let Some(words) = recraft_i18n::source() {
                     // Fails only for values that cannot be copied, and a string can.
                     let _ = self.worker.post_message(&words.into());
                 }
@@ -182,7 +182,7 @@ extern "C" {
 /// Runs [`Program::Logs`] without a worker. The page waits while it reads.
 pub fn read_log_here(request: Vec<u8>, hear: impl FnOnce(Result<Vec<u8>, WorkFailure>) + 'static) {
     spawn_local(async move {
-        let answer = read_log(request, recraft_words::source().map(Into::into)).await;
+        let answer = read_log(request, recraft_i18n::source().map(Into::into)).await;
         let bytes = answer.ok().and_then(|bytes| bytes.dyn_into::<Uint8Array>().ok());
         hear(bytes.map(|bytes| bytes.to_vec()).ok_or(WorkFailure::NotLoaded));
     });

@@ -1,6 +1,6 @@
 //! The frame of the side column: its tabs or its title, its sections, and the button that keeps it open.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::browser::focus;

@@ -1,15 +1,15 @@
 //! The settings for regions, single links, disks and clients. Each change is a command of the run.
 
+use recraft_explain::words::environment::{link_words, site, span};
+use recraft_i18n::NodeNames;
+use recraft_i18n::punctuation::with_colon;
+use recraft_i18n::{t, tn};
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_session::acts::region;
 use recraft_session::{Action, Session};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Environment, LinkSetup, REGIONS_MAX, Region, Site};
-use recraft_telling::words::environment::{link_words, site, span};
-use recraft_words::NodeNames;
-use recraft_words::punctuation::with_colon;
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::value_of;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::{Importance, Kind};
+use recraft_i18n::t;
 use recraft_protocol::table::SmallSet;
 use recraft_session::feed::{Feed, Line};
 use recraft_session::{Action, Selection};
-use recraft_telling::words::{Importance, Kind};
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;

@@ -1,12 +1,12 @@
 //! The help: the language and the theme, what the keys do, and what the symbols on the stage mean.
 
+use recraft_explain::words::legend::{Item, Mark, legend};
+use recraft_explain::words::papers::Rpc;
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::t;
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::legend_mark;
 use recraft_session::{acts, link};
-use recraft_telling::words::legend::{Item, Mark, legend};
-use recraft_telling::words::papers::Rpc;
-use recraft_words::punctuation::with_brackets;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{languages, value_of};
@@ -211,7 +211,7 @@ fn language_menu(on: &Callback<Msg>) -> Html {
         .child(el("span").child(t!("Language")))
         .child(el("select").class("select").id("language").on_change(chosen).children(
             languages().into_iter().map(|(name, own_name)| {
-                let is_spoken = name == recraft_words::language();
+                let is_spoken = name == recraft_i18n::language();
                 el("option")
                     .attr("lang", name.clone())
                     .value(name)

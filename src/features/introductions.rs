@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use recraft_protocol::types::NodeId;
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 
 use crate::activity::Activity;
 use crate::page::library::scenarios;

@@ -1,11 +1,11 @@
 //! The legend, which explains the symbols that are on the stage. It is a section of the side column.
 
+use recraft_explain::words::legend::{Mark, legend as all_items};
+use recraft_i18n::t;
 use recraft_protocol::table::SmallSet;
 use recraft_scene::lanes::Detail;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
-use recraft_telling::words::legend::{Mark, legend as all_items};
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::help::sign;

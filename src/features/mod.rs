@@ -47,9 +47,9 @@ pub mod you;
 
 use std::rc::Rc;
 
+use recraft_i18n::NodeNames;
 use recraft_scene::palette::Theme;
 use recraft_session::Selection;
-use recraft_words::NodeNames;
 use yew::Callback;
 
 use crate::msg::Msg;

@@ -1,7 +1,7 @@
 //! The sentence above the stage: what is happening now, and why.
 
-use recraft_telling::now::Now;
-use recraft_words::t;
+use recraft_explain::now::Now;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::ui::element::{el, p, section};

@@ -1,11 +1,11 @@
 //! The buttons that play the same run with another setting from its beginning.
 
 use recraft_history::edit::Edit;
+use recraft_i18n::t;
 use recraft_protocol::settings::{Extensions, MembershipScheme, Settings};
 use recraft_session::branches::protocol_changes;
 use recraft_session::{Action, PinAction, Session};
 use recraft_sim::command::{Command, TimedCommand};
-use recraft_words::t;
 
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, fragment};

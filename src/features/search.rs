@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::full_width::narrowed;
+use recraft_i18n::safe_name::is_invisible;
+use recraft_i18n::t;
+use recraft_i18n::wide::is_wide;
 use recraft_sim::order::Order;
-use recraft_words::full_width::narrowed;
-use recraft_words::safe_name::is_invisible;
-use recraft_words::t;
-use recraft_words::wide::is_wide;
 use yew::prelude::*;
 
 use crate::browser::{focus, value_of};
@@ -315,7 +315,7 @@ mod tests {
     #[test]
     fn a_long_name_is_found_as_it_is_typed_and_as_it_is_copied() {
         let name = "kube-master01.fra.example.com";
-        let shown = recraft_words::safe_name::safe_name(name);
+        let shown = recraft_i18n::safe_name::safe_name(name);
         assert_ne!(shown, name);
         let crash = |node: &str| Entry {
             title: format!("Crash {node}"),

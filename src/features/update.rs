@@ -2,7 +2,7 @@
 //!
 //! It is no notice: a notice answers an action and goes with the next one, but the offer stays until the user decides.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::{Callback, Html};
 
 use crate::msg::{Msg, UpdateMsg};

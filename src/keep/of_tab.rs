@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use recraft_sim::code::{self, Codec};
+use recraft_sim::codec::{self, Codec};
 
 use super::{Storage, get, set};
 
@@ -40,11 +40,11 @@ impl OfTab {
 
     /// `None` also if it is damaged.
     pub fn value<T: Codec>(&self) -> Option<T> {
-        code::read_own(&bytes_of(&self.text()?)?).ok()
+        codec::read_own(&bytes_of(&self.text()?)?).ok()
     }
 
     pub fn set_value(&self, value: &impl Codec) {
-        self.set_text(&text_of(code::write(value)));
+        self.set_text(&text_of(codec::write(value)));
     }
 
     pub fn forget(&self) {

@@ -3,14 +3,14 @@
 use std::fmt;
 
 use recraft_history::MarkKind;
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::t;
 use recraft_trace::event::{Line, MessageId, Node, Role, What};
 use recraft_trace::incident::{Incident, incidents, main_incident};
 use recraft_trace::read::phrases;
 use recraft_trace::rules::{Broken, Finding, broken, suspected};
 use recraft_trace::state::NodeState;
 use recraft_trace::{Change, Report, Trace, words};
-use recraft_words::punctuation::with_brackets;
-use recraft_words::t;
 use recraft_worker::{LineStarts, LogFile, LogFiles, LogStory, ReadLog};
 
 use super::marks::{Stretch, marks, stretches};

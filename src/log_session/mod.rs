@@ -11,6 +11,7 @@ mod until;
 use std::rc::Rc;
 
 use recraft_history::{MarkKind, Stop};
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{Diagram, Look};
@@ -18,7 +19,6 @@ use recraft_session::past::{LookAt, TimeWindow};
 use recraft_session::{Action, Playback, Selection, Speed, Travel};
 use recraft_trace::event::Node;
 use recraft_trace_scene::Logged;
-use recraft_words::t;
 
 #[cfg(test)]
 pub use content::log_of;

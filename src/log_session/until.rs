@@ -1,8 +1,8 @@
 //! Conditions about a log: a few of the scenario language, with the names of nodes in the log.
 
+use recraft_i18n::t;
 use recraft_trace::event::{Cluster, Line, Node, Role};
 use recraft_trace::state::NodeState;
-use recraft_words::t;
 
 use super::Log;
 

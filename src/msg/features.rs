@@ -36,7 +36,7 @@ pub enum LessonsMsg {
     /// Start the stop that comes next for this reader.
     Continue,
     /// Open a story or a quiz where the reader still has something to answer.
-    DoWork(recraft_script::chapters::ChapterWork),
+    DoWork(recraft_scenario::chapters::ChapterWork),
     /// Open a story at this step, with a way back to the question on the stage.
     Review(super::Chapter, usize),
     /// Open the run of this line of the rulebook, with a way back to the story on the stage.

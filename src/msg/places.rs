@@ -1,7 +1,7 @@
 //! The places that a user can open: the parts of the side column, the levels of the timeline, the chapters of the map, and the dialogs.
 
-use recraft_script::chapters::ChapterWork;
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_scenario::chapters::ChapterWork;
 
 /// Defines the views that captions and links can open. Each one has its name in captions, and its number in links. The
 /// number never changes, and is never used for another view.

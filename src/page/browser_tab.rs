@@ -6,7 +6,7 @@
 //!
 //! During a lecture, each slide has an entry. Its URL names the slide, whichever visit is on the stage.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::activity::Activity;
 use crate::browser::{self, Listener};

@@ -7,7 +7,7 @@
 //! (or `?embed=1 …` with the page itself, which loads more at once). `assets/embed.js` reads four more
 //! before the program is loaded: `size`, `start`, `autoplay` and `film`.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 /// The parts of an embedded lab that can be hidden. Links and the style sheet use the same names.
 pub const PARTS: [&str; 8] = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools"];

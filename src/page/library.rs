@@ -5,10 +5,10 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use recraft_script::library::{Entry, course, experiments, lectures, library, line_runs, templates};
-use recraft_script::most_similar;
+use recraft_i18n::t;
+use recraft_scenario::library::{Entry, course, experiments, lectures, library, line_runs, templates};
+use recraft_scenario::most_similar;
 use recraft_sim::run::Run;
-use recraft_words::t;
 
 use crate::browser;
 use crate::msg::{LessonsMsg, Msg};

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::lists::all_of;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::wide::word_count;
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::observation::{Leadership, Observation};
 use recraft_protocol::types::NodeSet;
 use recraft_session::feed::Line;
 use recraft_sim::event::What;
-use recraft_telling::words::lists::all_of;
-use recraft_words::punctuation::signs;
-use recraft_words::wide::word_count;
-use recraft_words::{NodeNames, t};
 use yew::{AttrValue, Callback};
 
 use crate::browser::Timeout;
@@ -168,11 +168,11 @@ fn sentences(lines: &[Rc<Line>], names: &NodeNames) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
+    use recraft_i18n::NUMBERS;
     use recraft_protocol::types::ClusterId;
     use recraft_session::{Action, Preset, Session, Travel};
     use recraft_sim::command::Command;
     use recraft_sim::presets::figure_3_parts;
-    use recraft_words::NUMBERS;
 
     use super::*;
 

@@ -1,12 +1,12 @@
 //! What the page does when another activity comes onto the stage: the keyboard focus, the dialog, and what it says. The
 //! activity itself is in [`crate::activity`].
 
+use recraft_i18n::t;
 use recraft_lesson::Layout;
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 use recraft_session::link::{Start, chance_of_new_runs};
 use recraft_session::{Preset, RulebookPage};
 use recraft_sim::chance::Chance;
-use recraft_words::t;
 use recraft_worker::PlayedScenario;
 
 use super::Page;

@@ -1,6 +1,6 @@
 //! The parts that the cards below the picture share: that of a lesson, and that of a reader who is a node.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;

@@ -1,6 +1,6 @@
 //! A text that the user can copy with one press.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::browser::copy_from;

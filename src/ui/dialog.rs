@@ -1,7 +1,7 @@
 //! A dialog over the run, with a title. Its button, a click beside it, and Escape close it. A *page* is a dialog that covers the
 //! whole window.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;

@@ -1,6 +1,6 @@
 //! The way back to a text that another one has replaced in an editor.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;

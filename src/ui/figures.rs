@@ -1,8 +1,8 @@
 //! The measured figures of a part of a run, in words. The charts and the comparison of branches show the same ones.
 
+use recraft_explain::words::lists::duration;
 use recraft_history::measure::{Figures, Lasted};
-use recraft_telling::words::lists::duration;
-use recraft_words::t;
+use recraft_i18n::t;
 
 /// The names of the figures, in the order of [`values`].
 pub fn names() -> [&'static str; 5] {

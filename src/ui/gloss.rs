@@ -1,9 +1,9 @@
 //! Explains technical terms in a sentence. The first use of a term is marked, and shows its meaning when the
 //! user points at it or presses it. The help dialog lists all terms.
 
-use recraft_telling::words::papers::Variable;
-use recraft_words::t;
-use recraft_words::wide::is_wide;
+use recraft_explain::words::papers::Variable;
+use recraft_i18n::t;
+use recraft_i18n::wide::is_wide;
 use yew::prelude::*;
 
 use crate::ui::element::{Element, Piece, el, fragment};

@@ -4,16 +4,16 @@
 //! stop for Tab. The arrow keys lead to the others.
 //!
 //! The text of a caption has the numbers of its nodes. They give the colours, and only here do they become the names of the run.
-//! So the sentences that the lab writes for a caption use [`NUMBERS`](recraft_words::NUMBERS), as authors do.
+//! So the sentences that the lab writes for a caption use [`NUMBERS`](recraft_i18n::NUMBERS), as authors do.
 
+use recraft_i18n::NodeNames;
+use recraft_i18n::punctuation::with_whole_logs;
 use recraft_lesson::{Emphasis, Phrase, Shown, nodes_by_name, pieces, read_links};
+use recraft_scenario::lesson::is_long_caption;
 use recraft_scene::name_look::{self, Look};
 use recraft_scene::palette::{Theme, Tone};
-use recraft_script::lesson::is_long_caption;
 use recraft_session::Session;
 use recraft_sim::server::Server;
-use recraft_words::NodeNames;
-use recraft_words::punctuation::with_whole_logs;
 use yew::prelude::*;
 
 use crate::browser::focus_sibling;

@@ -1,7 +1,7 @@
 //! A notice: what failed, why, and what to do. It stays until the user closes it or another action succeeds.
 
+use recraft_i18n::t;
 use recraft_session::Action;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::icon::Icon;

@@ -1,12 +1,12 @@
 //! Buttons, and their callbacks. [`press`] is not generic, so that the program contains it only once.
 
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_session::acts::Act;
 use recraft_session::input::{Intent, Source};
 use recraft_session::{Action, Selection};
 use recraft_sim::command::Command;
-use recraft_words::punctuation::with_brackets;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::icon::Icon;

@@ -7,9 +7,9 @@
 //! The card is as high as its highest step, so that the picture keeps its size from step to step. For this, it lays out
 //! invisible copies of the longest steps in the same place. Only the browser knows where their lines break.
 
-use recraft_script::lesson::is_long_caption;
+use recraft_i18n::wide::columns;
+use recraft_scenario::lesson::is_long_caption;
 use recraft_sim::order::Order;
-use recraft_words::wide::columns;
 
 use crate::ui::element::{Element, div, el, fragment, span};
 

@@ -1,9 +1,9 @@
 //! The words and numbers of the rulebook's lines.
 
+use recraft_explain::words::rulebook::{STRUCK, is_own_choice, text};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_rules::book::{Line, LineSet};
-use recraft_telling::words::rulebook::{STRUCK, is_own_choice, text};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use super::element::{Element, el, fragment, span};
 

@@ -6,10 +6,10 @@
 use std::rc::Rc;
 
 use recraft_film::data_address;
+use recraft_scenario::library::Entry;
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::svg;
 use recraft_scene::thumbnail::thumbnail;
-use recraft_script::library::Entry;
 use yew::prelude::*;
 
 use crate::browser::Timeout;

@@ -1,6 +1,6 @@
 //! Reads a time as people type it: `1200`, `1 200`, `1200,5`, `900 ms` or `1.2 s`. Without a unit, it is in milliseconds.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 /// The names of each unit, with its microseconds.
 const UNITS: [(&[&str], f64); 4] = [

@@ -1,6 +1,6 @@
 //! The link from an embedded lab to the whole lab.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::browser;

@@ -1,8 +1,8 @@
-//! Short texts that only the page needs. The texts about the protocol are in `recraft_telling::words`.
+//! Short texts that only the page needs. The texts about the protocol are in `recraft_explain::words`.
 
+use recraft_i18n::wide::is_wide_letter;
+use recraft_i18n::{NodeNames, decimal_mark};
 use recraft_session::Selection;
-use recraft_words::wide::is_wide_letter;
-use recraft_words::{NodeNames, decimal_mark};
 
 /// A time in milliseconds, with one decimal place.
 pub fn milliseconds(us: u64) -> String {

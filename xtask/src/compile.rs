@@ -17,7 +17,7 @@ pub const PACKAGE: &str = "recraft-lab";
 const QUICK_FLAGS: [&str; 3] = ["-Cdebug-assertions=off", "-Coverflow-checks=off", "-Ccodegen-units=16"];
 
 /// The crate that is optimised for the tests, but not for the quick page. The frames of the Sandbox do not depend on it.
-const UNOPTIMISED: &str = "recraft-logs";
+const UNOPTIMISED: &str = "recraft-log-solver";
 
 /// Compiles these programs for the release page. Like Trunk, it names no package, so both get the same features of libraries.
 pub fn release(programs: &[&str]) -> Outcome {

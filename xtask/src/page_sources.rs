@@ -110,7 +110,7 @@ mod tests {
         let Sources(sources) = Sources::find().unwrap();
         assert!(sources.iter().all(|source| source.exists()), "{sources:?}");
         let has = |folder: &str| sources.contains(&project::root().join(folder));
-        assert!(has("crates/protocol") && has("crates/engine/logs"), "{sources:?}");
+        assert!(has("crates/protocol") && has("crates/engine/log-solver"), "{sources:?}");
         assert!(!has("crates/apps/cli") && !has("crates/tools/workspace-hack"), "{sources:?}");
     }
 }

@@ -128,10 +128,10 @@ mod tests {
 
     #[test]
     fn a_crate_is_found_by_its_name_or_its_folder() {
-        let chosen = soak("sim recraft-trace crates/lab/script/ lab e2e");
+        let chosen = soak("sim recraft-trace crates/lab/scenario/ lab e2e");
         assert_eq!(
             chosen.native_packages().unwrap(),
-            ["recraft-sim", "recraft-trace", "recraft-script", "recraft-lab"]
+            ["recraft-sim", "recraft-trace", "recraft-scenario", "recraft-lab"]
         );
         assert_eq!(chosen.parts().unwrap(), [Part::Native, Part::EndToEnd]);
         assert_eq!(soak("src/").native_packages().unwrap(), ["recraft-lab"]);

@@ -144,7 +144,7 @@
 //! | 6. If it has missed several epochs, it pulls again | [`pull_again_if_behind`][catch_up] |
 //! | 7. It handles the latest request that it had to refuse | [`keep_if_early`][early], [`handle_early_request`][early] |
 //!
-//! The stories in `crates/lab/script/tests/raft` of the repository show all this at work, with what each node did and why.
+//! The stories in `crates/lab/scenario/tests/raft` of the repository show all this at work, with what each node did and why.
 //!
 //! [append]: ../src/recraft_protocol/node/append.rs.html
 //! [boundary]: ../src/recraft_protocol/node/boundary.rs.html

@@ -1,7 +1,7 @@
 //! The bar above an embedded lab: its title, the number of violations if there are any, and the link to the
 //! whole page.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::features::help::help_button;

@@ -6,7 +6,7 @@ pub mod bar;
 mod position;
 mod remote;
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::{AttrValue, Callback};
 
 use crate::browser::{Host, Peer, Value, whole_lab};

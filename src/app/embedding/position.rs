@@ -3,7 +3,7 @@
 //! Each caption, question and answer is a position, also on a side road. The solution of a challenge is one more. While the run
 //! plays to a position, it counts as being there. So a press on the way leads one position further, and none is lost.
 
-use recraft_script::moves::Challenge;
+use recraft_scenario::moves::Challenge;
 use recraft_session::LessonCard;
 use recraft_session::input::{Intent, Source};
 

@@ -1,10 +1,10 @@
 //! The embedding page controls the lab: its requests, and the responses.
 
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
 use recraft_session::input::Source;
 use recraft_session::{Action, LessonStep, Travel};
 use recraft_sim::command::Command;
-use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
 use super::api::{HostRequest, Level, Read, Refusal, What, last_seq, reachable, read, state};

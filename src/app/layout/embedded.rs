@@ -1,6 +1,6 @@
 //! The layout of a lab inside another page.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::app::App;

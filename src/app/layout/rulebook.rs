@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use recraft_explain::outline::Outline;
+use recraft_i18n::t;
 use recraft_session::RulebookPage;
-use recraft_telling::outline::Outline;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::app::tabs::HeaderTab;

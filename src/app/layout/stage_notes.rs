@@ -1,8 +1,8 @@
 //! The notice on top of the stage, with the button that leads on from it.
 
+use recraft_i18n::t;
 use recraft_session::input::Intent;
 use recraft_session::{Travel, question_counts};
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::app::App;

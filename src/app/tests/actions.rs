@@ -202,7 +202,7 @@ fn the_log_table_keeps_entries_before_an_epoch_boundary() {
     play_for_ms(&mut session, 3000);
     session.refresh();
     for server in session.world().servers() {
-        let log = recraft_telling::node_log::NodeLog::of(server.node_or_disk().durable());
+        let log = recraft_explain::node_log::NodeLog::of(server.node_or_disk().durable());
         assert_eq!(log.first(), 1);
         let boundaries =
             (1..=log.last()).filter(|&index| log.at(index).is_some_and(|page| page.entry.ends_epoch()));
@@ -288,7 +288,7 @@ fn a_crashed_node_shows_only_its_persistent_state() {
         .nodes
         .iter()
         .find(|item| item.id == node)
-        .map(recraft_telling::outline::NodeItem::line);
+        .map(recraft_explain::outline::NodeItem::line);
     assert!(down.is_some_and(|line| line.ends_with("commit index unknown while it is down")));
 }
 

@@ -1,7 +1,7 @@
 //! Challenges on the whole page: what an attempt keeps, when a hint comes, and the switch of a wrong rule.
 
 use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_script::moves::{Ending, cut_around};
+use recraft_scenario::moves::{Ending, cut_around};
 
 use super::lab::Lab;
 

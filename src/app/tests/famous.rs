@@ -1,7 +1,7 @@
 //! The way to a famous failure, and from its end to the Sandbox.
 
+use recraft_scenario::library::Shelf;
 use recraft_scene::lanes::Detail;
-use recraft_script::library::Shelf;
 
 use super::lab::Lab;
 use crate::features::search::found;

@@ -1,11 +1,11 @@
 //! The words of the papers in the search.
 
+use recraft_explain::node_log::NodeLog;
+use recraft_explain::words::papers::{Rpc, Variable, message_name};
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::types::NodeId;
 use recraft_session::Selection;
 use recraft_sim::flight::Cargo;
-use recraft_telling::node_log::NodeLog;
-use recraft_telling::words::papers::{Rpc, Variable, message_name};
 
 use super::lab::Lab;
 use crate::features::search::{Entry, found};

@@ -4,6 +4,7 @@ mod causes;
 mod differences;
 mod quorums;
 
+use recraft_explain::words::downtime::total;
 use recraft_history::edit::PinId;
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Detail, Lane, PinKey};
@@ -11,7 +12,6 @@ use recraft_search::explore::{Campaign, Knobs};
 use recraft_session::{Action, PinAction, Selection};
 use recraft_sim::command::Command;
 use recraft_sim::downtime::{Total, totals_by_keys};
-use recraft_telling::words::downtime::total;
 
 use super::lab::Lab;
 use crate::msg::{LaneItem, LanesMsg, Msg};

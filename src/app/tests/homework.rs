@@ -1,7 +1,7 @@
 //! Chapters as homework: from the teacher's link through stories and quizzes to the marks.
 
-use recraft_script::chapters::{ChapterWork, Chapters};
-use recraft_script::library::{Entry, course};
+use recraft_scenario::chapters::{ChapterWork, Chapters};
+use recraft_scenario::library::{Entry, course};
 use recraft_session::{Action, LessonStep, ReaderState};
 use recraft_share::hand_in::{Answer, Work, read};
 use recraft_worker::Piece;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use recraft_protocol::edition::Edition;
 use recraft_session::Session;
-use recraft_sim::code::{read_own, write};
+use recraft_sim::codec::{read_own, write};
 use recraft_worker::{Answer, Request};
 use yew::Callback;
 

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
+use recraft_explain::fate::fields::{Name, Value};
+use recraft_explain::words::papers::Variable;
 use recraft_lesson::Part;
 use recraft_protocol::message::Body;
 use recraft_protocol::types::NodeId;
-use recraft_script::library::{Entry, course};
+use recraft_scenario::library::{Entry, course};
 use recraft_session::{Action, Preset, Selection, Session, Travel};
 use recraft_sim::chance::Chance;
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Cargo, Endpoint, FlightId};
-use recraft_telling::fate::fields::{Name, Value};
-use recraft_telling::words::papers::Variable;
 
 use super::lab::Lab;
 use crate::features::inspector::cards::{Arrival, Inspected, MessageCard};

@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use recraft_lesson::{Lesson, Spot, Verb, YourMove};
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_scenario::lesson::script;
+use recraft_scenario::library::Entry;
+use recraft_scenario::moves::{Choice, instruction};
+use recraft_scenario::task::Judge;
+use recraft_scenario::{parse, play};
 use recraft_scene::view::View;
-use recraft_script::lesson::script;
-use recraft_script::library::Entry;
-use recraft_script::moves::{Choice, instruction};
-use recraft_script::task::Judge;
-use recraft_script::{parse, play};
 use recraft_session::input::{Effect, InputContext, Source, resolve};
 use recraft_session::{
     Action, LessonStep, MoveCard, MoveKind, MoveStep, Outcome, Preset, ReaderState, Session, TaskPlayer, Tool,

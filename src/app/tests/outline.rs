@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
+use recraft_explain::outline::{NodeItem, Outline};
 use recraft_lesson::Lesson;
 use recraft_protocol::types::NodeId;
+use recraft_scenario::lesson::script;
+use recraft_scenario::library::Entry;
+use recraft_scenario::{parse, play};
 use recraft_scene::compose::still;
 use recraft_scene::scene::{Face, LinkKind, Look, Mark, Scene};
 use recraft_scene::view::{BoardView, View};
-use recraft_script::lesson::script;
-use recraft_script::library::Entry;
-use recraft_script::{parse, play};
 use recraft_session::{Action, Preset, Session};
 use recraft_sim::command::Command;
 use recraft_sim::flight::Endpoint;
-use recraft_telling::outline::{NodeItem, Outline};
 
 use crate::features::lessons::course::english;
 use crate::features::outline::of_session;

@@ -3,7 +3,7 @@
 use recraft_history::edit::{Edit, PinId};
 use recraft_protocol::types::NodeId;
 use recraft_session::{Action, PinAction, Preset, Saved, Session, Travel};
-use recraft_sim::code;
+use recraft_sim::codec;
 use recraft_sim::command::Command;
 
 use super::lab::Lab;
@@ -92,7 +92,7 @@ fn after_a_reload_the_pins_are_found_in_slices() {
     let mut session = long_run();
     session.act(moved(600_000));
     session.finish_replays();
-    let saved: Saved = code::read_own(&code::write(&session.save())).unwrap();
+    let saved: Saved = codec::read_own(&codec::write(&session.save())).unwrap();
     let history = saved.replay(None).finish();
     let mut again = session.blank();
     again.restore(saved, history);

@@ -4,8 +4,8 @@ use recraft_protocol::message::{AppendRefusal, Body};
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::rules::Rule;
 use recraft_rules::book::{Line, LineSet, Protocol, function_without};
+use recraft_scenario::library::{Entry, course};
 use recraft_scene::view::RuleNotes;
-use recraft_script::library::{Entry, course};
 use recraft_session::{Action, Beside, LessonStep, RulebookPage, Selection, Travel};
 use recraft_sim::command::Command;
 use recraft_sim::flight::Cargo;
@@ -333,7 +333,7 @@ fn a_refused_vote_leads_to_its_line_with_the_values() {
 #[test]
 fn the_name_of_a_mistake_in_search_opens_its_line() {
     let mut lab = Lab::led("three");
-    let title = recraft_telling::words::settings::mistake_title(Mistake::DecideAlone);
+    let title = recraft_explain::words::settings::mistake_title(Mistake::DecideAlone);
     let entry = lab.app.entries(&[]).into_iter().find(|entry| entry.kind == "Rule" && entry.title == title);
     lab.send(entry.unwrap().does);
     assert!(lab.has("needed-never-alone") && lab.app.page.places.dialog.is_none());

@@ -6,18 +6,18 @@ use recraft_history::Moment;
 use recraft_lesson::{Layout, Part, Says};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
+use recraft_scenario::library::{Entry, course};
+use recraft_scenario::practice::{Question as Made, new_question};
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
 use recraft_scene::view::View;
-use recraft_script::library::{Entry, course};
-use recraft_script::practice::{Question as Made, new_question};
 use recraft_session::link::parse;
 use recraft_session::{Action, LessonStep, Preset, Session, TaskStep, Travel, YouCard, YouStep};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_share::scenario::{BEGINS, ScenarioLink};
 use recraft_share::text;
 use recraft_sim::chance::Chance;
-use recraft_sim::code;
+use recraft_sim::codec;
 use recraft_sim::command::Command;
 use recraft_worker::{Answer, Request, serve};
 
@@ -69,8 +69,8 @@ fn names_in(part: Part) -> Vec<String> {
 
 fn written(text: &str, edition: Edition, start: StartAt) -> Opening {
     let mut answer = None;
-    serve(&code::write(&Request::Play { text: text.into(), edition }), &mut |bytes| {
-        answer = code::read_own(bytes).ok();
+    serve(&codec::write(&Request::Play { text: text.into(), edition }), &mut |bytes| {
+        answer = codec::read_own(bytes).ok();
     });
     let Some(Answer::Played(played)) = answer else { panic!("{answer:?}") };
     Opening::Written(Box::new(Written { played, asker: Asker::Reader }), start)

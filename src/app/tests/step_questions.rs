@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use recraft_explain::words::steps::step_name;
+use recraft_i18n::NUMBERS;
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Detail};
 use recraft_search::explore::{Campaign, Knobs};
 use recraft_sim::command::Command;
-use recraft_telling::words::steps::step_name;
-use recraft_words::NUMBERS;
 
 use super::lab::Lab;
 use crate::msg::{LaneItem, LanesMsg, Msg};

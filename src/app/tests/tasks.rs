@@ -2,9 +2,9 @@
 
 use recraft_lesson::Part;
 use recraft_protocol::types::NodeId;
-use recraft_script::library::{Entry, course};
-use recraft_script::parse;
-use recraft_script::task::Judge;
+use recraft_scenario::library::{Entry, course};
+use recraft_scenario::parse;
+use recraft_scenario::task::Judge;
 use recraft_session::{Action, Preset, Session, Speed, TaskCard, TaskPlayer, TaskStep, Travel};
 use recraft_sim::command::Command;
 
@@ -237,7 +237,7 @@ fn in_a_task_with_forms_time_runs_after_each_action() {
     let split = parse(
         "recraft scenario 1\nnodes 6\nuntil everything is settled\nsplit c1 into n1 n2 n3 with keys up to m | n4 n5 n6 with keys from m",
     );
-    let split = recraft_script::play(&split.unwrap()).run.commands.pop().unwrap().command;
+    let split = recraft_scenario::play(&split.unwrap()).run.commands.pop().unwrap().command;
     for command in [Command::Crash { node: six }, split, Command::Restart { node: six }] {
         let before_us = lab.session().world().now_us();
         lab.send(Msg::Act(Action::Do(command)));
@@ -284,7 +284,7 @@ fn in_a_task_with_forms_time_stops_where_the_next_action_is_due() {
     for name in ["split-without-a-pause", "leave-a-cluster-waiting"] {
         let mut lab = Lab::open(&format!("?lesson={name}"));
         let entry = Entry::all().into_iter().find(|entry| entry.name() == name).unwrap();
-        let (solved, _) = recraft_script::task::solve(entry.scenario()).unwrap().unwrap();
+        let (solved, _) = recraft_scenario::task::solve(entry.scenario()).unwrap().unwrap();
         let given = lab.session().task_begins().unwrap().given;
         for timed in &solved.run.commands[given..] {
             lab.send(Msg::Act(Action::Do(timed.command.clone())));

@@ -1,14 +1,14 @@
 //! Tests time travel with the actions of a user.
 
+use recraft_explain::words::{Importance, sentence};
 use recraft_history::{Kinds, MarkKind, Stop, is_step};
+use recraft_i18n::NUMBERS;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_search::explore::{explore, seed_of};
 use recraft_session::acts::cluster;
 use recraft_session::{Action, Preset, Selection, Session, Travel};
 use recraft_sim::command::Command;
 use recraft_sim::presets::figure_3_script;
-use recraft_telling::words::{Importance, sentence};
-use recraft_words::NUMBERS;
 
 use super::panels_of;
 use crate::app::panels::Panels;

@@ -6,7 +6,7 @@ use recraft_history::undo::UNDO_MAX;
 use recraft_protocol::types::NodeId;
 use recraft_session::branches::branches;
 use recraft_session::{Action, LessonStep, PinAction, Preset, Saved, Session, Travel};
-use recraft_sim::code;
+use recraft_sim::codec;
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
 
@@ -158,7 +158,7 @@ fn sandbox(seed: u64) -> Session {
 }
 
 fn reloaded(session: &Session) -> Session {
-    let saved: Saved = code::read_own(&code::write(&session.save())).expect("it can be read");
+    let saved: Saved = codec::read_own(&codec::write(&session.save())).expect("it can be read");
     let mut again = session.blank();
     let history = saved.replay(None).finish();
     again.restore(saved, history);
@@ -284,7 +284,7 @@ fn undo_goes_back_as_far_as_stated_and_its_storage_grows_no_faster_than_the_chan
             session.play_to(session.world().now_us() + 1_000);
             session.act(Action::Do(Command::Timeout { node: NodeId(1) }));
         }
-        code::write(&session.save()).len()
+        codec::write(&session.save()).len()
     };
     assert!(bytes_for(200) < 3 * bytes_for(100));
 }
@@ -294,10 +294,10 @@ fn a_run_in_the_ninth_version_of_the_storage_keeps_its_undo() {
     let mut lab = Lab::led("three");
     lab.run("1 c");
     let saved = lab.session().save();
-    let mut bytes = code::write(&saved);
+    let mut bytes = codec::write(&saved);
     // The tenth version appends one field, which is absent here.
     assert_eq!(bytes.pop(), Some(0));
-    let mut from = code::Reader::of_own(&bytes);
+    let mut from = codec::Reader::of_own(&bytes);
     assert_eq!(Saved::read_without_attempted_rule(&mut from).unwrap(), saved);
     assert!(from.end().is_ok());
 }

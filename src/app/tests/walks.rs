@@ -1,6 +1,6 @@
 //! Long walks through the course, as a reader makes them. The soak tests repeat them in a browser, for focus and layout.
 
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 use recraft_session::ReaderState;
 
 use super::lab::Lab;

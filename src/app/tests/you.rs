@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::lists::all_of;
+use recraft_i18n::NUMBERS;
 use recraft_lesson::{Layout, Lesson, Part, Shown};
 use recraft_protocol::types::NodeId;
+use recraft_scenario::harm::{self, Finding};
+use recraft_scenario::library::Entry;
 use recraft_scene::name_look::Look;
 use recraft_scene::view::Sees;
-use recraft_script::harm::{self, Finding};
-use recraft_script::library::Entry;
 use recraft_session::{
     Action, Event, Guide, HarmSearch, LessonStep, Preset, Session, Travel, WrongAnswer, YouCard, YouStep,
 };
@@ -15,8 +17,6 @@ use recraft_share::hand_in;
 use recraft_sim::chance::Chance;
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
-use recraft_telling::words::lists::all_of;
-use recraft_words::NUMBERS;
 
 use super::panels_of;
 use crate::activity::{Activities, Activity, Opening, Returned, Setting, Shelves};
@@ -340,8 +340,8 @@ fn the_first_level_neither_draws_nor_names_a_log() {
 fn a_lesson_has_its_ordinary_picture_before_and_after_the_reader_is_a_node() {
     let text = "recraft scenario 1\nnodes 3\nhold everything\nsay \"Before.\"\nn1 times out\nyou are n3\n\
                 deliver request-vote to n3\nafter 30ms\nyou are nobody\nsay \"After.\"";
-    let report = recraft_script::play(&recraft_script::parse(text).expect("a scenario"));
-    let lesson = Rc::new(Lesson::of(recraft_script::lesson::script(report)));
+    let report = recraft_scenario::play(&recraft_scenario::parse(text).expect("a scenario"));
+    let lesson = Rc::new(Lesson::of(recraft_scenario::lesson::script(report)));
     let mut session = Session::new(Preset::Five, 1);
     for (place, sees) in [None, Some(Sees::OwnNode), Some(Sees::Answer), None, None].into_iter().enumerate() {
         session.play_lesson(lesson.clone(), place);

@@ -2,12 +2,12 @@
 //! in each frame. This happens only while the charts are open.
 
 use recraft_checks::lineage::Lineage;
+use recraft_explain::words::environment::simulated;
+use recraft_explain::words::outside::command_words;
 use recraft_history::MarkKind;
 use recraft_history::measure::{AfterFault, Bucket, Column, Figures, Latencies, Series};
 use recraft_protocol::types::ClusterId;
 use recraft_session::Session;
-use recraft_telling::words::environment::simulated;
-use recraft_telling::words::outside::command_words;
 
 use crate::features::timeline::model::span;
 

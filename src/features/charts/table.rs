@@ -1,9 +1,9 @@
 //! The figures below the charts: for the whole run, after each fault, and for a range that the user chooses.
 
 use recraft_history::measure::Figures;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_session::{Action, Travel};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::model::Charts;

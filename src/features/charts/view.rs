@@ -3,13 +3,13 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::lists::duration;
 use recraft_history::measure::Column;
+use recraft_i18n::punctuation::{signs, with_colon};
+use recraft_i18n::t;
 use recraft_scene::palette::{Theme, Tone};
 use recraft_session::Action;
 use recraft_sim::command::Command;
-use recraft_telling::words::lists::duration;
-use recraft_words::punctuation::{signs, with_colon};
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::model::{Charts, Served, Service};

@@ -1,10 +1,10 @@
 //! The safety checks: what each property means, whether it is true so far, and the evidence of each
 //! violation.
 
+use recraft_explain::words::checks::{meaning, title};
+use recraft_explain::words::violations;
+use recraft_i18n::{t, tn};
 use recraft_session::Selection;
-use recraft_telling::words::checks::{meaning, title};
-use recraft_telling::words::violations;
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::model::{CheckedProperty, Proof};

@@ -1,5 +1,6 @@
 //! The data of each cluster: which keys it owns, their values, and how much of the log each node has applied.
 
+use recraft_explain::words::log::VALUE_SHOWN;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
@@ -9,7 +10,6 @@ use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_telling::words::log::VALUE_SHOWN;
 
 /// How many keys of a cluster are shown at most.
 const KEYS_MAX: usize = 60;

@@ -1,11 +1,11 @@
 //! The keys and data: which cluster owns which keys, their values, and how much of the log each node has
 //! applied.
 
+use recraft_explain::words::lists::ranges;
+use recraft_i18n::t;
 use recraft_protocol::keys::KeyRange;
 use recraft_protocol::types::Index;
 use recraft_scene::palette::{Theme, Tone};
-use recraft_telling::words::lists::ranges;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::ViewProps;

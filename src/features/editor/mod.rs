@@ -3,8 +3,8 @@
 pub mod model;
 pub mod view;
 
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
 use crate::activity::Asker;

@@ -3,8 +3,8 @@
 //! Playing a scenario can take long. So a worker finds errors, suggests how to continue a line, and plays
 //! the scenario. This module stores the text and the results, and turns a scenario into a lesson.
 
-use recraft_script::parse;
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_scenario::parse;
 use recraft_worker::{Completion, Flaw};
 
 use crate::keep::TypedText;
@@ -133,7 +133,7 @@ pub fn with_head(written: &str) -> String {
 #[cfg(test)]
 mod tests {
     use recraft_session::{Action, LessonStep, Preset, Session};
-    use recraft_sim::code;
+    use recraft_sim::codec;
     use recraft_worker::{Answer, PlayedScenario, Request, serve};
 
     use super::*;
@@ -141,8 +141,8 @@ mod tests {
 
     fn ask(request: &Request) -> Answer {
         let mut answers = Vec::new();
-        serve(&code::write(request), &mut |bytes| {
-            answers.push(code::read(bytes).expect("an answer"));
+        serve(&codec::write(request), &mut |bytes| {
+            answers.push(codec::read(bytes).expect("an answer"));
         });
         answers.pop().expect("an answer")
     }

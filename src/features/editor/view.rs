@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_lesson::Part;
-use recraft_script::library::Entry;
-use recraft_words::t;
+use recraft_scenario::library::Entry;
 use recraft_worker::Flaw;
 use yew::prelude::*;
 

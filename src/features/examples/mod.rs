@@ -4,8 +4,8 @@ pub mod view;
 
 use std::rc::Rc;
 
-use recraft_script::library::{Entry, Shelf};
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_scenario::library::{Entry, Shelf};
 
 use crate::activity::Activity;
 use crate::msg::{Dialog, Msg};

@@ -1,9 +1,9 @@
 //! Draws the shelves, and the ways to the log reader above them.
 
-use recraft_script::library::Entry;
-use recraft_words::punctuation::{paragraph, split_sentences};
-use recraft_words::t;
-use recraft_words::wide::columns;
+use recraft_i18n::punctuation::{paragraph, split_sentences};
+use recraft_i18n::t;
+use recraft_i18n::wide::columns;
+use recraft_scenario::library::Entry;
 use yew::prelude::*;
 
 use crate::features::lessons::map::until_loaded;

@@ -1,9 +1,9 @@
 //! The situations that users can search for. Each text completes the sentence "Find me a run in which …".
 
+use recraft_explain::words::checks;
+use recraft_i18n::t;
 use recraft_search::explore::goals::Wish;
 use recraft_search::explore::hunt::{Found, Goal};
-use recraft_telling::words::checks;
-use recraft_words::t;
 
 pub(super) fn wish(wish: Wish) -> &'static str {
     match wish {

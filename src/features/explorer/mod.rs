@@ -6,11 +6,11 @@ pub mod view;
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_rules::book::Protocol;
 use recraft_scene::lanes::Detail;
 use recraft_search::explore::hunt::Goal;
 use recraft_session::Selection;
-use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
 use crate::activity::Opening;

@@ -3,14 +3,14 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::{checks, sentence, violations};
+use recraft_i18n::{NUMBERS, t, tn};
 use recraft_protocol::types::NodeId;
 use recraft_search::explore::goals::shown_in;
 use recraft_search::explore::hunt::{Find, Found};
 use recraft_search::form::Form;
 use recraft_search::search_job::Report;
 use recraft_sim::event::Event;
-use recraft_telling::words::{checks, sentence, violations};
-use recraft_words::{NUMBERS, t, tn};
 
 use super::goals::found;
 

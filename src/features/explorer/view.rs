@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use recraft_checks::Property;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 use recraft_rules::book::{Line, LineSet, Rulebook};
 use recraft_search::exhaustive::recraft::worlds;
 use recraft_search::explore::goals::Wish;
 use recraft_search::explore::hunt::{Faults, Goal};
 use recraft_search::form::{EFFORTS, Form};
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::msg::{ExplorerMsg, Msg};
@@ -94,7 +94,7 @@ fn how(form: Form, on: &Callback<Msg>) -> Element {
     if !matches!(form.goal, Goal::Wish(_)) {
         let choice = |((name, _), nth): (&worlds::Named, u32)| {
             let other = Some(nth);
-            (recraft_telling::words::worlds::title(name), other == world, set(Form { world: other, ..form }))
+            (recraft_explain::words::worlds::title(name), other == world, set(Form { world: other, ..form }))
         };
         let small_worlds = worlds::NAMED.iter().zip(0..).map(choice).collect();
         methods.push((t!("All possible orders of events in a small setup"), small_worlds));

@@ -4,8 +4,8 @@
 pub mod model;
 pub mod view;
 
+use recraft_explain::pace::is_quiet;
 use recraft_session::{Action, MoveStep, Session};
-use recraft_telling::pace::is_quiet;
 
 use crate::browser;
 use crate::page::Page;

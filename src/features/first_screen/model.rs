@@ -1,10 +1,10 @@
 //! The sentences of the first screen, on which five nodes elect a leader and save an apple.
 
+use recraft_i18n::{NUMBERS, t};
 use recraft_protocol::node::Node;
 use recraft_protocol::types::NodeId;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_words::{NUMBERS, t};
 
 const APPLE: &str = "apple";
 
@@ -69,7 +69,7 @@ fn has_apple(node: &Node) -> bool {
 #[cfg(test)]
 mod tests {
     use recraft_lesson::Spot;
-    use recraft_script::moves::first_toy;
+    use recraft_scenario::moves::first_toy;
     use recraft_session::{Action, MoveStep, Preset, Session};
     use recraft_sim::chance::Chance;
     use recraft_sim::command::Command;

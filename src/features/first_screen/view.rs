@@ -1,8 +1,8 @@
 //! The texts and buttons around the cluster. `index.html` has the same elements, so that nothing moves when the program starts.
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_session::{Action, MoveStep};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::model::Phase;

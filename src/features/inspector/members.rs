@@ -1,5 +1,6 @@
 //! The draft of a membership change, with the steps that the protocol would take.
 
+use recraft_explain::words::reconfiguration::config_short;
 use recraft_protocol::config::{ConfigEntry, Configuration};
 use recraft_protocol::io::Refusal;
 use recraft_protocol::membership::steps;
@@ -7,7 +8,6 @@ use recraft_protocol::quorum::majority;
 use recraft_protocol::settings::MembershipScheme;
 use recraft_protocol::types::{ClusterId, NodeSet};
 use recraft_sim::command::Command;
-use recraft_telling::words::reconfiguration::config_short;
 
 /// The nodes that will join and the nodes that will leave.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::punctuation::paragraph;
+use recraft_i18n::t;
+use recraft_i18n::wide::columns;
 use recraft_scene::lanes::{Lane, PinKey};
 use recraft_session::aids::MapChoice;
 use recraft_session::pins::words::why_idle;
 use recraft_session::{Action, PinAction};
-use recraft_words::punctuation::paragraph;
-use recraft_words::t;
-use recraft_words::wide::columns;
 
 use super::Lanes;
 use super::map::outcome_at;

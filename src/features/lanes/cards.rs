@@ -1,7 +1,11 @@
 //! The cards of a pin, a lane and a step. They can do everything that a drag does, for keyboards and small screens.
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_explain::account::caution;
+use recraft_explain::why::Question;
+use recraft_explain::words::lists::{duration, sentence};
 use recraft_history::edit::{Edit, EditError, Pin};
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Fill, Lane, NamedPin};
 use recraft_session::acts::{Act, client};
@@ -10,10 +14,6 @@ use recraft_session::pins::words::{edit_error, why_idle};
 use recraft_session::{Action, PinAction, Selection, Session};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::steps::{Phase, Reconfiguration};
-use recraft_telling::account::caution;
-use recraft_telling::why::Question;
-use recraft_telling::words::lists::{duration, sentence};
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::{Lanes, downtime, map, notes};

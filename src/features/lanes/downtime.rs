@@ -1,13 +1,13 @@
 //! The cards of the lane Downtime, and its item in the legend.
 
+use recraft_explain::words::downtime::{meaning, total};
+use recraft_explain::words::keys::keys;
+use recraft_explain::words::lists::duration;
+use recraft_i18n::punctuation::with_colon;
+use recraft_i18n::t;
 use recraft_scene::lanes::Shade;
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_sim::downtime::{Downtime, Total};
-use recraft_telling::words::downtime::{meaning, total};
-use recraft_telling::words::keys::keys;
-use recraft_telling::words::lists::duration;
-use recraft_words::punctuation::with_colon;
-use recraft_words::t;
 
 use super::cards::frame;
 use crate::features::why::{variants, why};

@@ -1,9 +1,9 @@
 //! The letters of a figure from a paper. Each stands at the moment of its caption, and leads there.
 
+use recraft_i18n::t;
 use recraft_lesson::Says;
 use recraft_scene::lanes::Picture;
 use recraft_session::{Action, LessonStep, Session};
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;

@@ -2,7 +2,10 @@
 
 use std::ops::Range;
 
+use recraft_explain::words::lists::duration;
 use recraft_history::edit::{Edit, Pin, PinId};
+use recraft_i18n::punctuation::paragraph;
+use recraft_i18n::{t, tn};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Detail, Fill, Lane, PinKey, PinState, Row, Shade, Sign, Window};
@@ -10,9 +13,6 @@ use recraft_scene::palette::{Ink, rgb};
 use recraft_search::fault_map::{Fault, FaultMap, Outcome, Region};
 use recraft_session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
 use recraft_session::{PinAction, Session};
-use recraft_telling::words::lists::duration;
-use recraft_words::punctuation::paragraph;
-use recraft_words::{t, tn};
 
 use super::map_summary::summary;
 use super::{Lanes, go_to};

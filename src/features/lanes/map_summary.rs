@@ -1,13 +1,13 @@
 //! The worst case of a fault map in words, and the button that puts the fault there.
 
+use recraft_explain::words::downtime::total;
+use recraft_explain::words::lists::{duration, sentence};
+use recraft_i18n::punctuation::{paragraph, two_sentences, with_brackets, with_colon};
+use recraft_i18n::{NodeNames, t};
 use recraft_search::fault_map::{Case, Fault, FaultMap, Outcome};
 use recraft_session::PinAction;
 use recraft_session::aids::MapChoice;
 use recraft_sim::downtime::Total;
-use recraft_telling::words::downtime::total;
-use recraft_telling::words::lists::{duration, sentence};
-use recraft_words::punctuation::{paragraph, two_sentences, with_brackets, with_colon};
-use recraft_words::{NodeNames, t};
 
 use super::map::{outcome_words, side_effect};
 use crate::msg::{LanesMsg, Msg};

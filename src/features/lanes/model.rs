@@ -3,12 +3,12 @@
 use std::ops::Range;
 
 use recraft_history::MarkKind;
+use recraft_i18n::t;
 use recraft_scene::kin::hue_of_first;
 use recraft_scene::lanes::{Axis, Bar, Detail, Fill, Lane, Picture, Row, Sign, Source, Space, Window};
 use recraft_session::Session;
 use recraft_session::aids::MapChoice;
 use recraft_sim::order::Order as _;
-use recraft_words::t;
 
 use super::map;
 use crate::features::timeline::frame;

@@ -1,9 +1,9 @@
 //! The card of a note, and the keys that move and remove it.
 
 use recraft_history::Note;
+use recraft_i18n::t;
 use recraft_scene::lanes::Picture;
 use recraft_session::notes::NOTE_MAX;
-use recraft_words::t;
 use yew::{Callback, InputEvent, KeyboardEvent, SubmitEvent};
 
 use super::cards::frame;

@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::lists::duration;
 use recraft_history::Stop;
 use recraft_history::edit::{Edit, Pin};
+use recraft_i18n::punctuation::with_colon;
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::hand::Phase;
 use recraft_scene::lanes::{Lane, Picture, PinKey};
 use recraft_session::{Action, PinAction, Travel};
 use recraft_sim::order::Order;
-use recraft_telling::words::lists::duration;
-use recraft_words::punctuation::with_colon;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::bar::bar;

@@ -1,12 +1,12 @@
 //! The lanes as text, for the outline, tooltips and screen readers.
 
+use recraft_explain::words::steps::step_name;
+use recraft_i18n::punctuation::{paragraph, with_brackets, with_colon};
+use recraft_i18n::{NodeNames, t};
 use recraft_scene::lanes::{Fill, Lane, NamedPin, Picture};
 use recraft_session::Session;
 use recraft_session::pins::words::why_idle;
 use recraft_sim::order::Order;
-use recraft_telling::words::steps::step_name;
-use recraft_words::punctuation::{paragraph, with_brackets, with_colon};
-use recraft_words::{NodeNames, t};
 
 use super::notes::note_words;
 use crate::ui::words::milliseconds;

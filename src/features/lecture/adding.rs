@@ -1,6 +1,6 @@
 //! One press adds what is on the stage to the lecture. A second press, at a later step of the same lesson, ends the slide there.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::features::sharing::address::{Address, OnStage, Purpose};
 use crate::features::sharing::model::NewLink;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::browser::take_files;

@@ -1,6 +1,6 @@
 //! Chooses and changes lectures. No change loses a text: it is made in a copy, or what it removes can be put back.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::keep::{self, types_over};
 use crate::msg::Dialog;

@@ -1,7 +1,7 @@
 //! The formatted text of the slides. Its parser loads when the first lecture opens.
 
+use recraft_i18n::punctuation::with_whole_logs;
 use recraft_markdown::{Document, Kind, Node};
-use recraft_words::punctuation::with_whole_logs;
 use yew::Html;
 
 use crate::browser::MarkdownParser;

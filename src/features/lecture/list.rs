@@ -9,7 +9,7 @@
 //!
 //! A line with a URL of the lab is an item on the stage. A heading and the lines below it are an item with text.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use super::reader;
 

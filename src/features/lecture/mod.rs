@@ -34,8 +34,8 @@ mod tests;
 pub mod view;
 mod warnings;
 
+use recraft_i18n::t;
 use recraft_share::{BODY_MAX, Packing, text};
-use recraft_words::t;
 
 use crate::browser::{self, Timeout, Way};
 use crate::features::sharing::LECTURE_LINK;

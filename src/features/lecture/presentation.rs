@@ -1,7 +1,7 @@
 //! Where the lecturer is while presenting.
 
+use recraft_i18n::t;
 use recraft_session::input::SlideStep;
-use recraft_words::t;
 
 use super::Lectures;
 use super::list::LectureItem;

@@ -1,7 +1,7 @@
 //! The user's own lectures, with everything that was removed from them. All tabs share them.
 
-use recraft_sim::{code, codec_of_record};
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_sim::{codec, codec_of_record};
 
 use crate::browser;
 use crate::keep::{self, Merge, Merged, MergedKey};
@@ -81,13 +81,13 @@ impl Merge for SavedLectures {
     const KEY: MergedKey = keep::LECTURES;
 
     fn read(text: &str) -> Self {
-        let decoded = keep::bytes_of(text).and_then(|bytes| code::read_own(&bytes).ok());
+        let decoded = keep::bytes_of(text).and_then(|bytes| codec::read_own(&bytes).ok());
         let current = decoded.unwrap_or_else(|| Collection::recovered(text));
         Self { stored: current.lectures.clone(), current }
     }
 
     fn write(&self) -> Option<String> {
-        Some(keep::text_of(code::write(&self.current)))
+        Some(keep::text_of(codec::write(&self.current)))
     }
 
     fn merge(&mut self, stored: Self) {

@@ -5,8 +5,8 @@
 //! The bar is `#lecture-bar`. `data-place` has the index of the item, from 0, and `data-moments` their number. `data-shows` is
 //! `text`, `opening`, `stage`, `chart`, `logs` or `refused`.
 
+use recraft_i18n::{NUMBERS, t};
 use recraft_session::input::{Intent, Source};
-use recraft_words::{NUMBERS, t};
 
 use super::Lectures;
 use super::formatting::draw;

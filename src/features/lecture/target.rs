@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use percent_encoding::percent_decode_str;
-use recraft_script::library::Entry;
-use recraft_script::practice::quiz::Quiz;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::quiz::Quiz;
 use recraft_session::link::{Start, parse};
 use recraft_share::scenario::BEGINS as SCENARIO_LINK;
 use recraft_slide::Slide;
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use crate::activity::QuestionLink;
 use crate::features::sharing::RUN_LINK;

@@ -1,7 +1,7 @@
 //! The dialog of the lecture: its items as a list or as text, and the ways to share it.
 
+use recraft_i18n::{NUMBERS, t};
 use recraft_slide::Slide;
-use recraft_words::{NUMBERS, t};
 use yew::prelude::*;
 
 use super::editing::Removal;

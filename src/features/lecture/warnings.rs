@@ -1,7 +1,7 @@
 //! What the dialog marks at a slide: Markdown that the room would not see as it is meant, and text that does not fit.
 
+use recraft_i18n::t;
 use recraft_markdown::{Document, Unsupported};
-use recraft_words::t;
 
 use crate::browser;
 use crate::msg::{Dialog, LectureMsg};

@@ -12,14 +12,14 @@
 //! The button for the next beat is `#lesson-next`, and the button for the previous one is `#lesson-back`. The
 //! choices are `[data-choice="0"]` and so on.
 
+use recraft_explain::words::lists::{all_of, without_repeats};
+use recraft_i18n::punctuation::{signs, with_brackets};
+use recraft_i18n::{NodeNames, t};
 use recraft_lesson::{Group, Link, Says, source_host, with_node_names};
+use recraft_scenario::lesson::pages_before;
 use recraft_scene::view::target_of;
-use recraft_script::lesson::pages_before;
 use recraft_session::input::{Destination, Effect, Intent};
 use recraft_session::{Action, LessonCard, LessonStep, MoveCard, ReaderState};
-use recraft_telling::words::lists::{all_of, without_repeats};
-use recraft_words::punctuation::{signs, with_brackets};
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::ways::{named_hand_in, try_it, ways};

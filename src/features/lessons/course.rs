@@ -5,11 +5,11 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_rules::book::Line;
-use recraft_script::chapters::ChapterWork;
-use recraft_script::library::Entry;
-use recraft_script::practice::quiz::Quiz;
-use recraft_words::t;
+use recraft_scenario::chapters::ChapterWork;
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::quiz::Quiz;
 
 use crate::activity::Activity;
 use crate::features::introductions::{EARLIER_MERGE, EARLIER_SPLIT, RAFT, STORIES};
@@ -27,7 +27,7 @@ pub const STORED_TITLES: [(&str, &str); 4] = [
 /// The lessons and tasks of the course, then the scenarios with captions.
 #[cfg(test)]
 pub fn english() -> Vec<Rc<recraft_lesson::Lesson>> {
-    use recraft_script::library::course;
+    use recraft_scenario::library::course;
 
     let course = course(Entry::all()).into_iter().map(Rc::new);
     let scenarios = crate::page::library::scenarios().into_iter().filter(|entry| entry.beats() > 0);
@@ -251,7 +251,7 @@ pub const fn taught_lines(chapter: Chapter) -> &'static [Line] {
 #[cfg(test)]
 mod tests {
     use recraft_lesson::{Beat, Says};
-    use recraft_script::library::course;
+    use recraft_scenario::library::course;
 
     use super::*;
     use crate::features::lessons::ending::Epilogue;
@@ -333,7 +333,7 @@ mod tests {
                 "{chapter:?}"
             );
             if let Some(name) = famous_failure(chapter) {
-                assert_eq!(scenario(name).unwrap().shelf(), Some(recraft_script::library::Shelf::Famous));
+                assert_eq!(scenario(name).unwrap().shelf(), Some(recraft_scenario::library::Shelf::Famous));
             }
         }
     }

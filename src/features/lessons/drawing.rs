@@ -2,7 +2,7 @@
 //! gives is always played.
 
 use recraft_lesson::Script;
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 use recraft_sim::turn::{Answer, Turn};
 
 /// At least a third of the games of each level fit.

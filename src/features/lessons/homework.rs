@@ -1,7 +1,7 @@
 //! The way through the stories and the quizzes of the chapters, for a reader on the path and for a student with homework.
 
 use recraft_lesson::Says;
-use recraft_script::chapters::{self, ChapterWork, Chapters};
+use recraft_scenario::chapters::{self, ChapterWork, Chapters};
 use recraft_session::input::Destination;
 use recraft_share::hand_in::{Answer, Work};
 

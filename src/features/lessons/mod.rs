@@ -17,11 +17,11 @@ mod wins;
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 use recraft_session::{Action, LessonStep};
 use recraft_share::hand_in::{Answer, Work};
-use recraft_words::t;
 
 use crate::activity::Opening;
 use crate::browser;

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::rulebook::short_name;
+use recraft_i18n::t;
 use recraft_lesson::{Link, Part};
 use recraft_rules::book::Line;
-use recraft_script::library::Entry;
-use recraft_script::rulebook::LineRun;
+use recraft_scenario::library::Entry;
+use recraft_scenario::rulebook::LineRun;
 use recraft_session::{Action, LessonCard, TaskStep};
-use recraft_telling::words::rulebook::short_name;
-use recraft_words::t;
 
 use super::Course;
 use super::card::NowYou;

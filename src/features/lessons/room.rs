@@ -1,10 +1,10 @@
 //! What the steps of a lesson put into the card. The highest one decides its height: see [`rows`](crate::ui::rows).
 
+use recraft_i18n::wide::columns;
+use recraft_i18n::{NodeNames, t};
 use recraft_lesson::{Says, Script, read_links, with_node_names};
-use recraft_script::moves::Challenge;
+use recraft_scenario::moves::Challenge;
 use recraft_session::{Challenges, LessonCard, buttons_max};
-use recraft_words::wide::columns;
-use recraft_words::{NodeNames, t};
 
 use super::onward::linked_line;
 use crate::page::library::scenario;

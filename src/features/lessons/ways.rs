@@ -1,11 +1,11 @@
 //! The last row of a lesson's card. The main button always sends [`Intent::Forward`], and its name says what this does now.
 
+use recraft_i18n::t;
 use recraft_lesson::with_node_names;
-use recraft_script::chapters::ChapterWork;
-use recraft_script::lesson::{step_count, word_for_next};
+use recraft_scenario::chapters::ChapterWork;
+use recraft_scenario::lesson::{step_count, word_for_next};
 use recraft_session::input::{Destination, Effect, Intent};
 use recraft_session::{LessonCard, ReaderState};
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::card::Around;

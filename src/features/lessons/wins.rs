@@ -3,7 +3,7 @@
 use recraft_protocol::edition::Edition;
 use recraft_protocol::table::Table;
 use recraft_sim::command::TimedCommand;
-use recraft_sim::{code, codec_of_record};
+use recraft_sim::{codec, codec_of_record};
 
 use crate::keep::{self, Merge, MergedKey};
 
@@ -41,13 +41,13 @@ impl Merge for Wins {
 
     fn read(text: &str) -> Self {
         let bytes = keep::bytes_of(text).unwrap_or_default();
-        let wins: Vec<Win> = code::read(&bytes).unwrap_or_default();
+        let wins: Vec<Win> = codec::read(&bytes).unwrap_or_default();
         Self(wins.into_iter().map(|win| (win.story.clone(), win)).collect())
     }
 
     fn write(&self) -> Option<String> {
         let wins: Vec<Win> = self.0.values().cloned().collect();
-        Some(keep::text_of(code::write(&wins)))
+        Some(keep::text_of(codec::write(&wins)))
     }
 
     fn merge(&mut self, stored: Self) {

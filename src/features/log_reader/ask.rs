@@ -1,6 +1,6 @@
 //! The form for opening a file or pasting text.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::browser::{take_files, value_of};

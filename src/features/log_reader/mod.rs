@@ -10,11 +10,11 @@ mod timeline;
 mod verdict;
 pub mod view;
 
+use recraft_i18n::t;
 use recraft_scene::svg::svg;
 use recraft_session::{Action, Travel};
 use recraft_share::{Packing, text};
 use recraft_trace::plain;
-use recraft_words::t;
 use recraft_worker::{Answer, LogFile, Request};
 use yew::AttrValue;
 

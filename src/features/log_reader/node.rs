@@ -1,10 +1,10 @@
 //! The selected node of a log: the facts that the log has shown about it so far. While a node is selected,
 //! single steps go through its events only.
 
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_session::{Action, Selection};
 use recraft_trace::event::{Node, Vote};
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;

@@ -3,16 +3,16 @@
 //! The chosen outage follows the moment on the stage. So the list of leaders, the timeline and the menu all choose it.
 
 use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, rule_for_timers};
-use recraft_script::{time_of, time_text};
+use recraft_i18n::full_width::narrowed;
+use recraft_i18n::punctuation::{signs, with_colon};
+use recraft_i18n::{decimal_mark, t};
+use recraft_scenario::{time_of, time_text};
 use recraft_session::{Action, Travel};
 use recraft_trace::Timers;
 use recraft_trace::incident::{Failover, Incident};
 use recraft_trace::words::leaders;
 use recraft_trace::words::leaders::Period;
 use recraft_trace::words::timeline::earlier_beginning;
-use recraft_words::full_width::narrowed;
-use recraft_words::punctuation::{signs, with_colon};
-use recraft_words::{decimal_mark, t};
 use yew::prelude::*;
 
 use crate::browser::value_of;

@@ -1,10 +1,10 @@
 //! The words of a log. Users can say what they mean, and see which lines fit. The phrases are lines at the end of the
 //! log: so they also work in a link, and on the command line.
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 use recraft_sim::codec_of_record;
 use recraft_trace::read::phrases::{finder, meanings, write, written};
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 use recraft_worker::LogFile;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The sample log, for visitors who have none of their own: three members of a real etcd, which were crashed and frozen.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::Callback;
 
 use crate::browser;

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::punctuation::with_colon;
+use recraft_i18n::t;
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_session::{Action, Travel};
 use recraft_trace::timeline::{Span, Status};
@@ -10,8 +12,6 @@ use recraft_trace::words::timeline as words;
 use recraft_trace_scene::timeline::{
     Chart, Document, Group, Look, Piece, Row, Tick, overlap, share, svg, view_around,
 };
-use recraft_words::punctuation::with_colon;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{copy, focus_sibling, save, value_of};

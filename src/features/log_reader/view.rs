@@ -1,9 +1,9 @@
 //! The log beside the stage: the present event in words, the selected node, and the lines of the file.
 
+use recraft_i18n::t;
 use recraft_session::{Action, Travel};
 use recraft_trace::Format;
 use recraft_trace::words::messages::said;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::node::{choose_node, node_facts};

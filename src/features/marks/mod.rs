@@ -4,11 +4,11 @@
 
 pub mod view;
 
-use recraft_marks::counting::{HandedIn, obvious_works};
+use recraft_grading::counting::{HandedIn, obvious_works};
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_script::practice::quiz::Quiz;
-use recraft_words::punctuation::with_brackets;
-use recraft_words::t;
+use recraft_scenario::practice::quiz::Quiz;
 use recraft_worker::{Answer, Marked, Marking, Piece, Reading, Request, Subject};
 
 use crate::activity::Handout;

@@ -1,7 +1,7 @@
 //! The dialog in which a teacher chooses the hand-ins and the class list, and gets the table of marks.
 
-use recraft_marks::{counting, tally};
-use recraft_words::t;
+use recraft_grading::{counting, tally};
+use recraft_i18n::t;
 use recraft_worker::{Gradebook, Marked, Piece, Share, Tally};
 use yew::prelude::*;
 

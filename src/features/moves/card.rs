@@ -1,9 +1,9 @@
 //! The parts of a move in the three [rows](crate::ui::rows). A lesson and a task put them into their cards.
 
+use recraft_i18n::{t, tn};
 use recraft_lesson::{Spot, Verb};
-use recraft_script::moves::{Instruction, label};
+use recraft_scenario::moves::{Instruction, label};
 use recraft_session::{Action, ChallengeCard, MoveCard, MoveKind, MoveStep, Outcome, Rewind, TaskGoal, Tool};
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::pressing;

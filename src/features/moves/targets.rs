@@ -1,11 +1,11 @@
 //! The targets of a move. Each is a real button on top of its thing in the picture, with the orange sign of its verb.
 
+use recraft_i18n::t;
 use recraft_lesson::{Press, Spot};
+use recraft_scenario::moves::label;
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::Scene;
-use recraft_script::moves::label;
 use recraft_session::{MoveCard, MoveStep};
-use recraft_words::t;
 
 use super::{pressing, words};
 use crate::browser::set_variable;

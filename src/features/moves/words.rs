@@ -1,10 +1,10 @@
 //! The sign of each press, and the words for the tools.
 
+use recraft_i18n::t;
 use recraft_lesson::Verb;
+use recraft_scenario::moves::{self, Choice, Instruction};
 use recraft_scene::icons;
-use recraft_script::moves::{self, Choice, Instruction};
 use recraft_session::{MoveCard, MoveKind, Session, Tool};
-use recraft_words::t;
 
 use crate::ui::element::{Element, span};
 use crate::ui::icon;

@@ -3,6 +3,9 @@
 //! After them is a split, or a merge if there are several clusters, and the editor of members.
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_explain::account::caution;
+use recraft_explain::facts::{ClusterFacts, Facts};
+use recraft_i18n::t;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId};
@@ -15,9 +18,6 @@ use recraft_sim::server::Server;
 use recraft_sim::steps::Phase;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_telling::account::caution;
-use recraft_telling::facts::{ClusterFacts, Facts};
-use recraft_words::t;
 
 /// The smallest cluster for which a split is offered.
 const SPLIT_MIN: usize = 4;

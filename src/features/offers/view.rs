@@ -1,7 +1,7 @@
 //! The things to try, in the bar below the stage.
 
+use recraft_i18n::t;
 use recraft_session::acts::Act;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::model::{Offers, Words};

@@ -1,6 +1,6 @@
 //! The picture on the stage in words, for the keyboard and for screen readers.
 //!
-//! The [outline](recraft_telling::outline) is plain data. A run and the log of another cluster can both fill it, and [`view`] shows it.
+//! The [outline](recraft_explain::outline) is plain data. A run and the log of another cluster can both fill it, and [`view`] shows it.
 
 mod of_log;
 mod of_session;

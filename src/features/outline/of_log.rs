@@ -1,13 +1,13 @@
 //! Fills the outline with what the log of another cluster shows.
 
+use recraft_explain::outline::{ClientItem, NodeItem, Outline};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
-use recraft_telling::outline::{ClientItem, NodeItem, Outline};
 use recraft_trace::Trace;
 use recraft_trace::state::NodeState;
 use recraft_trace::wire::{Exchange, exchanges};
 use recraft_trace::words::messages::{names, said};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use crate::log_session::{LogSession, role_words};
 

@@ -1,10 +1,10 @@
 //! Fills the outline with what the reader may know of the run.
 
+use recraft_explain::facts::Facts;
+use recraft_explain::outline::{OnStage, Outline, data};
+use recraft_explain::words::turn::{knowledge, knowledge_without_logs};
+use recraft_i18n::punctuation::signs;
 use recraft_session::Session;
-use recraft_telling::facts::Facts;
-use recraft_telling::outline::{OnStage, Outline, data};
-use recraft_telling::words::turn::{knowledge, knowledge_without_logs};
-use recraft_words::punctuation::signs;
 
 pub fn of_session(session: &Session) -> Outline {
     let world = session.world();

@@ -19,10 +19,10 @@
 
 use std::rc::Rc;
 
+use recraft_explain::outline::{ClientItem, ClusterItem, NodeItem, Outline};
+use recraft_i18n::NodeNames;
+use recraft_i18n::{NUMBERS, t};
 use recraft_session::{Action, Selection};
-use recraft_telling::outline::{ClientItem, ClusterItem, NodeItem, Outline};
-use recraft_words::NodeNames;
-use recraft_words::{NUMBERS, t};
 use yew::prelude::*;
 
 use crate::browser::{focus, focused_id};

@@ -4,11 +4,11 @@ pub mod boxes;
 mod quiz;
 pub mod view;
 
-use recraft_script::library::Entry;
-use recraft_script::practice::quiz::{NAME, Quiz};
-use recraft_script::practice::{Question, new_question};
+use recraft_i18n::t;
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::quiz::{NAME, Quiz};
+use recraft_scenario::practice::{Question, new_question};
 use recraft_share::hand_in::Work;
-use recraft_words::t;
 
 use crate::activity::{self, Activity, Event, Opening, QuestionLink, Seed};
 use crate::browser;

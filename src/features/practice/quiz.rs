@@ -1,8 +1,8 @@
 //! A quiz that a student takes: which question comes next, and the answers so far.
 
-use recraft_script::library::Entry;
-use recraft_script::practice::quiz::{NAME, Quiz};
-use recraft_script::practice::{Question, again, new_question};
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::quiz::{NAME, Quiz};
+use recraft_scenario::practice::{Question, again, new_question};
 use recraft_share::hand_in::{Practised, Work};
 
 use crate::activity;

@@ -1,7 +1,7 @@
 //! The button that starts to practise, and what the card of a question has in addition to that of a lesson.
 
+use recraft_i18n::{t, tn};
 use recraft_session::{Action, LessonCard, LessonStep};
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::{Practice, names};

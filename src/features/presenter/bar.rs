@@ -1,11 +1,11 @@
 //! The bar of the presenter view: what a lecturer needs for a question from the room.
 
+use recraft_i18n::t;
 use recraft_lesson::Layout;
 use recraft_protocol::types::NodeId;
 use recraft_session::acts::client;
 use recraft_session::{Action, Selection, Session};
 use recraft_sim::command::Command;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::text_of_field;

@@ -1,10 +1,10 @@
 //! At a question, the lecturer types how many hands the room has raised for each answer. The room sees bars.
 
+use recraft_i18n::full_width::narrowed;
+use recraft_i18n::t;
 use recraft_lesson::Says;
 use recraft_protocol::table::Table;
 use recraft_session::LessonCard;
-use recraft_words::full_width::narrowed;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{focus, value_of};

@@ -1,10 +1,10 @@
 //! The terms along a time line, as in Figure 5 of the Raft paper. It shows their order, not how long they last.
 
+use recraft_i18n::t;
 use recraft_protocol::types::{ClusterId, EpochTerm, NodeId, Term};
 use recraft_scene::facts::Facts;
 use recraft_scene::palette::{Tone, rgb};
 use recraft_session::{Selection, Session};
-use recraft_words::t;
 
 use crate::page::Page;
 use crate::ui::element::{Element, el, span};

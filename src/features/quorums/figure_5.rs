@@ -2,13 +2,13 @@
 //! votes a change of the cluster size needs. It compares ReCraft with the best and the worst case of joint
 //! consensus.
 
+use recraft_i18n::{t, tn};
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::io::Refusal;
 use recraft_protocol::membership::steps;
 use recraft_protocol::quorum::{SizeChange, majority};
 use recraft_protocol::settings::MembershipScheme;
 use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::value_of;

@@ -1,17 +1,17 @@
 //! The quorums: which nodes count for the current election or commit, and which have responded. Also shows
 //! whether quorums before and after a change overlap.
 
+use recraft_explain::facts::Facts;
+use recraft_explain::waiting::{Tally, Waiting, waiting_for};
+use recraft_explain::words::reconfiguration::stage;
+use recraft_i18n::punctuation::{signs, with_colon};
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::config::{Configuration, Stage};
 use recraft_protocol::node::Node;
 use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_session::{Selection, Session};
 use recraft_sim::server::Server;
-use recraft_telling::facts::Facts;
-use recraft_telling::waiting::{Tally, Waiting, waiting_for};
-use recraft_telling::words::reconfiguration::stage;
-use recraft_words::punctuation::{signs, with_colon};
-use recraft_words::{NodeNames, t};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Quorums {

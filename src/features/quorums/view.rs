@@ -1,12 +1,12 @@
 //! The quorums: which responses are being counted, and what the quorums before and after a change have in
 //! common. Also has a calculator of membership changes.
 
+use recraft_explain::waiting::Tally;
+use recraft_explain::words::lists::all_of;
+use recraft_i18n::punctuation::{with_colon, with_full_stop};
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::quorum::Quorum;
 use recraft_scene::palette::Tone;
-use recraft_telling::waiting::Tally;
-use recraft_telling::words::lists::all_of;
-use recraft_words::punctuation::{with_colon, with_full_stop};
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::features::ViewProps;

@@ -1,14 +1,14 @@
 //! The line above the stage that names what the nodes do differently from the papers. So the user does not think that the real
 //! protocol behaves like this.
 
+use recraft_explain::lines::made_mistakes;
+use recraft_explain::words::rulebook::short_name;
+use recraft_explain::words::settings::{missing_rule, mistakes_words};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::rules::Rule;
 use recraft_rules::book::{Line, LineSet};
-use recraft_telling::lines::made_mistakes;
-use recraft_telling::words::rulebook::short_name;
-use recraft_telling::words::settings::{missing_rule, mistakes_words};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use crate::features::settings::view::mistake_id;
 use crate::msg::{Dialog, Msg, RulebookMsg, RulesMsg};

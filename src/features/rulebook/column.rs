@@ -1,9 +1,9 @@
 //! The rulebook in the side column. A switch changes the run from this moment on, and one Undo takes it back.
 
+use recraft_explain::words::rulebook::source_file;
+use recraft_i18n::t;
 use recraft_rules::book::{Line, LineSet};
 use recraft_session::{Beside, RulebookPage};
-use recraft_telling::words::rulebook::source_file;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::list::{List, parts};

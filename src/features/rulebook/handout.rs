@@ -1,8 +1,8 @@
 //! What the page of the rulebook prints: the lines of Raft and ReCraft on one sheet, each with what goes wrong without it.
 
+use recraft_explain::words::rulebook::{part_name, result};
+use recraft_i18n::t;
 use recraft_rules::book::{Group, Line, Part};
-use recraft_telling::words::rulebook::{part_name, result};
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::page::public_url::others_can_open;

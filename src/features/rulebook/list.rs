@@ -1,8 +1,8 @@
 //! The lines of the rulebook, with their switches and their lights.
 
+use recraft_explain::words::rulebook::{caveat, group_title, part_name, result};
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_rules::book::{self, Group, Line, LineSet, Part};
-use recraft_telling::words::rulebook::{caveat, group_title, part_name, result};
-use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
 use crate::msg::{Msg, RulebookMsg};

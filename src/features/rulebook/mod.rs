@@ -18,10 +18,10 @@ pub mod list;
 pub mod page;
 pub mod run;
 
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_rules::book::{self, Line, LineSet, Part, Protocol};
 use recraft_session::{Beside, RulebookPage, Session};
-use recraft_words::t;
 
 use crate::activity::Opening;
 use crate::browser;

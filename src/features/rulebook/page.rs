@@ -1,10 +1,10 @@
 //! The page of the rulebook: the list, and beside it a run.
 
+use recraft_explain::words::rulebook::caveat;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_rules::book::{Group, Line, LineSet, Part};
 use recraft_session::{Beside, RulebookPage};
-use recraft_telling::words::rulebook::caveat;
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::handout::handout;

@@ -1,15 +1,15 @@
 //! The run beside the list on the page of the rulebook: its title, its stage, its captions and its buttons.
 
 use recraft_checks::Property;
+use recraft_explain::words::checks::title;
+use recraft_explain::words::rulebook::{caveat, cost, demand};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 use recraft_lesson::Says;
 use recraft_rules::book::{Harm, LineSet};
-use recraft_script::rulebook::{LineRun, main_violation};
+use recraft_scenario::rulebook::{LineRun, main_violation};
 use recraft_session::input::Intent;
 use recraft_session::{Beside, LessonCard, RulebookPage};
-use recraft_telling::words::checks::title;
-use recraft_telling::words::rulebook::{caveat, cost, demand};
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::column::code_button;

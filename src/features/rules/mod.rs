@@ -5,6 +5,8 @@ pub mod view;
 
 use std::rc::Rc;
 
+use recraft_explain::words::sentence;
+use recraft_i18n::t;
 use recraft_protocol::rules::Rule;
 use recraft_rules::book::{LineSet, clashing_helper, function_without, own_function, with_function};
 use recraft_rules::text_of;
@@ -12,8 +14,6 @@ use recraft_session::past::event;
 use recraft_session::{Action, Selection, Session};
 use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
-use recraft_telling::words::sentence;
-use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
 use crate::activity::Opening;

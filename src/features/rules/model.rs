@@ -2,6 +2,11 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::lists::sentence;
+use recraft_explain::words::recap::recap;
+use recraft_explain::words::rules::{rule_subject, wrong_rule};
+use recraft_explain::words::{Kind, checks, violations};
+use recraft_i18n::{NUMBERS, t};
 use recraft_protocol::rules::Rule;
 use recraft_rules::book::{LineSet, function_without};
 use recraft_rules::{ChangedRules, Flaw, RuleCall, likeness, text_of};
@@ -11,11 +16,6 @@ use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
-use recraft_telling::words::lists::sentence;
-use recraft_telling::words::recap::recap;
-use recraft_telling::words::rules::{rule_subject, wrong_rule};
-use recraft_telling::words::{Kind, checks, violations};
-use recraft_words::{NUMBERS, t};
 
 use crate::keep::{self, TypedText};
 

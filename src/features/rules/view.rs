@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::rules::{answer_words, rule_hints, rule_question, rule_source, rule_values};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 use recraft_rules::book::LineSet;
 use recraft_rules::{Flaw, Line};
 use recraft_search::explore::rule_check::Effort;
 use recraft_session::Action;
-use recraft_telling::words::rules::{answer_words, rule_hints, rule_question, rule_source, rule_values};
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::model::{Broken, Checked, Decided, Rules};
@@ -103,7 +103,7 @@ pub fn decision(decided: &Decided) -> Element {
         .child(mistake.map(|mistake| {
             p("note warn").child(t!(
                 "The text shows the right rule. This run follows another one: {rule}",
-                rule = recraft_telling::words::settings::mistake_meaning(mistake)
+                rule = recraft_explain::words::settings::mistake_meaning(mistake)
             ))
         }))
         .child(differs.then(|| {

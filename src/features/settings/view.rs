@@ -1,6 +1,9 @@
 //! The settings of a run: its network and clients, timing, Raft extensions, and deliberate mistakes. Each change is a command
 //! of the run, and applies from that moment on.
 
+use recraft_explain::words::Kind;
+use recraft_explain::words::settings::{mistake_meaning, mistake_title, subject};
+use recraft_i18n::t;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::settings::{Settings, Timing};
 use recraft_rules::book::Protocol;
@@ -8,9 +11,6 @@ use recraft_session::acts::LOAD_CLIENTS;
 use recraft_session::{Action, Session};
 use recraft_sim::command::Command;
 use recraft_sim::like::Like;
-use recraft_telling::words::Kind;
-use recraft_telling::words::settings::{mistake_meaning, mistake_title, subject};
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::model::{Extension, extensions, with_election_ms};

@@ -4,11 +4,11 @@
 //! brings the captions at once. A run is always possible, and stays the same in later versions of the lab.
 
 use recraft_history::Moment;
+use recraft_i18n::t;
 use recraft_lesson::{Layout, Lesson, Says};
 use recraft_protocol::edition::Edition;
-use recraft_script::write::time;
+use recraft_scenario::write::time;
 use recraft_session::{LessonCard, RulebookPage, Session, YouCard};
-use recraft_words::t;
 
 use super::model::text_to_share;
 use crate::activity::{Activity, QuestionLink, Seed};

@@ -1,12 +1,12 @@
 //! Saves the run as a scenario, and opens scenarios. The worker reads and writes the language.
 
+use recraft_i18n::punctuation::{ends_sentence, signs};
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_script::with_edition;
-use recraft_script::write::quoted;
+use recraft_scenario::with_edition;
+use recraft_scenario::write::quoted;
 use recraft_session::Action;
 use recraft_share::hand_in::MARK;
-use recraft_words::punctuation::{ends_sentence, signs};
-use recraft_words::t;
 use recraft_worker::{Answer, Flaw, Piece, Request};
 
 use super::notes::{scenario_request, with_title};

@@ -1,6 +1,6 @@
 //! The HTML that shows a run in another page.
 
-use recraft_words::xml::escape;
+use recraft_i18n::xml::escape;
 
 use super::address::Address;
 use crate::browser::Home;

@@ -14,6 +14,7 @@ pub mod worksheet;
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
 use recraft_scene::lanes::Detail;
 use recraft_scene::view::View;
@@ -21,7 +22,6 @@ use recraft_session::Action;
 use recraft_session::link::parse;
 use recraft_share::scenario::{BEGINS as SCENARIO_LINK, ScenarioLink};
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX, WORTH_PACKING, library, text};
-use recraft_words::t;
 use yew::Callback;
 
 use crate::activity::Opening;

@@ -2,6 +2,7 @@
 //! tab and the selection.
 
 use recraft_history::{History, Moment, Restoring};
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
 use recraft_session::{Action, Selection, Session, Speed, Travel, selection_numbers, selection_of};
 use recraft_share::library::LibraryRun;
@@ -10,7 +11,6 @@ use recraft_share::scenario::ScenarioLink;
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, text};
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
-use recraft_words::t;
 
 use super::RUN_LINK;
 use crate::browser::{Way, pack};

@@ -1,9 +1,9 @@
 //! Shares a run with its notes as captions: as a link, as HTML, and as the code block of a figure.
 
+use recraft_i18n::{t, tn};
 use recraft_lesson::Layout;
-use recraft_script::write::quoted;
+use recraft_scenario::write::quoted;
 use recraft_session::Session;
-use recraft_words::{t, tn};
 use recraft_worker::{Answer, Request};
 use yew::{Callback, Event};
 

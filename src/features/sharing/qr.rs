@@ -1,8 +1,8 @@
 //! QR codes of links, and the dialog that shows this moment on the whole screen.
 
 use qrcodegen::{QrCode, QrCodeEcc};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::msg::{Msg, SharingMsg};

@@ -1,6 +1,7 @@
 //! Pictures of the stage to save: one moment, or a recording while the run plays.
 
 use recraft_history::{History, Moment};
+use recraft_i18n::t;
 use recraft_scene::animate::Animation;
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
@@ -10,7 +11,6 @@ use recraft_scene::svg::svg;
 use recraft_scene::view::{Grip, View};
 use recraft_session::{Action, Session};
 use recraft_sim::world::World;
-use recraft_words::t;
 
 use super::Sharing;
 use super::address::OnStage;

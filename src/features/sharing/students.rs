@@ -1,7 +1,7 @@
 //! The link with which a teacher gives out the task, the lesson or the quiz on the stage, and its QR code for the lecture room.
 
+use recraft_i18n::t;
 use recraft_lesson::Part;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::address::OnStage;

@@ -1,7 +1,7 @@
 //! The dialog for sharing a run. The link comes first, then the figure. Pictures, recordings and files are folded away.
 
-use recraft_telling::words::lists::duration;
-use recraft_words::t;
+use recraft_explain::words::lists::duration;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use super::address::Address;

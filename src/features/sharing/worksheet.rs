@@ -1,5 +1,8 @@
 //! A worksheet of this moment: the question, the logs, empty rows for afterwards, and a QR code of the solution.
 
+use recraft_explain::words::turn as words;
+use recraft_i18n::punctuation::two_sentences;
+use recraft_i18n::t;
 use recraft_lesson::{Kind, Layout, Says, with_node_names};
 use recraft_scene::board::worksheet as pictures;
 use recraft_scene::compose::still_at;
@@ -7,9 +10,6 @@ use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, View};
 use recraft_session::{Session, YouCard};
-use recraft_telling::words::turn as words;
-use recraft_words::punctuation::two_sentences;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::address::{OnStage, Purpose};

@@ -3,12 +3,12 @@
 pub mod model;
 pub mod view;
 
+use recraft_explain::words::fate::Mood;
+use recraft_i18n::t;
 use recraft_scene::hand::Pointer;
 use recraft_scene::spacetime::diagram::NAMES;
 use recraft_scene::spacetime::{self, Diagram, Verdict, hit};
 use recraft_session::{Action, LookAt, Selection};
-use recraft_telling::words::fate::Mood;
-use recraft_words::t;
 use yew::NodeRef;
 
 use crate::browser;

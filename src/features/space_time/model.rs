@@ -1,5 +1,9 @@
 //! The text beside the space-time diagram, and the same time range in words.
 
+use recraft_explain::glyph::Glyph;
+use recraft_explain::words::lists::duration;
+use recraft_explain::words::{Importance, messages};
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::types::ClusterId;
 use recraft_scene::spacetime::diagram::{Weight, weight};
 use recraft_scene::spacetime::involves;
@@ -8,10 +12,6 @@ use recraft_session::{Selection, Session};
 use recraft_sim::flight::Endpoint;
 use recraft_sim::order::Order;
 use recraft_sim::traffic::{End, Sent};
-use recraft_telling::glyph::Glyph;
-use recraft_telling::words::lists::duration;
-use recraft_telling::words::{Importance, messages};
-use recraft_words::{NodeNames, t, tn};
 
 use crate::log_session::{EVENT_US, LogSession};
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_session::diagram_lanes::DiagramLanes;
 use recraft_session::{Action, LookAt, Selection};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::model::{Line, SpaceTime, Words};

@@ -1,11 +1,11 @@
 //! Selects the entries of the board with the keyboard.
 
+use recraft_explain::node_log::NodeLog;
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::scene::RowMark;
 use recraft_scene::view::Target;
 use recraft_session::Action;
 use recraft_sim::world::World;
-use recraft_telling::node_log::NodeLog;
 
 use super::Stage;
 use crate::page::Page;

@@ -1,11 +1,11 @@
 //! A line that the user draws between nodes. It cuts the network at once.
 
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::Point;
 use recraft_scene::hit::snipped;
 use recraft_session::Action;
 use recraft_sim::command::Command;
-use recraft_words::t;
 
 use super::Stage;
 use crate::msg::Msg;

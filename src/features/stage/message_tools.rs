@@ -1,8 +1,8 @@
 //! The buttons beside a message: hold, release, delay, drop, duplicate or deliver it.
 
+use recraft_i18n::t;
 use recraft_session::acts::Act;
 use recraft_sim::flight::Flight;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::pointer::within_reach;

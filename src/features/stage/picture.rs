@@ -1,5 +1,6 @@
 //! Decides what the picture on the stage shows, and draws it.
 
+use recraft_i18n::t;
 use recraft_lesson::{Cue, Kind, Layout, Spot};
 use recraft_scene::compose::{frame, frame_with};
 use recraft_scene::first_screen;
@@ -12,7 +13,6 @@ use recraft_scene::view::{BoardView, Covered, Labels, RuleNotes, Target, Time, V
 use recraft_session::{ReaderState, Session};
 use recraft_sim::world::World;
 use recraft_trace_scene::logged;
-use recraft_words::t;
 
 use super::Stage;
 use super::covered::covered;

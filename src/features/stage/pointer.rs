@@ -1,5 +1,6 @@
 //! Turns the gestures of a mouse or a finger on the stage into actions of the session.
 
+use recraft_explain::node_log::NodeLog;
 use recraft_lesson::Spot;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_scene::cutting::Landing;
@@ -13,7 +14,6 @@ use recraft_session::{Action, MoveStep};
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
 use recraft_sim::world::World;
-use recraft_telling::node_log::NodeLog;
 
 use super::Stage;
 use crate::msg::{Msg, StartLogsMsg};

@@ -1,9 +1,9 @@
 //! A slide is a question first. The row below the board shows its answers only on request.
 
+use recraft_explain::facts::Facts;
+use recraft_explain::safety::SafeEntries;
+use recraft_i18n::t;
 use recraft_lesson::Layout;
-use recraft_telling::facts::Facts;
-use recraft_telling::safety::SafeEntries;
-use recraft_words::t;
 
 use crate::activity::Activity;
 use crate::features::stage::Stage;

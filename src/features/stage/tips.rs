@@ -1,11 +1,11 @@
 //! Texts that explain what is under the pointer, and how to use a tool.
 
+use recraft_explain::facts::plain_raft;
+use recraft_explain::words::lists::time_in_brief;
+use recraft_i18n::t;
 use recraft_lesson::Layout;
 use recraft_scene::view::Target;
 use recraft_session::draft::Draft;
-use recraft_telling::facts::plain_raft;
-use recraft_telling::words::lists::time_in_brief;
-use recraft_words::t;
 
 use super::Stage;
 use crate::page::Page;

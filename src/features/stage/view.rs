@@ -1,21 +1,21 @@
 //! The stage: a canvas that is hidden from screen readers, and the controls on top of it.
 
+use recraft_explain::words::keys::keys;
+use recraft_explain::words::lists::all_of;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 use recraft_lesson::Layout;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::ClusterId;
+use recraft_scenario::task::ActionKind;
 use recraft_scene::board::in_words;
 use recraft_scene::hand::{Hand, Phase};
 use recraft_scene::proposal::Proposal;
 use recraft_scene::view::View;
-use recraft_script::task::ActionKind;
 use recraft_session::draft::Draft;
 use recraft_session::{Action, Guide, Hold, Selection, Session};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::server::Server;
-use recraft_telling::words::keys::keys;
-use recraft_telling::words::lists::all_of;
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::Stage;

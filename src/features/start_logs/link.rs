@@ -4,9 +4,9 @@
 use std::fmt::Write as _;
 
 use percent_encoding::percent_decode_str;
+use recraft_i18n::t;
 use recraft_protocol::types::Term;
 use recraft_slide::Unreadable;
-use recraft_words::t;
 
 /// How the part after `#` begins.
 pub const BEGINS: &str = "logs=";

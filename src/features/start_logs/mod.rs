@@ -6,8 +6,8 @@ pub mod model;
 pub mod question;
 pub mod view;
 
+use recraft_i18n::t;
 use recraft_scene::view::Crowning;
-use recraft_words::t;
 
 use crate::browser::{replace_text, select_in};
 use crate::keep::{self, TypedText};

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_protocol::types::{NodeId, Term};
 use recraft_scene::view::Crowning;
 use recraft_session::{Selection, Session};
@@ -10,7 +11,6 @@ use recraft_sim::command::Command;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 use recraft_slide::{Change, MoreNodes, Objection, Slide, TERM_MAX, Unreadable, text_of};
-use recraft_words::t;
 
 use super::link::LogsLink;
 
@@ -242,9 +242,9 @@ mod tests {
     fn shown_logs_keep_their_term_and_their_crashed_leader() {
         let mut typed = Draft::of(&after(0));
         typed.set_text("leader for term 8: 1 1 2 down\n1 1\n1".into());
-        let scenario = recraft_script::parse(&typed.scenario().unwrap()).unwrap();
+        let scenario = recraft_scenario::parse(&typed.scenario().unwrap()).unwrap();
         let mut session = after(0);
-        session.load(recraft_script::play(&scenario).run, 0);
+        session.load(recraft_scenario::play(&scenario).run, 0);
         let shown = Draft::of(&session);
         assert_eq!((shown.term(), shown.slide.leader()), (8, Some(NodeId(1))));
         assert_eq!(shown.history, typed.history);
@@ -255,9 +255,9 @@ mod tests {
         let mut typed = Draft::of(&after(0));
         typed.set_text("| S3 | 1 | |\n| S1 | 1 | 2 |\n| S2 | 1 | 2 |".into());
         assert_eq!(typed.world.names().of(NodeId(1)), "S3");
-        let scenario = recraft_script::parse(&typed.scenario().unwrap()).unwrap();
+        let scenario = recraft_scenario::parse(&typed.scenario().unwrap()).unwrap();
         let mut session = after(0);
-        session.load(recraft_script::play(&scenario).run, 0);
+        session.load(recraft_scenario::play(&scenario).run, 0);
         assert_eq!(Draft::of(&session).text, "S3: 1\nS1: 1 2\nS2: 1 2");
     }
 

@@ -2,7 +2,7 @@
 //!
 //! Until the answer, they look like any other slide and have its three questions. Otherwise the page would give the answer away.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::msg::{Msg, StartLogsMsg};

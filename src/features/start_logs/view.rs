@@ -1,10 +1,10 @@
 //! The panel beside the board, with the text of the logs.
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::punctuation::with_whole_logs;
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_slide::{Change, MoreNodes, Reading, TERM_MAX, Unreadable};
-use recraft_words::punctuation::signs;
-use recraft_words::punctuation::with_whole_logs;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::FIELD;

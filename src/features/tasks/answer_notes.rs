@@ -1,10 +1,10 @@
 //! Tells a student which answers their hand-in lacks.
 
-use recraft_script::chapters::ChapterWork;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
+use recraft_scenario::chapters::ChapterWork;
 use recraft_session::Session;
 use recraft_share::hand_in::{Answer, Work};
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 use yew::Callback;
 
 use crate::features::lessons::course::title_of_work;

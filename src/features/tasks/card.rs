@@ -10,11 +10,11 @@
 //!
 //! Its buttons are `#task-hint`, `#task-undo`, `#task-again`, `#task-watch`, `#task-hand-in`, `#task-next` and `#task-close`.
 
+use recraft_explain::words::lists::{all_of, duration};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_session::input::Intent;
 use recraft_session::{Action, MoveCard, TaskCard, TaskStep, Travel};
-use recraft_telling::words::lists::{all_of, duration};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::activity::{Activity, Asker};

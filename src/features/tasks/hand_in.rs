@@ -3,14 +3,14 @@
 //! The page sends nothing: the student gives the code to the teacher, for example in a mail or on the platform of
 //! the course. `recraft grade` reads it.
 
-use recraft_script::chapters::{ChapterWork, Chapters};
-use recraft_script::practice::quiz::Quiz;
+use recraft_explain::words::outside::command_words;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
+use recraft_scenario::chapters::{ChapterWork, Chapters};
+use recraft_scenario::practice::quiz::Quiz;
 use recraft_session::Solution;
 use recraft_session::link::Asks;
 use recraft_share::hand_in::{HandIn as Code, NAME_MAX, SubmittedRun, Work};
-use recraft_telling::words::outside::command_words;
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::answer_notes;

@@ -1,7 +1,7 @@
 //! Shows what a student has handed in.
 
+use recraft_i18n::t;
 use recraft_share::hand_in::{Work, read};
-use recraft_words::t;
 
 use crate::activity::Opening;
 use crate::page::Page;

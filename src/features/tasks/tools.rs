@@ -1,10 +1,10 @@
 //! The controls for a task that do not belong to an item on the stage: reading and writing keys, and the network.
 //! Where there is no inspector, they also include those of the selected node.
 
-use recraft_script::task::ActionKind;
+use recraft_i18n::NodeNames;
+use recraft_i18n::t;
+use recraft_scenario::task::ActionKind;
 use recraft_session::TaskCard;
-use recraft_words::NodeNames;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::inspector::cards::{Inspected, StartCard};

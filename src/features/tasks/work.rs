@@ -2,7 +2,7 @@
 //!
 //! The browser keeps it in the form of a hand-in, so that it can be handed in later, also after a reload.
 
-use recraft_script::chapters::present_name;
+use recraft_scenario::chapters::present_name;
 use recraft_session::{Session, Solution};
 use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work, read};
 

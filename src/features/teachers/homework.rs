@@ -1,8 +1,8 @@
 //! The form that makes the link for students, and an exam.
 
+use recraft_i18n::t;
 use recraft_lesson::Part;
-use recraft_script::practice::quiz::QUESTIONS_MAX;
-use recraft_words::t;
+use recraft_scenario::practice::quiz::QUESTIONS_MAX;
 use recraft_worker::Exam;
 use yew::prelude::*;
 

@@ -3,10 +3,10 @@
 mod homework;
 pub mod page;
 
-use recraft_script::chapters::Chapters;
-use recraft_script::library::Entry;
-use recraft_script::practice::quiz::{QUESTIONS_MAX, ranges};
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_scenario::chapters::Chapters;
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::quiz::{QUESTIONS_MAX, ranges};
 use recraft_worker::{Answer, Exam, Request};
 
 use crate::activity::Handout;

@@ -1,7 +1,7 @@
 //! Draws the page Teach, with its three columns: in class, homework, and the teacher's own material.
 
-use recraft_script::library::Entry;
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_scenario::library::Entry;
 use yew::prelude::*;
 
 use crate::features::lecture::list::Lecture;

@@ -1,7 +1,7 @@
 //! The runs that the user has made in this tab, besides the one on the stage.
 
-use recraft_telling::words::lists::duration;
-use recraft_words::{t, tn};
+use recraft_explain::words::lists::duration;
+use recraft_i18n::{t, tn};
 use yew::prelude::*;
 
 use crate::activity::{Activities, Kept};

@@ -1,9 +1,9 @@
 //! The list of the messages in flight. It reaches those that are too small or too close together for a click on the stage.
 
+use recraft_explain::words::messages::{end, name};
+use recraft_i18n::t;
 use recraft_session::{Selection, Session};
 use recraft_sim::flight::Flight;
-use recraft_telling::words::messages::{end, name};
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;

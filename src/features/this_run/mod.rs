@@ -4,8 +4,8 @@ pub mod earlier;
 pub mod flights;
 pub mod start;
 
+use recraft_i18n::t;
 use recraft_session::Action;
-use recraft_words::t;
 
 use crate::features::inspector::cards::StartCard;
 use crate::features::inspector::view::key_form::key_form;

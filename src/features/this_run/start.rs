@@ -1,9 +1,9 @@
 //! How a run starts: its nodes and its seed.
 
+use recraft_i18n::full_width::narrowed;
+use recraft_i18n::t;
 use recraft_session::Preset;
 use recraft_session::preset::{named, title};
-use recraft_words::full_width::narrowed;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{close_popup, show_choice, value_of};

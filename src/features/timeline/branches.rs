@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::{t, tn};
 use recraft_session::branches::BranchItem;
 use recraft_session::{Action, Travel};
-use recraft_words::punctuation::with_brackets;
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::model::Timeline;

@@ -1,7 +1,7 @@
 //! The frame of the open timeline: its height, its levels, and the button that folds it.
 
+use recraft_i18n::t;
 use recraft_scene::lanes::Detail;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{self, capture};

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use recraft_history::Stop;
+use recraft_i18n::{t, tn};
 use recraft_session::{Action, Playback, Speed, Travel};
-use recraft_words::{t, tn};
 use yew::prelude::*;
 
 use super::branches::branches_menu;

@@ -1,8 +1,8 @@
 //! The controls for moving through the history: Undo, Redo, and a menu with everything else.
 
 use recraft_history::{Kinds, Stop};
+use recraft_i18n::t;
 use recraft_session::{Action, Travel};
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::model::Timeline;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use recraft_experiment::drawing::{Frame, Mark, Position, RealStrip, Strip};
 use recraft_experiment::{Chart, Real, Row, Value};
-use recraft_words::{t, tn};
+use recraft_i18n::{t, tn};
 use yew::prelude::*;
 
 use crate::browser::part_of_width;

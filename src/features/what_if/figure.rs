@@ -1,7 +1,7 @@
 //! An experiment as a figure in another page, or as a moment of a lecture: the chart comes first, and the reader cannot change or close it.
 
 use recraft_experiment::export::heading;
-use recraft_words::t;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::msg::Msg;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use recraft_experiment::{FIELD, Field, Form, Offer, Sentence, Variation};
-use recraft_script::source::Origin;
-use recraft_words::full_width::narrowed_outside_quotes;
-use recraft_words::t;
-use recraft_words::wide::columns;
+use recraft_i18n::full_width::narrowed_outside_quotes;
+use recraft_i18n::t;
+use recraft_i18n::wide::columns;
+use recraft_scenario::source::Origin;
 use yew::prelude::*;
 
 use crate::browser::{take_choice, value_of};

@@ -15,13 +15,13 @@ use std::rc::Rc;
 
 use recraft_experiment::export::Format;
 use recraft_experiment::{Form, Replay};
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_script::with_edition;
+use recraft_scenario::with_edition;
 use recraft_search::explore::Shard;
-use recraft_sim::code::write_run;
+use recraft_sim::codec::write_run;
 use recraft_sim::hash::StableHasher;
-use recraft_words::punctuation::with_brackets;
-use recraft_words::t;
 use recraft_worker::{Answer, Finding, Request, WhatIf as Ask};
 
 use crate::activity::Opening;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use recraft_experiment::{Chart, Dot, Form, Quantity, Results, Value};
-use recraft_words::punctuation::with_colon;
-use recraft_words::t;
+use recraft_i18n::punctuation::with_colon;
+use recraft_i18n::t;
 use recraft_worker::Flaw;
 
 use crate::msg::RunOfCase;

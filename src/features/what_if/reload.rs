@@ -4,7 +4,7 @@
 
 use recraft_experiment::Quantity;
 use recraft_protocol::edition::Edition;
-use recraft_script::with_edition;
+use recraft_scenario::with_edition;
 use recraft_sim::codec_of_record;
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 

@@ -2,8 +2,8 @@
 
 use recraft_experiment::Quantity;
 use recraft_experiment::export::{Format, cells, heading};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use yew::prelude::*;
 
 use crate::browser::{take_choice, text_and_caret, value_of};

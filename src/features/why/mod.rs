@@ -4,7 +4,12 @@ mod variants;
 
 use std::ops::Range;
 
+use recraft_explain::claims::Claim;
+use recraft_explain::diagnosis::Fault;
+use recraft_explain::why::{Answer, Cause, Finding, Question, Verdict};
+use recraft_explain::words::lists::duration;
 use recraft_history::edit::{Edit, Pin};
+use recraft_i18n::{NodeNames, t};
 use recraft_lesson::Says;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId};
@@ -14,11 +19,6 @@ use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::command::Command;
 use recraft_sim::steps::Phase;
 use recraft_sim::tracks::StepName;
-use recraft_telling::claims::Claim;
-use recraft_telling::diagnosis::Fault;
-use recraft_telling::why::{Answer, Cause, Finding, Question, Verdict};
-use recraft_telling::words::lists::duration;
-use recraft_words::{NodeNames, t};
 
 use crate::activity::Activity;
 use crate::features::inspector::view::parts::folded_by;

@@ -1,17 +1,17 @@
 //! "The same run without …": what becomes of the question and of the whole run without each recent pin.
 
+use recraft_explain::why::{Answer, Question, Verdict};
+use recraft_explain::words::downtime::total;
+use recraft_explain::words::keys::keys;
+use recraft_explain::words::lists::{all_of, duration};
 use recraft_history::edit::Edit;
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::keys::KeyRanges;
 use recraft_scene::lanes::NamedPin;
 use recraft_session::aids::{Judgement, Variant, Why};
 use recraft_session::pins::words::group_words;
 use recraft_session::{PinAction, Session};
-use recraft_telling::why::{Answer, Question, Verdict};
-use recraft_telling::words::downtime::total;
-use recraft_telling::words::keys::keys;
-use recraft_telling::words::lists::{all_of, duration};
-use recraft_words::punctuation::with_brackets;
-use recraft_words::{NodeNames, t, tn};
 
 use super::{answered, request_name};
 use crate::features::inspector::view::parts::folded;

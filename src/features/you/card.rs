@@ -7,12 +7,12 @@
 
 use std::mem::discriminant;
 
+use recraft_explain::words::turn as words;
+use recraft_i18n::{NUMBERS, NodeNames, t};
 use recraft_protocol::types::NodeId;
 use recraft_session::input::{Effect, Intent};
 use recraft_session::{Action, HarmSearch, LessonCard, YouCard, YouStep, key_at_turn};
 use recraft_sim::turn::Turn;
-use recraft_telling::words::turn as words;
-use recraft_words::{NUMBERS, NodeNames, t};
 use yew::prelude::*;
 
 use super::verdict::verdict;

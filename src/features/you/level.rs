@@ -1,8 +1,8 @@
 //! What a level adds to the card of a lesson.
 
+use recraft_i18n::t;
 use recraft_lesson::{Part, Says};
 use recraft_session::LessonCard;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::You;

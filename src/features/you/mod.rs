@@ -4,10 +4,10 @@ pub mod card;
 pub mod level;
 pub mod verdict;
 
+use recraft_i18n::t;
 use recraft_lesson::Part;
 use recraft_protocol::table::Table;
 use recraft_session::{Action, Event, WrongAnswer, YouStep};
-use recraft_words::t;
 use recraft_worker::{Answer, Request};
 
 use crate::msg::Msg;

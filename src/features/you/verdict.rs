@@ -1,13 +1,13 @@
 //! What an answer has led to: one caption that names what happened, and a quiet line that says what Raft does instead.
 
-use recraft_script::harm::{Finding, Harm};
+use recraft_explain::words::checks::title;
+use recraft_explain::words::lists::{all_of, sentence};
+use recraft_explain::words::turn::{correction, deed, delay, reason};
+use recraft_i18n::punctuation::{signs, two_sentences};
+use recraft_i18n::{NUMBERS, t, tn};
+use recraft_scenario::harm::{Finding, Harm};
 use recraft_session::{Action, Choice, HarmSearch, YouStep};
 use recraft_sim::turn::Answer;
-use recraft_telling::words::checks::title;
-use recraft_telling::words::lists::{all_of, sentence};
-use recraft_telling::words::turn::{correction, deed, delay, reason};
-use recraft_words::punctuation::{signs, two_sentences};
-use recraft_words::{NUMBERS, t, tn};
 use yew::prelude::*;
 
 use crate::msg::{Msg, Tab};

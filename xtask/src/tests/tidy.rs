@@ -221,15 +221,15 @@ fn the_protocol_core_depends_only_on_serde() {
 #[test]
 fn lower_layers_do_not_depend_on_higher_layers() {
     let forbidden = [
-        ("recraft-protocol", ["recraft-sim", "recraft-telling", "yew"].as_slice()),
+        ("recraft-protocol", ["recraft-sim", "recraft-explain", "yew"].as_slice()),
         (
             "recraft-sim",
-            ["recraft-history", "recraft-search", "recraft-telling", "yew", "web-sys"].as_slice(),
+            ["recraft-history", "recraft-search", "recraft-explain", "yew", "web-sys"].as_slice(),
         ),
-        ("recraft-history", ["recraft-search", "recraft-telling", "yew", "web-sys"].as_slice()),
-        ("recraft-telling", ["recraft-search", "recraft-scene", "yew", "web-sys"].as_slice()),
+        ("recraft-history", ["recraft-search", "recraft-explain", "yew", "web-sys"].as_slice()),
+        ("recraft-explain", ["recraft-search", "recraft-scene", "yew", "web-sys"].as_slice()),
         ("recraft-scene", ["recraft-search", "yew", "web-sys", "js-sys"].as_slice()),
-        ("recraft-script", ["recraft-experiment", "recraft-scene", "yew", "web-sys"].as_slice()),
+        ("recraft-scenario", ["recraft-experiment", "recraft-scene", "yew", "web-sys"].as_slice()),
         ("recraft-experiment", ["recraft-worker", "yew", "web-sys"].as_slice()),
     ];
     let mut places = Vec::new();

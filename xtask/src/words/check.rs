@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use recraft_i18n::table::Rule;
+use recraft_i18n::wide::is_wide;
 use recraft_translations::po::{Catalogue, Message};
 use recraft_translations::scenarios::{Translations, references};
 use recraft_translations::table::with_arguments;
-use recraft_words::table::Rule;
-use recraft_words::wide::is_wide;
 
 /// The errors in the English messages: two messages with the same key, or a message that a table cannot
 /// contain.
@@ -20,7 +20,7 @@ pub fn messages(messages: &[Message]) -> Vec<String> {
                 other.id, message.id
             ));
         }
-        if message.id.is_empty() || message.id.contains(['\n', recraft_words::table::BETWEEN_FORMS]) {
+        if message.id.is_empty() || message.id.contains(['\n', recraft_i18n::table::BETWEEN_FORMS]) {
             wrong.push(format!("“{}” is empty, or has a line break in it", message.id));
         }
     }
@@ -100,7 +100,7 @@ fn one(message: &Message, translated: &Message, rule: Rule) -> Option<String> {
     let mut needed = arguments(english);
     let last = forms - 1;
     for (form, text) in translated.translations.iter().enumerate() {
-        if text.contains(['\n', recraft_words::table::BETWEEN_FORMS]) {
+        if text.contains(['\n', recraft_i18n::table::BETWEEN_FORMS]) {
             return says("has a line break in its translation");
         }
         if !has_arguments {

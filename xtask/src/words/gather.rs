@@ -16,8 +16,7 @@ use crate::{page_sources, project};
 fn folders() -> Outcome<Vec<PathBuf>> {
     let root = project::root();
     // This crate contains only examples of texts.
-    let crates =
-        page_sources::crates()?.into_iter().filter(|folder| !folder.ends_with("crates/engine/words"));
+    let crates = page_sources::crates()?.into_iter().filter(|folder| !folder.ends_with("crates/engine/i18n"));
     let crates = crates.map(|folder| folder.join("src"));
     Ok(iter::once(root.join("src")).chain(crates).chain([root.join("assets")]).collect())
 }
@@ -130,7 +129,7 @@ fn literal(token: &TokenTree) -> Outcome<String> {
 }
 
 fn no_text() -> Failure {
-    Failure::new("t! and tn! take texts as literals").advice("see the documentation of recraft-words")
+    Failure::new("t! and tn! take texts as literals").advice("see the documentation of recraft-i18n")
 }
 
 /// The messages in a script: the string literals in `t("…")`.

@@ -2,13 +2,13 @@
 //!
 //! Quantiles are nearest ranks. There are no means, because one run that does not recover has no place in a mean.
 
+use recraft_explain::words::environment::span;
 use recraft_history::measure::rank;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 use recraft_protocol::settings::Delay;
-use recraft_script::model::Observed;
+use recraft_scenario::model::Observed;
 use recraft_sim::order::Order;
-use recraft_telling::words::environment::span;
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 
 use crate::quantity::{Unit, meaning};
 use crate::{Design, Dot, Quantity, Real, Results, Value, comparison, real, verdict};

@@ -6,11 +6,11 @@
 
 use std::cmp::Reverse;
 
+use recraft_explain::words::lists::{all_of, any_of};
 use recraft_history::measure::rank;
+use recraft_i18n::punctuation::{signs, with_brackets, with_colon};
+use recraft_i18n::t;
 use recraft_sim::order::Order;
-use recraft_telling::words::lists::{all_of, any_of};
-use recraft_words::punctuation::{signs, with_brackets, with_colon};
-use recraft_words::t;
 
 use crate::verdict::quoted;
 use crate::{Chart, Design, Row, Sample, Value};

@@ -1,14 +1,14 @@
 //! What an experiment compares and measures.
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_lesson::nodes_by_name;
 use recraft_protocol::edition::Edition;
-use recraft_script::model::{ClusterFact, Condition, Instruction, Quantity, Scenario};
-use recraft_script::player::Player;
-use recraft_script::source::{Source, SpanKind};
+use recraft_scenario::model::{ClusterFact, Condition, Instruction, Quantity, Scenario};
+use recraft_scenario::player::Player;
+use recraft_scenario::source::{Source, SpanKind};
 use recraft_sim::codec_of_record;
 use recraft_trace::System;
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use crate::experiment::measure_of;
 use crate::program::{self, Pace};

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::ops::Range;
 
-use recraft_script::model::Observed;
+use recraft_scenario::model::Observed;
 
 use crate::{Chart, Real, Row, Sample, Value};
 

@@ -1,10 +1,10 @@
 //! Reads the text of an experiment, and gives the scenario of each run.
 
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_script::model::{Instruction, Scenario};
-use recraft_script::source::{Outline, TooManyRuns, check_runs, no_measure};
-use recraft_script::{ScenarioError, parse, whole_line};
-use recraft_words::t;
+use recraft_scenario::model::{Instruction, Scenario};
+use recraft_scenario::source::{Outline, TooManyRuns, check_runs, no_measure};
+use recraft_scenario::{ScenarioError, parse, whole_line};
 
 /// The number of seeds if the scenario does not say it.
 const USUAL_SEEDS: u32 = 200;

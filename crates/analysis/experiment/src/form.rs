@@ -4,7 +4,7 @@
 //! can show a form without knowing the language.
 //!
 //! Nothing here looks for words in the text. The parser says what each line means and where its values are: see
-//! [`recraft_script::source`].
+//! [`recraft_scenario::source`].
 
 mod faults;
 mod labels;
@@ -15,15 +15,15 @@ mod variations;
 
 use std::ops::Range;
 
+use recraft_explain::words::environment::span;
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_lesson::nodes_by_name;
 use recraft_protocol::settings::Delay;
-use recraft_script::model::Instruction;
-use recraft_script::source::{self, Block, CASES_MAX, Line, Origin, RUNS_MAX, Source, SpanKind, Statement};
-use recraft_script::unquoted;
-use recraft_script::write::{quoted, time};
+use recraft_scenario::model::Instruction;
+use recraft_scenario::source::{self, Block, CASES_MAX, Line, Origin, RUNS_MAX, Source, SpanKind, Statement};
+use recraft_scenario::unquoted;
+use recraft_scenario::write::{quoted, time};
 use recraft_sim::codec_of_record;
-use recraft_telling::words::environment::span;
-use recraft_words::{NodeNames, t, tn};
 
 use crate::{Design, Experiment};
 

@@ -45,7 +45,7 @@
 //!    latency". Each change gives a whole new text, which starts again at step 1. The form also has the [`Design`], which
 //!    says what is compared and measured.
 //! 4. **Runs.** The page asks for all seeds, and `src/work.rs` divides them among its workers. [`Experiment::play`] gives each
-//!    run to the [player](recraft_script::player) of the language, whose [meter](recraft_history::measure) takes the figures.
+//!    run to the [player](recraft_scenario::player) of the language, whose [meter](recraft_history::measure) takes the figures.
 //!    The command line (`crates/apps/cli/src/what_if.rs`) has no form, and threads instead of workers: [`Experiment::play_all`].
 //! 5. **Dots.** Only the dot of a run is kept. To show a run, [`Experiment::replay`] plays it again.
 //! 6. **Results.** The dots arrive in any order, and [`Results`] puts them in their places. On the page, `OpenExperiment` in
@@ -64,7 +64,7 @@
 //! - Outages of a real program get a verdict only if the lab was compared with this program: see `program.rs`.
 //! - There are no means. A run that does not recover has a rank, but no number.
 //! - Only the grammar reads the language. This crate gets the meaning of each line, and the places of its values, from
-//!   [`recraft_script::source`].
+//!   [`recraft_scenario::source`].
 
 mod chart;
 mod comparison;
@@ -88,7 +88,7 @@ pub use design::{Case, Design, Until};
 pub use experiment::Experiment;
 pub use form::{FIELD, Field, Form, Offer, Sentence, Variation, VariedCase, with_comparison};
 pub use real::Real;
-pub use recraft_script::model::Quantity;
+pub use recraft_scenario::model::Quantity;
 pub use results::{Dot, Impossible, Results, Value};
 pub use roles::from_run;
 pub use run::Replay;

@@ -5,11 +5,11 @@
 
 mod text;
 
-use recraft_script::source::Origin;
+use recraft_i18n::t;
+use recraft_scenario::source::Origin;
 use recraft_sim::like::Like;
 use recraft_trace::incident::{Failover, Incident, Unplayable};
 use recraft_trace::{Length, OnsetKind, System, Timers, Trace};
-use recraft_words::t;
 
 const HEARTBEAT_US_MIN: u64 = 1_000;
 const TIMEOUT_US_MAX: u64 = 120_000_000;

@@ -3,11 +3,11 @@
 //! A verdict needs a model that was compared with the real program. Only etcd has one. A text without this line is about
 //! the lab's own Raft, so it gets a verdict, too.
 
+use recraft_i18n::punctuation::two_sentences;
+use recraft_i18n::t;
 use recraft_protocol::settings::{Delay, Timing};
-use recraft_script::model::{RealProgram, Scenario};
+use recraft_scenario::model::{RealProgram, Scenario};
 use recraft_trace::System;
-use recraft_words::punctuation::two_sentences;
-use recraft_words::t;
 
 const MS_US: u64 = 1_000;
 const SECOND_US: u64 = 1_000_000;

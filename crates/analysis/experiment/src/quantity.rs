@@ -1,8 +1,8 @@
 //! The words for what is measured: its title, its meaning and its unit.
 
-use recraft_script::model::Quantity;
-use recraft_telling::words::lists::decimal;
-use recraft_words::{decimal_mark, t};
+use recraft_explain::words::lists::decimal;
+use recraft_i18n::{decimal_mark, t};
+use recraft_scenario::model::Quantity;
 
 use crate::Design;
 

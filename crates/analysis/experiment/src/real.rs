@@ -4,14 +4,14 @@
 
 pub(crate) mod verdict;
 
+use recraft_explain::words::environment::span;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 use recraft_protocol::settings::Delay;
-use recraft_script::model::{Instruction, Observed, Order, Quantity, Scenario};
-use recraft_script::source::{Line, Origin, Statement};
+use recraft_scenario::model::{Instruction, Observed, Order, Quantity, Scenario};
+use recraft_scenario::source::{Line, Origin, Statement};
 use recraft_sim::order::Order as _;
 use recraft_sim::{codec_of_choice, codec_of_record};
-use recraft_telling::words::environment::span;
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
 
 use crate::program::{self, Pace};
 use crate::quantity::Unit;

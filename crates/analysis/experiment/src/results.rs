@@ -1,8 +1,8 @@
 //! The results of the runs.
 
-use recraft_script::model::Quantity;
+use recraft_i18n::t;
+use recraft_scenario::model::Quantity;
 use recraft_sim::{codec_of_choice, codec_of_record};
-use recraft_words::t;
 
 use crate::Design;
 

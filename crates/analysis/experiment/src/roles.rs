@@ -8,11 +8,12 @@
 //! - A victim is `the leader of c1`, or any of the followers that are like it. It gets a name if it is needed again.
 //! - A time counts from the last election or stage of a reconfiguration. The first fault is spread over one heartbeat.
 
+use recraft_i18n::t;
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
-use recraft_script::model::Present;
-use recraft_script::source::{Line, SpanKind};
-use recraft_script::write::{self, time};
+use recraft_scenario::model::Present;
+use recraft_scenario::source::{Line, SpanKind};
+use recraft_scenario::write::{self, time};
 use recraft_sim::command::{Command, CommandKind, TimedCommand};
 use recraft_sim::order::Order;
 use recraft_sim::placement::Clients;
@@ -20,7 +21,6 @@ use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_words::t;
 
 /// How long the clients work before the first fault, in microseconds.
 const WARM_UP_US: u64 = 1_000_000;
@@ -189,7 +189,7 @@ struct Traits<'a> {
 impl Writer<'_> {
     /// Writes everything up to the first fault. `before` has the commands of that time. `by_hand` counts those that are left out.
     fn beginning(&mut self, before: &[TimedCommand], by_hand: usize) {
-        self.lines.push(format!("recraft scenario {}", recraft_script::VERSION));
+        self.lines.push(format!("recraft scenario {}", recraft_scenario::VERSION));
         if by_hand > 0 {
             let note = t!(
                 "Commands for single messages do not fit other seeds. This experiment leaves them out: {count}.",

@@ -1,15 +1,15 @@
 //! Plays one run of an experiment: for its [`Dot`], or so that the user can watch it.
 
+use recraft_explain::words::violations;
 use recraft_history::Moment;
 use recraft_history::measure::Lasted;
-use recraft_script::model::Instruction;
-use recraft_script::player::{Player, Report, Until};
+use recraft_i18n::t;
+use recraft_scenario::model::Instruction;
+use recraft_scenario::player::{Player, Report, Until};
 use recraft_sim::codec_of_record;
 use recraft_sim::run::Run;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::words::violations;
-use recraft_words::t;
 
 use crate::roles::reconfigures;
 use crate::{Dot, Experiment, Impossible, Quantity, Value};

@@ -1,10 +1,10 @@
 //! What the figures of a chart prove, in sentences.
 
+use recraft_explain::words::environment::span;
+use recraft_explain::words::lists::{all_of, sentence};
+use recraft_i18n::punctuation::{signs, two_sentences, with_colon, with_full_stop};
+use recraft_i18n::{NUMBERS, t, tn};
 use recraft_protocol::settings::Delay;
-use recraft_telling::words::environment::span;
-use recraft_telling::words::lists::{all_of, sentence};
-use recraft_words::punctuation::{signs, two_sentences, with_colon, with_full_stop};
-use recraft_words::{NUMBERS, t, tn};
 
 use crate::{Case, Chart, Design, Impossible, Results, Row, Unrecovered, Value, comparison, program, real};
 

@@ -1,5 +1,6 @@
 //! Fills the board with what the log of another cluster shows. What it does not show is a question mark, or is left out.
 
+use recraft_i18n::t;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
 use recraft_scene::board::{Board, ClusterName, CommittedRange, Content, Entry, Group, NO_VOTE, Row};
 use recraft_scene::kin::hue_of_first;
@@ -8,7 +9,6 @@ use recraft_scene::view::{Target, View};
 use recraft_trace::ClusterState;
 use recraft_trace::event::{Node, Role, Vote};
 use recraft_trace::state::NodeState;
-use recraft_words::t;
 
 use crate::subject::{LogSource, log_end};
 

@@ -4,6 +4,8 @@
 
 use std::ops::Range;
 
+use recraft_explain::glyph::Glyph;
+use recraft_i18n::short::short;
 use recraft_protocol::types::NodeId;
 use recraft_scene::kin::hue_of_first;
 use recraft_scene::spacetime::chronicle::{
@@ -12,10 +14,8 @@ use recraft_scene::spacetime::chronicle::{
 use recraft_scene::spacetime::diagram::{Diagram, Look};
 use recraft_scene::spacetime::lives::Sign;
 use recraft_sim::flight::{Endpoint, FlightId};
-use recraft_telling::glyph::Glyph;
 use recraft_trace::event::{Cluster, MessageId, Role, Term, What};
 use recraft_trace::state::NodeState;
-use recraft_words::short::short;
 
 use crate::subject::{Logged, glyph};
 

@@ -75,7 +75,7 @@ impl Term {
     }
 }
 
-impl recraft_words::Argument for Term {}
+impl recraft_i18n::Argument for Term {}
 
 impl fmt::Display for Term {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

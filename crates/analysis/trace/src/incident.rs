@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Cluster, Config, Connection, Kind, Node, Role, What};
 use crate::leadership::{Election, Gap, GapKind, Length, Onset, OnsetKind, Reason, Timers};

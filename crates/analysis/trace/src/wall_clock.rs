@@ -1,6 +1,6 @@
 //! Dates and times of day for any moment of a log, in the time zone of its lines.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::clock::{clock, shown};
 use crate::timeline::Span;

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use recraft_protocol::types::NodeId;
-use recraft_script::model::{Scenario, Who};
-use recraft_script::moves::{Review, review};
-use recraft_script::task::{Task, needs_no_action, solve};
+use recraft_scenario::model::{Scenario, Who};
+use recraft_scenario::moves::{Review, review};
+use recraft_scenario::task::{Task, needs_no_action, solve};
 
 use crate::files::{complain, load_whole, print};
 use crate::verdict::Verdict;

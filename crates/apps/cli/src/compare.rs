@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use clap::{Args, ValueEnum};
 use recraft_history::measure::Summary;
 use recraft_protocol::settings::Delay;
-use recraft_script::time_text;
+use recraft_scenario::time_text;
 use recraft_search::compare::{AFTER_US, CHANGE_US, Change, Means, Measurement, Trial, rounded_ms};
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::setup::NetworkSetup;

@@ -7,8 +7,8 @@ use recraft_figure::{
     Style, animation, data_address, html, link, moment, moment_at, moment_or_end, path_address, picture,
 };
 use recraft_history::Moment;
-use recraft_script::model::Scenario;
-use recraft_script::{Report, play_in_its_edition};
+use recraft_scenario::model::Scenario;
+use recraft_scenario::{Report, play_in_its_edition};
 
 use crate::files::{complain, load_whole, print, save};
 use crate::library;

@@ -4,11 +4,11 @@ use std::path::PathBuf;
 
 use clap::Args;
 use recraft_figure::{data_address, link};
-use recraft_marks::exam::{Addresses, Exam, Position, THEME};
+use recraft_grading::exam::{Addresses, Exam, Position, THEME};
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::Question;
+use recraft_scenario::practice::quiz::QUESTIONS_MAX;
 use recraft_scene::animate::Animation;
-use recraft_script::library::Entry;
-use recraft_script::practice::Question;
-use recraft_script::practice::quiz::QUESTIONS_MAX;
 
 use crate::embed::Lab;
 use crate::files::{print, save};

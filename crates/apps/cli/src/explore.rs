@@ -11,6 +11,8 @@ use std::time::Instant;
 
 use clap::Args;
 use recraft_checks::Property;
+use recraft_explain::words::violations;
+use recraft_i18n::NUMBERS;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::observation::Observation;
@@ -24,8 +26,6 @@ use recraft_sim::chance::Chance;
 use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
-use recraft_telling::words::violations;
-use recraft_words::NUMBERS;
 
 use crate::files::{print, save};
 use crate::interrupt;
@@ -330,7 +330,7 @@ fn failure_words(failure: &Failure) -> String {
 /// Saves a failing run as a scenario that expects the same failure. Returns a message with the file's name.
 fn save_run(directory: &Path, name: &str, run: &Run, ended_us: u64, violated: Option<Property>) -> String {
     let file = directory.join(format!("{name}.scenario"));
-    let mut scenario = recraft_script::write(run, ended_us);
+    let mut scenario = recraft_scenario::write(run, ended_us);
     if let Some(property) = violated {
         scenario += &format!("expect violation {property}\n");
     }

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 
 use flate2::read::MultiGzDecoder;
 use recraft_experiment::Experiment;
-use recraft_script::model::Scenario;
-use recraft_script::{ScenarioError, TEXT_MAX, decode, parse, parse_as_of, setup_error, write};
+use recraft_scenario::model::Scenario;
+use recraft_scenario::{ScenarioError, TEXT_MAX, decode, parse, parse_as_of, setup_error, write};
 use recraft_share::file::{self, RunFile, Wrong};
 
 use crate::link::{Extent, Source};

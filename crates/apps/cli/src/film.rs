@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use recraft_film::{Attributes, Request, draw, path_address};
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 
 use crate::files::{complain, load_whole, print, save};
 use crate::verdict::Verdict;

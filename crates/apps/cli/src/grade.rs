@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use clap::Args;
-use recraft_marks::table::{self, Points};
-use recraft_marks::{
+use recraft_grading::table::{self, Points};
+use recraft_grading::{
     Assignment, Class, ClassList, Course, Filling, Finder, Found, Gradebook, Host, Marks, Reading, counting,
     tally,
 };
@@ -98,7 +98,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         tells: show_progress,
     };
     let marks =
-        recraft_marks::grade(&course, found, class.as_ref().map(|list| Class { list, chosen: &[] }), host);
+        recraft_grading::grade(&course, found, class.as_ref().map(|list| Class { list, chosen: &[] }), host);
     if course.is_empty() {
         return Err(no_task(&marks));
     }
@@ -106,11 +106,11 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let is_submission = options.gradescope || (options.json && places == [Path::new(SUBMISSION)]);
     let mut remarks: Vec<String> = class.iter().filter_map(ClassList::remark).collect();
     print(&if is_submission {
-        recraft_marks::json_of_one(&course, &marks, points)
+        recraft_grading::json_of_one(&course, &marks, points)
     } else if options.answers {
         tally::text(&course, &marks)
     } else if options.json {
-        recraft_marks::json(&course, &marks, points)
+        recraft_grading::json(&course, &marks, points)
     } else if options.csv || options.excel {
         table::csv(&course, &marks, points, if options.excel { ';' } else { ',' })
     } else if options.gradebook
@@ -118,7 +118,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     {
         let filling =
             Filling { column: options.column.as_deref(), worth: points, thresholds: &options.scale };
-        let gradebook = recraft_marks::gradebook(&course, &marks, class, filling);
+        let gradebook = recraft_grading::gradebook(&course, &marks, class, filling);
         remarks.push(gradebook.remark.clone());
         text_of_gradebook(gradebook, options)?
     } else {

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use clap::Args;
-use recraft_script::{TEXT_MAX, decode};
+use recraft_scenario::{TEXT_MAX, decode};
 use recraft_slide::{Change, Reading, Slide};
 
 use crate::files::{print, read};

@@ -5,14 +5,14 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use clap::Args;
-use recraft_marks::Assignment;
+use recraft_grading::Assignment;
 use recraft_protocol::edition::Edition;
-use recraft_script::chapters::{self, ChapterWork, Chapters};
-use recraft_script::library::{EXPERIMENTS, Entry, PRACTICE, SCENARIOS, line_runs};
-use recraft_script::model::Scenario;
-use recraft_script::parse;
-use recraft_script::practice::quiz::{self, Quiz};
-use recraft_script::rulebook::LineRun;
+use recraft_scenario::chapters::{self, ChapterWork, Chapters};
+use recraft_scenario::library::{EXPERIMENTS, Entry, PRACTICE, SCENARIOS, line_runs};
+use recraft_scenario::model::Scenario;
+use recraft_scenario::parse;
+use recraft_scenario::practice::quiz::{self, Quiz};
+use recraft_scenario::rulebook::LineRun;
 
 use crate::files::print;
 use crate::verdict::Verdict;
@@ -164,7 +164,7 @@ pub(crate) fn list(_: &Options) -> Verdict {
 mod tests {
     use std::path::Path;
 
-    use recraft_script::library::{Entry, SCENARIOS, course, experiments, library, line_runs};
+    use recraft_scenario::library::{Entry, SCENARIOS, course, experiments, library, line_runs};
     use recraft_translations::scenarios::{COURSE, LIBRARY, Translations, file};
 
     use super::{listed, name, text};

@@ -5,7 +5,7 @@ use std::path::Path;
 use recraft_figure::moment_at;
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
-use recraft_script::{Report, write};
+use recraft_scenario::{Report, write};
 use recraft_share::scenario::{self, ScenarioLink};
 use recraft_share::{Bad, Shared, text};
 
@@ -185,7 +185,7 @@ mod tests {
                 scenario(&link),
                 Some(Ok(Source { text: text.into(), edition: Some(Edition::RECOVERY) }))
             );
-            let report = recraft_script::play(&recraft_script::parse(text).unwrap());
+            let report = recraft_scenario::play(&recraft_scenario::parse(text).unwrap());
             assert_eq!(moment(Path::new(&link), &report).map(|at| at.at_us), Some(300_000));
         }
     }

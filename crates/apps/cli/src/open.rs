@@ -14,7 +14,7 @@ use clap::Args;
 use flate2::Compression;
 use flate2::write::{DeflateEncoder, GzEncoder};
 use recraft_figure::{link, moment_at};
-use recraft_script::play_in_its_edition;
+use recraft_scenario::play_in_its_edition;
 use recraft_share::{Packing, text};
 use recraft_trace::{Source, plain};
 

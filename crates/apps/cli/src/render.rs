@@ -7,9 +7,9 @@ use std::path::PathBuf;
 use clap::Args;
 use recraft_figure::{Style, animation, captioned, evenly, moment, moment_or_end, picture, readable, strip};
 use recraft_history::Moment;
+use recraft_scenario::{Report, play_in_its_edition};
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{self, Diagram, Lives, Look};
-use recraft_script::{Report, play_in_its_edition};
 
 use crate::files::{complain, load_part, print, save};
 use crate::link;

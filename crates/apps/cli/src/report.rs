@@ -8,15 +8,15 @@ use std::collections::BTreeMap;
 
 use recraft_checks::{Property, Violation};
 use recraft_experiment::Quantity;
+use recraft_explain::words::{Importance, sentence, violations};
 use recraft_history::measure::{Figures, Meter};
+use recraft_i18n::NUMBERS;
 use recraft_protocol::types::NodeId;
-use recraft_script::model::Scenario;
-use recraft_script::player::{Telling, Told};
-use recraft_script::{Report, ScenarioError, command_lines};
+use recraft_scenario::model::Scenario;
+use recraft_scenario::player::{Telling, Told};
+use recraft_scenario::{Report, ScenarioError, command_lines};
 use recraft_sim::chance::Chance;
 use recraft_sim::event::Event;
-use recraft_telling::words::{Importance, sentence, violations};
-use recraft_words::NUMBERS;
 use serde::Serialize;
 
 use crate::files::Bad;

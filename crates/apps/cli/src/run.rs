@@ -9,14 +9,14 @@ use std::time::Duration;
 
 use clap::Args;
 use recraft_checks::Property;
+use recraft_explain::words::violations;
 use recraft_history::Moment;
+use recraft_i18n::NUMBERS;
 use recraft_protocol::edition::Edition;
-use recraft_script::model::Scenario;
-use recraft_script::player::{Telling, Told};
-use recraft_script::{Report, edition_note, kebab, play_in_its_edition_until, time_text};
+use recraft_scenario::model::Scenario;
+use recraft_scenario::player::{Telling, Told};
+use recraft_scenario::{Report, edition_note, kebab, play_in_its_edition_until, time_text};
 use recraft_share::file::{self, RunFile};
-use recraft_telling::words::violations;
-use recraft_words::NUMBERS;
 
 use crate::files::{complain, load, print, save};
 use crate::verdict::Verdict;

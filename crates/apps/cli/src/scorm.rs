@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use recraft_figure::{fragment, moment_at};
-use recraft_marks::Assignment;
-use recraft_script::chapters::{ChapterWork, Chapters};
-use recraft_script::play_in_its_edition;
-use recraft_script::player::Telling;
-use recraft_words::xml::escape;
+use recraft_grading::Assignment;
+use recraft_i18n::xml::escape;
+use recraft_scenario::chapters::{ChapterWork, Chapters};
+use recraft_scenario::play_in_its_edition;
+use recraft_scenario::player::Telling;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
@@ -84,7 +84,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     Ok(Verdict::Held)
 }
 
-fn item(path: &Path, scenario: &recraft_script::model::Scenario) -> Result<Item, String> {
+fn item(path: &Path, scenario: &recraft_scenario::model::Scenario) -> Result<Item, String> {
     let file = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let title = scenario.title.clone().filter(|title| !title.trim().is_empty()).unwrap_or(file);
     let points = Assignment::new(&title, scenario).ok().flatten().map_or(0, |assignment| assignment.points());

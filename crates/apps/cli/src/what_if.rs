@@ -70,7 +70,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         if !replay.problem.is_empty() {
             eprintln!("recraft: {}", replay.problem);
         }
-        print(&recraft_script::write(&replay.run, replay.at.at_us + 2 * design.within_us));
+        print(&recraft_scenario::write(&replay.run, replay.at.at_us + 2 * design.within_us));
         return Ok(Verdict::Held);
     }
     let quantity = options.measure.map_or(design.quantity, |measure| Quantity::ALL[measure as usize]);

@@ -1,11 +1,11 @@
 //! The requests and answers of the worker.
 
+use recraft_grading::exam::Exam;
 use recraft_history::{Moment, Note};
 use recraft_lesson::Script;
-use recraft_marks::exam::Exam;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
-use recraft_script::{Completion, harm};
+use recraft_scenario::{Completion, harm};
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;

@@ -1,6 +1,6 @@
 //! An exam to print, as `recraft exam` makes it. Its key has no links.
 
-use recraft_marks::exam::{Addresses, Exam, THEME};
+use recraft_grading::exam::{Addresses, Exam, THEME};
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::svg;
 

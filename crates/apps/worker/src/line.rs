@@ -1,12 +1,12 @@
 //! Carries out a line of the scenario language on a run that the user is watching.
 
 use recraft_history::Moment;
-use recraft_script::model::{Instruction, Step};
-use recraft_script::player::Player;
-use recraft_script::{parse, write};
+use recraft_i18n::t;
+use recraft_scenario::model::{Instruction, Step};
+use recraft_scenario::player::Player;
+use recraft_scenario::{parse, write};
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
-use recraft_words::t;
 
 use crate::ask::Answer;
 use crate::serve::flaws;

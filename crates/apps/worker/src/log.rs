@@ -1,6 +1,6 @@
 //! Reads the logs of other clusters.
 
-use recraft_sim::code::{Codec, Reader, Unreadable, write_number};
+use recraft_sim::codec::{Codec, Reader, Unreadable, write_number};
 use recraft_sim::codec_of_record;
 use recraft_trace::read::phrases;
 use recraft_trace::{Format, Report, Source, Trace, open};

@@ -1,9 +1,9 @@
 //! The files of a log, and where its events are in them. The worker and the page name lines and times in the same way.
 
-use recraft_telling::words::lists::duration;
+use recraft_explain::words::lists::duration;
+use recraft_i18n::t;
 use recraft_trace::Trace;
 use recraft_trace::event::Line;
-use recraft_words::t;
 
 use crate::log::LogFile;
 

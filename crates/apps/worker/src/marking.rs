@@ -1,15 +1,15 @@
 //! Marks for the hand-ins of a class, as `recraft grade` gives them.
 
-use recraft_marks::counting::{self, HandedIn};
-use recraft_marks::table::{self, Points};
-use recraft_marks::tally::{Tally, tallies};
-use recraft_marks::{
+use recraft_grading::counting::{self, HandedIn};
+use recraft_grading::table::{self, Points};
+use recraft_grading::tally::{Tally, tallies};
+use recraft_grading::{
     Assignment, Class, ClassList, Filling, Finder, Gradebook, Host, Piece, Reading, Unclear, grade, gradebook,
 };
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_script::parse;
+use recraft_scenario::parse;
 use recraft_sim::{codec_of_choice, codec_of_record};
-use recraft_words::t;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Marking {

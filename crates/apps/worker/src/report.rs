@@ -1,8 +1,8 @@
-//! The report about a log, in the [compact code](recraft_sim::code) of runs. So the page does not read the log again.
+//! The report about a log, in the [compact code](recraft_sim::codec) of runs. So the page does not read the log again.
 
 use std::sync::Arc;
 
-use recraft_sim::code::{Reader, Unreadable, write_number};
+use recraft_sim::codec::{Reader, Unreadable, write_number};
 use recraft_trace::event::{
     Cause, Cluster, Config, Connection, Entry, Event, Facts, Kind, Line, Message, MessageId, Miss,
     NewHistory, Node, NodeSet, Operation, Position, Request, Response, Role, Term, Vote, What,
@@ -20,7 +20,7 @@ use recraft_trace::{
 
 use crate::log_story::{LogStory, PeriodLine};
 
-/// Like [`recraft_sim::code::Codec`], for types of another crate.
+/// Like [`recraft_sim::codec::Codec`], for types of another crate.
 trait Pack: Sized {
     fn pack(&self, out: &mut Vec<u8>);
 

@@ -2,20 +2,20 @@
 
 use std::cell::Cell;
 
+use recraft_i18n::punctuation::without_full_stop;
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_script::lesson::script;
-use recraft_script::model::Scenario;
-use recraft_script::moves::{Review, review};
-use recraft_script::player::{Player, Told};
-use recraft_script::task::{needs_no_action, solve};
-use recraft_script::write::write_with_notes;
-use recraft_script::{
+use recraft_scenario::lesson::script;
+use recraft_scenario::model::Scenario;
+use recraft_scenario::moves::{Review, review};
+use recraft_scenario::player::{Player, Told};
+use recraft_scenario::task::{needs_no_action, solve};
+use recraft_scenario::write::write_with_notes;
+use recraft_scenario::{
     ScenarioError, Warning, complete, edition_note, harm, parse, parse_as_of, play_in_its_edition,
 };
 use recraft_search::search_job::{Report, SearchJob};
-use recraft_sim::code;
-use recraft_words::punctuation::without_full_stop;
-use recraft_words::t;
+use recraft_sim::codec;
 
 use crate::ask::{Answer, Flaw, PlayedScenario, Request};
 use crate::line::line;
@@ -27,7 +27,7 @@ pub(crate) const EVERY_MS: f64 = 150.0;
 
 /// Carries out a request for [`Program::Page`], and calls `answer` for each answer.
 pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
-    answer(&code::write(&match code::read_own(request) {
+    answer(&codec::write(&match codec::read_own(request) {
         Ok(Request::Check { text }) => check(&text),
         Ok(Request::Play { text, edition }) => tell(&text, edition),
         Ok(Request::Write { run, until_us, notes }) => {
@@ -42,7 +42,7 @@ pub fn serve(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
 
 /// The same for [`Program::Logs`].
 pub fn serve_logs(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
-    answer(&code::write(&match code::read_own(request) {
+    answer(&codec::write(&match codec::read_own(request) {
         Ok(Request::ReadLog { files, phrases }) => read_log(&files, &phrases),
         _ => Answer::Misunderstood,
     }));
@@ -50,8 +50,8 @@ pub fn serve_logs(request: &[u8], answer: &mut dyn FnMut(&[u8])) {
 
 /// The same for [`Program::ManyRuns`]. The clock `now_ms` only decides how often the worker reports the progress.
 pub fn serve_many_runs(request: &[u8], now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(&[u8])) {
-    let mut answer = |said: Answer| answer(&code::write(&said));
-    match code::read_own(request) {
+    let mut answer = |said: Answer| answer(&codec::write(&said));
+    match codec::read_own(request) {
         Ok(Request::SearchJob(search_job)) => go(&search_job, now_ms, &mut answer),
         Ok(Request::WhatIf(what_if)) => crate::what_if::serve(what_if, now_ms, &mut answer),
         Ok(Request::Mark(marking)) => answer(mark(marking).map_or_else(Answer::Failed, Answer::Marked)),
@@ -187,7 +187,7 @@ pub(crate) fn flaws(errors: Vec<ScenarioError>) -> Vec<Flaw> {
 mod tests {
     use recraft_lesson::Script;
     use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
-    use recraft_script::Completion;
+    use recraft_scenario::Completion;
     use recraft_search::explore::Shard;
     use recraft_search::explore::hunt::{Faults, Goal, Hunt};
 
@@ -198,11 +198,11 @@ mod tests {
     fn ask(request: &Request, step_ms: f64) -> Vec<Answer> {
         let (clock, mut answers) = (Cell::new(0.0), Vec::new());
         let now_ms = || clock.replace(clock.get() + step_ms);
-        let mut hear = |bytes: &[u8]| answers.push(code::read_own(bytes).expect("an answer"));
+        let mut hear = |bytes: &[u8]| answers.push(codec::read_own(bytes).expect("an answer"));
         match request.program() {
-            Program::Page => serve(&code::write(request), &mut hear),
-            Program::Logs => serve_logs(&code::write(request), &mut hear),
-            Program::ManyRuns => serve_many_runs(&code::write(request), &now_ms, &mut hear),
+            Program::Page => serve(&codec::write(request), &mut hear),
+            Program::Logs => serve_logs(&codec::write(request), &mut hear),
+            Program::ManyRuns => serve_many_runs(&codec::write(request), &now_ms, &mut hear),
         }
         answers
     }
@@ -333,9 +333,9 @@ mod tests {
     fn an_invalid_request_gets_an_answer() {
         for bytes in [&[][..], &[9], &[2, 200, 1]] {
             let mut answers = Vec::new();
-            serve(bytes, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
-            serve_logs(bytes, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
-            serve_many_runs(bytes, &|| 0.0, &mut |bytes| answers.push(code::read::<Answer>(bytes)));
+            serve(bytes, &mut |bytes| answers.push(codec::read::<Answer>(bytes)));
+            serve_logs(bytes, &mut |bytes| answers.push(codec::read::<Answer>(bytes)));
+            serve_many_runs(bytes, &|| 0.0, &mut |bytes| answers.push(codec::read::<Answer>(bytes)));
             assert_eq!(answers, [const { Ok(Answer::Misunderstood) }; 3], "{bytes:?}");
         }
     }

@@ -119,7 +119,7 @@ mod tests {
 
     use recraft_protocol::mistakes::{Mistake, Mistakes};
     use recraft_search::explore::hunt::{Faults, Find, Goal};
-    use recraft_sim::code;
+    use recraft_sim::codec;
 
     use super::*;
     use crate::serve_many_runs;
@@ -159,8 +159,8 @@ mod tests {
         let mut answers = VecDeque::new();
         let clock = std::cell::Cell::new(0.0);
         let now_ms = || clock.replace(clock.get() + 1_000.0);
-        serve_many_runs(&code::write(request), &now_ms, &mut |bytes| {
-            answers.push_back(code::read(bytes).unwrap());
+        serve_many_runs(&codec::write(request), &now_ms, &mut |bytes| {
+            answers.push_back(codec::read(bytes).unwrap());
         });
         answers
     }

@@ -93,7 +93,7 @@ fn play(
 #[cfg(test)]
 mod tests {
     use recraft_experiment::PlayOptions;
-    use recraft_sim::code;
+    use recraft_sim::codec;
 
     use super::*;
     use crate::{Request, Team};
@@ -113,9 +113,9 @@ mod tests {
             let mut results = Results::new(&design);
             let mut lasts = Vec::new();
             for (place, part) in parts.iter().enumerate().rev() {
-                crate::serve_many_runs(&code::write(part), &|| 0.0, &mut |bytes| {
+                crate::serve_many_runs(&codec::write(part), &|| 0.0, &mut |bytes| {
                     let Some(Answer::WhatIf(Finding::Dots { dots, last })) =
-                        team.hear(place, code::read_own(bytes).unwrap())
+                        team.hear(place, codec::read_own(bytes).unwrap())
                     else {
                         panic!("not dots");
                     };

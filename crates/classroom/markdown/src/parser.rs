@@ -3,7 +3,7 @@
 use std::ops::{Range, RangeInclusive};
 
 use pulldown_cmark::{BrokenLink, CowStr, Event, LinkType, Options, Parser, Tag};
-use recraft_words::wide::is_wide;
+use recraft_i18n::wide::is_wide;
 
 use crate::{Document, Kind, Node, Unsupported};
 

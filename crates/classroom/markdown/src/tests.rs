@@ -1,4 +1,4 @@
-use recraft_sim::code;
+use recraft_sim::codec;
 
 use super::*;
 
@@ -72,6 +72,6 @@ fn nesting_has_a_limit() {
     for sign in ["> ", "1. "] {
         let document = read(&(sign.repeat(30_000) + "a"));
         assert_eq!(document.unsupported, [Unsupported::DeepNesting]);
-        assert_eq!(code::read_own(&code::write(&document)), Ok(document));
+        assert_eq!(codec::read_own(&codec::write(&document)), Ok(document));
     }
 }

@@ -3,10 +3,10 @@
 //! The lab changes as little as it can. It reads each attempt again, and takes the first one that has the wanted rows. The
 //! last attempt writes the whole table as plain lines.
 
+use recraft_i18n::{t, tn};
 use recraft_protocol::types::NodeId;
-use recraft_script::typed;
+use recraft_scenario::typed;
 use recraft_sim::stage::StagedEntry;
-use recraft_words::{t, tn};
 
 use super::grid::Line;
 use super::markup::comment_start;

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
+use recraft_i18n::t;
 use recraft_protocol::types::Term;
-use recraft_words::t;
 
 use super::grid::{Line, Separator, can_name_empty_log, is_label, is_name, numbers_in};
 use super::markup::without_markup;

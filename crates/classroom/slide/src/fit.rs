@@ -3,8 +3,8 @@
 //! The rows whose names have the most common [`Shape`] are the *family*. A row outside the family is never a node without a
 //! [`Reading`]. Rows that only name a role, such as the leader of Figure 7, fit every family.
 
+use recraft_i18n::t;
 use recraft_sim::stage::StagedEntry;
-use recraft_words::t;
 
 use super::name::Shape;
 use super::reading::{Place, Reading};

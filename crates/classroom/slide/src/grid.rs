@@ -1,6 +1,6 @@
 //! Turns a text into a grid: lines with their cells. Nothing here knows which row or column is a log.
 
-use recraft_script::typed;
+use recraft_scenario::typed;
 
 use super::markup::{ESCAPED_BAR, is_rule, without_markup};
 use super::name::Shape;

@@ -2,18 +2,18 @@
 //!
 //! Everything is held, and each step is one by hand. Each election reaches all nodes, so they always have the same term.
 
-use recraft_logs::{Reign, State, Verdict, decide};
+use recraft_explain::safety::Rows;
+use recraft_explain::words::lists::all_of;
+use recraft_explain::words::past;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{NUMBERS, t, tn};
+use recraft_log_solver::{Reign, State, Verdict, decide};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{NodeId, Term};
-use recraft_script::VERSION;
-use recraft_script::start;
-use recraft_script::write::{operation, staged_entry};
+use recraft_scenario::VERSION;
+use recraft_scenario::start;
+use recraft_scenario::write::{operation, staged_entry};
 use recraft_sim::client::MAX_CLIENTS;
-use recraft_telling::safety::Rows;
-use recraft_telling::words::lists::all_of;
-use recraft_telling::words::past;
-use recraft_words::punctuation::signs;
-use recraft_words::{NUMBERS, t, tn};
 
 use super::Slide;
 

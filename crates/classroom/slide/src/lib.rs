@@ -44,28 +44,28 @@ mod words;
 
 use std::fmt::Write as _;
 
+use recraft_explain::words::lists::sentence;
+use recraft_explain::words::past;
+use recraft_i18n::{NUMBERS, NodeNames, t};
 use recraft_lesson::nodes_by_name;
-use recraft_logs::{Contradiction, Member, NotLeader, State, Verdict, dangers, decide, least_term};
+use recraft_log_solver::{Contradiction, Member, NotLeader, State, Verdict, dangers, decide, least_term};
 use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{Index, NodeId, NodeSet, Term};
-use recraft_script::VERSION;
-use recraft_script::typed::Plain;
-use recraft_script::write::{quoted, staged_entry};
-use recraft_script::{setup_error, start};
+use recraft_scenario::VERSION;
+use recraft_scenario::typed::Plain;
+use recraft_scenario::write::{quoted, staged_entry};
+use recraft_scenario::{setup_error, start};
 use recraft_sim::server::Server;
 use recraft_sim::setup::{Setup, SetupError};
 use recraft_sim::stage::{self, NodeStage, STAGED_ENTRIES_MAX, StageFault, StagedEntry};
-use recraft_telling::words::lists::sentence;
-use recraft_telling::words::past;
-use recraft_words::{NUMBERS, NodeNames, t};
 
 pub use change::Change;
 pub use more_nodes::MoreNodes;
 pub use reading::{Place, Reading};
-pub use recraft_script::start::Objection;
+pub use recraft_scenario::start::Objection;
 use row::Row;
 use sheet::Sheet;
 
@@ -200,9 +200,9 @@ impl Slide {
                 } else {
                     t!(
                         "Its search is short, and takes at most {nodes} nodes, {entries} entries and {terms} terms.",
-                        nodes = recraft_logs::NODES_MAX,
-                        entries = recraft_logs::ENTRIES_MAX,
-                        terms = recraft_logs::TERMS_MAX
+                        nodes = recraft_log_solver::NODES_MAX,
+                        entries = recraft_log_solver::ENTRIES_MAX,
+                        terms = recraft_log_solver::TERMS_MAX
                     )
                 };
                 format!("{} {why}", t!("The lab does not know whether these logs can exist."))

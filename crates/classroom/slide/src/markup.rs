@@ -1,6 +1,6 @@
 //! Removes what only decorates a table: comments, rules, bullets, and the commands of Markdown and LaTeX.
 
-use recraft_words::full_width::narrowed_outside_quotes;
+use recraft_i18n::full_width::narrowed_outside_quotes;
 
 /// A bar that marks committed entries in a cell of Markdown. It must not separate cells.
 pub(crate) const ESCAPED_BAR: &str = "¦";

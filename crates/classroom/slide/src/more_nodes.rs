@@ -3,9 +3,9 @@
 //! The search tries one more node, then two, and so on. An empty log votes for every candidate, so that is the first try. But
 //! a committed entry needs a majority, so it also tries copies of the log that has it. It does not try other logs.
 
+use recraft_i18n::tn;
 use recraft_protocol::quorum::majority;
 use recraft_protocol::types::Term;
-use recraft_words::tn;
 
 use super::change::Change;
 use super::row::Row;
@@ -53,13 +53,14 @@ impl Slide {
     /// All nodes start in `term`, or in a later one.
     #[must_use]
     pub fn more_nodes(&self, text: &str, term: Term) -> Option<MoreNodes> {
-        let can_be_searched = self.rows.iter().all(|row| row.stage.log.len() <= recraft_logs::ENTRIES_MAX);
+        let can_be_searched =
+            self.rows.iter().all(|row| row.stage.log.len() <= recraft_log_solver::ENTRIES_MAX);
         if self.rows.is_empty() || !can_be_searched || self.setup(term.max(self.least_term())).is_ok() {
             return None;
         }
         let sheet = Sheet::read(text).ok()?;
         let shown: Vec<&Row> = sheet.logs().collect();
-        for count in 1..=recraft_logs::NODES_MAX.saturating_sub(shown.len()) {
+        for count in 1..=recraft_log_solver::NODES_MAX.saturating_sub(shown.len()) {
             for rows in attempts(&shown, count) {
                 let more = MoreNodes { lines: rows.iter().map(Row::text).collect(), shown: self.nodes() };
                 let Ok(larger) = Self::read(&more.change().applied_to(text)) else { continue };

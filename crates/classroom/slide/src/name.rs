@@ -1,7 +1,7 @@
 //! The names of rows. The nodes of one slide have names of one shape, such as `S1` and `S2`, or `(a)` and `(b)`.
 
+use recraft_i18n::node_names::NODE_NAME_MAX;
 use recraft_protocol::types::NodeId;
-use recraft_words::node_names::NODE_NAME_MAX;
 
 use super::words::{is_ip_address, is_number};
 

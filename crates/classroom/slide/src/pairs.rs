@@ -4,8 +4,8 @@
 
 use std::ops::Range;
 
+use recraft_i18n::t;
 use recraft_protocol::types::Term;
-use recraft_words::t;
 
 use super::Unreadable;
 use super::grid::Line;

@@ -1,8 +1,8 @@
 //! What the lab has decided about a text, in words, and the changes that lead to another reading.
 
+use recraft_explain::words::lists::all_of;
+use recraft_i18n::{t, tn};
 use recraft_protocol::types::Term;
-use recraft_telling::words::lists::all_of;
-use recraft_words::{t, tn};
 
 use super::change::Change;
 use super::shortened;

@@ -1,9 +1,9 @@
 //! One row of a slide, and its line in the plain form. Its terms stay as they are written, even if they count from 0.
 
+use recraft_i18n::t;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{Index, Term};
 use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX, StagedEntry};
-use recraft_words::t;
 
 use super::name::{self, Shape};
 use super::words::is_plain;

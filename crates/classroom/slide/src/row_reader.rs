@@ -1,10 +1,10 @@
 //! Reads the words of one row. It never refuses a row, because only the other rows show whether this one is a log at all.
 //! After a flaw, it goes on, because the rest of the row helps to decide that.
 
+use recraft_i18n::t;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{Index, Term};
 use recraft_sim::stage::{STAGED_ENTRIES_MAX, StagedEntry};
-use recraft_words::t;
 
 use super::grid::Line;
 use super::name::{self, Shape};

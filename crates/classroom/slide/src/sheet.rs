@@ -1,7 +1,7 @@
 //! All rows of a text, each with the part that it plays. Terms and indexes still count as the slide does.
 
-use recraft_script::typed;
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_scenario::typed;
 
 use super::grid::{self, Line};
 use super::markup::error_cell;

@@ -9,7 +9,7 @@
 //! A copy from a PDF can have the ends of its lines anywhere, so they do not count.
 
 use recraft_protocol::types::Term;
-use recraft_script::typed;
+use recraft_scenario::typed;
 use recraft_sim::stage::StagedEntry;
 
 use super::plain;

@@ -2,9 +2,9 @@
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::Encoding;
-use recraft_marks::{BOM, Reading};
+use recraft_grading::{BOM, Reading};
+use recraft_i18n::t;
 use recraft_share::hand_in::MARK;
-use recraft_words::t;
 
 /// The detector is slow, and so many bytes are enough for it.
 const DETECTED_BYTES: usize = 64 * 1024;
@@ -81,7 +81,7 @@ fn decode(bytes: &[u8], encoding: &'static Encoding) -> Option<String> {
 
 /// The text of a hand-in or a task. Each file has one, because a damaged file can still contain a whole code.
 pub(crate) fn text_of(bytes: &[u8]) -> String {
-    if let Ok(text) = recraft_script::decode(bytes.to_vec()) {
+    if let Ok(text) = recraft_scenario::decode(bytes.to_vec()) {
         return text;
     }
     // A byte order mark counts more than the encoding that is named here.
@@ -96,7 +96,7 @@ pub(crate) fn text_of(bytes: &[u8]) -> String {
 
 /// The different texts that a table can be, with the most likely one first. There is at least one.
 pub(crate) fn readings(bytes: &[u8]) -> Result<Vec<Reading>, String> {
-    match recraft_script::decode(bytes.to_vec()) {
+    match recraft_scenario::decode(bytes.to_vec()) {
         Ok(text) if text.as_bytes() == bytes => return Ok(vec![Reading::certain(text)]),
         Ok(utf16) => return Ok(vec![Reading::certain(with_bom(&utf16))]),
         Err(line) if bytes.starts_with("\u{feff}".as_bytes()) => {

@@ -1,7 +1,7 @@
 //! Looks into the containers that students send and learning platforms export: mails, documents and zips.
 //!
 //! The command line and the page use this code. The page loads it on request, as a program of its own, because the
-//! libraries and their tables of text encodings are large. [`recraft_marks`] gets only text.
+//! libraries and their tables of text encodings are large. [`recraft_grading`] gets only text.
 
 mod encoding;
 
@@ -10,8 +10,8 @@ use std::io::{self, Cursor, Read, Seek};
 use calamine::Reader;
 use mail_parser::mailbox::mbox::{Message, MessageIterator};
 use mail_parser::{MessageParser, MessagePart, PartFlags, PartKind};
-use recraft_marks::{ClassList, Piece, Reading};
-use recraft_words::t;
+use recraft_grading::{ClassList, Piece, Reading};
+use recraft_i18n::t;
 
 use crate::encoding::text_of;
 

@@ -12,9 +12,9 @@ use std::path::Path;
 use recraft_figure::{Films, element_with_film, with_figures};
 use recraft_film::first_screen;
 use recraft_film::page::{self, FIRST_CHAPTER, PageFilm};
+use recraft_scenario::library::{Entry, Shelf};
 use recraft_scene::first_screen::STAGES;
 use recraft_scene::palette::Theme;
-use recraft_script::library::{Entry, Shelf};
 use serde_json::{Map, Value};
 
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
@@ -33,7 +33,7 @@ fn main() -> Outcome {
     for (language, entry) in languages {
         let file = fs::read_to_string(page.join(entry["file"].as_str().ok_or("a language has no file")?))?;
         let (table, library) = file.split_once('\u{1d}').ok_or("a language has no scenarios")?;
-        recraft_words::load(table.to_owned()).map_err(|bad| format!("{bad:?}"))?;
+        recraft_i18n::load(table.to_owned()).map_err(|bad| format!("{bad:?}"))?;
         add_first_screen(&language, &films)?;
         add_stories(&Entry::read(library), &language, &films)?;
     }

@@ -3,7 +3,9 @@
 //! At a guided move, the targets glow as in the lab, and a mouse presses them.
 
 use recraft_history::Moment;
+use recraft_i18n::wide::word_count;
 use recraft_lesson::Spot;
+use recraft_scenario::Report;
 use recraft_scene::animate::Animation;
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::motion::Motion;
@@ -11,9 +13,7 @@ use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::staging::Staging;
 use recraft_scene::text::wrap;
 use recraft_scene::view::View;
-use recraft_script::Report;
 use recraft_sim::world::World;
-use recraft_words::wide::word_count;
 
 use crate::moments::{Caption, captions, moment_at};
 use crate::stage::{clock, time_and_text};
@@ -232,7 +232,7 @@ fn band(lines: usize) -> f32 {
 mod tests {
     use recraft_lesson::Shown;
     use recraft_protocol::types::NodeId;
-    use recraft_script::{parse, play};
+    use recraft_scenario::{parse, play};
     use recraft_sim::server::Server;
 
     use super::*;

@@ -1,16 +1,16 @@
 //! A scenario in a document: this checks it, and runs it.
 
 use recraft_history::Moment;
+use recraft_i18n::xml::escape;
 use recraft_lesson::Marks;
 use recraft_protocol::edition::Edition;
+use recraft_scenario::library::{Entry, course, library, line_runs};
+use recraft_scenario::model::Scenario;
+use recraft_scenario::player::Telling;
+use recraft_scenario::{Report, lesson, most_similar, parse, play_in_its_edition};
 use recraft_scene::scene::Scene;
-use recraft_script::library::{Entry, course, library, line_runs};
-use recraft_script::model::Scenario;
-use recraft_script::player::Telling;
-use recraft_script::{Report, lesson, most_similar, parse, play_in_its_edition};
 use recraft_share::scenario::ScenarioLink;
 use recraft_share::{BODY_MAX, Shared, TEXT_MAX, text};
-use recraft_words::xml::escape;
 
 use crate::fences::{Block, Piece, pieces};
 use crate::{Options, Style, moment_at, scene, scene_of_beat};

@@ -17,16 +17,16 @@ mod time;
 
 use recraft_experiment::{Experiment, PlayOptions, export};
 use recraft_lesson::{Cue, Lesson, Part};
+use recraft_scenario::Report;
+use recraft_scenario::lesson::script;
+use recraft_scenario::library::Entry;
+use recraft_scenario::model::Scenario;
+use recraft_scenario::player::Telling;
 use recraft_scene::animate::Animation;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::staging::Staging;
 use recraft_scene::view::{BoardView, View};
-use recraft_script::Report;
-use recraft_script::lesson::script;
-use recraft_script::library::Entry;
-use recraft_script::model::Scenario;
-use recraft_script::player::Telling;
 use recraft_sim::run::Moment;
 
 pub use animation::animation;
@@ -118,8 +118,8 @@ fn lesson_of(report: &Report) -> Lesson {
 #[cfg(test)]
 mod tests {
     use percent_encoding::percent_decode_str;
-    use recraft_script::{parse, play};
-    use recraft_telling::words::settings::missing_rule;
+    use recraft_explain::words::settings::missing_rule;
+    use recraft_scenario::{parse, play};
 
     use super::*;
 

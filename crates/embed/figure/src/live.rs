@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use recraft_film::{Attributes, Request, data_address, draw, english_library};
+use recraft_i18n::xml::escape;
 use recraft_scene::svg::svg;
-use recraft_words::xml::escape;
 
 use crate::{Passed, Style, experiment, fragment, moment_at};
 

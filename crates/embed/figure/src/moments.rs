@@ -1,12 +1,12 @@
 //! The moments of a run that are important enough for a picture.
 
+use recraft_explain::words::{Importance, sentence};
 use recraft_history::Moment;
 use recraft_lesson::{Cue, Lesson, Says, Shown, with_node_names};
+use recraft_scenario::Report;
+use recraft_scenario::player::Telling;
 use recraft_scene::staging::Staging;
-use recraft_script::Report;
-use recraft_script::player::Telling;
 use recraft_sim::world::World;
-use recraft_telling::words::{Importance, sentence};
 
 use crate::lesson_of;
 

@@ -4,7 +4,7 @@
 //! A figure gets its `attributes`, in which `true` is a flag without a value. `unknown` lists the options that do not
 //! exist. With neither, the block stays text.
 
-use recraft_script::most_similar;
+use recraft_scenario::most_similar;
 
 use crate::moment;
 

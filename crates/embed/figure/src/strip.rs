@@ -2,14 +2,14 @@
 
 use std::fmt::Write as _;
 
+use recraft_i18n::punctuation::paragraph;
+use recraft_scenario::Report;
 use recraft_scene::animate::{Animation, Colours, document};
 use recraft_scene::palette::Ink;
 use recraft_scene::scene::{Mark, Scene, Words};
 use recraft_scene::staging::Staging;
 use recraft_scene::text::wrap;
-use recraft_script::Report;
 use recraft_sim::world::World;
-use recraft_words::punctuation::paragraph;
 
 use crate::moments::{captions, moment_at};
 use crate::stage::{clock, time_and_text, words};
@@ -72,7 +72,7 @@ pub fn strip(report: &Report, moments: &[u64], columns: usize, title: &str, styl
 
 #[cfg(test)]
 mod tests {
-    use recraft_script::{parse, play};
+    use recraft_scenario::{parse, play};
 
     use super::*;
     use crate::captioned;

@@ -1,7 +1,7 @@
 //! Reads times, and writes them for readers.
 
-use recraft_script::model::Instruction;
-use recraft_script::parse;
+use recraft_scenario::model::Instruction;
+use recraft_scenario::parse;
 
 /// Reads a time of the scenario language, such as `300ms`. Returns microseconds.
 ///

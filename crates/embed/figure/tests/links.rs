@@ -1,7 +1,7 @@
 //! Links of an earlier version still contain everything that their authors have written.
 
-use recraft_script::player::Telling;
-use recraft_script::{parse, play};
+use recraft_scenario::player::Telling;
+use recraft_scenario::{parse, play};
 use recraft_share::text::{read, unpack};
 
 const LINKS: &str = include_str!("links.txt");

@@ -3,8 +3,8 @@
 
 use std::fmt::Write as _;
 
+use recraft_i18n::xml::escape;
 use recraft_scene::animate::Animation;
-use recraft_words::xml::escape;
 use serde::Serialize;
 
 use crate::data_address;

@@ -13,12 +13,12 @@
 
 use std::collections::BTreeMap;
 
+use recraft_i18n::xml::escape;
+use recraft_i18n::{direction, language, language_tag, t};
 use recraft_scene::animate::Colours;
 use recraft_scene::palette::Ink;
 use recraft_scene::scene::Scene;
 use recraft_scene::svg::FONTS;
-use recraft_words::xml::escape;
-use recraft_words::{direction, language, language_tag, t};
 use serde::Serialize;
 
 use crate::NoFilm;

@@ -1,15 +1,15 @@
 //! The first screen of the lab as an animation: five nodes elect a leader and save an apple. It has the pace of the page. So the
 //! program can go on from the moment that the visitor has reached.
 
+use recraft_explain::pace::{is_quiet, pace};
+use recraft_scenario::moves::first_toy;
 use recraft_scene::animate::{Animation, Colours, document};
 use recraft_scene::compose::frame;
 use recraft_scene::first_screen;
 use recraft_scene::motion::Motion;
 use recraft_scene::palette::Theme;
 use recraft_scene::view::{Time, View};
-use recraft_script::moves::first_toy;
 use recraft_sim::world::World;
-use recraft_telling::pace::{is_quiet, pace};
 
 use crate::renderer::FRAME_MS;
 

@@ -32,7 +32,7 @@ mod tests;
 
 use std::collections::BTreeMap;
 
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 use recraft_sim::hash::stable_hash;
 use serde::Serialize;
 

@@ -1,8 +1,8 @@
 //! The first captions of a story, as a film for the lab's own page. `assets/story-film.js` plays it while the program loads.
 
 use recraft_lesson::{Beat, Says, Spot};
-use recraft_script::lesson::pages_before;
-use recraft_script::library::Entry;
+use recraft_scenario::lesson::pages_before;
+use recraft_scenario::library::Entry;
 
 use crate::file::Film;
 use crate::story::{Host, Story};

@@ -1,5 +1,6 @@
 //! Draws the way from one caption to the next, in slow motion. It leaves out the time in which nothing happens.
 
+use recraft_explain::pace::is_quiet;
 use recraft_history::Moment;
 use recraft_lesson::Cue;
 use recraft_scene::animate::Animation;
@@ -8,7 +9,6 @@ use recraft_scene::scene::Scene;
 use recraft_scene::staging::Staging;
 use recraft_scene::view::{Time, View};
 use recraft_sim::world::World;
-use recraft_telling::pace::is_quiet;
 
 use crate::story::Story;
 

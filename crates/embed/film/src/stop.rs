@@ -1,19 +1,19 @@
 //! What stands beside the picture where the film stops: the same words and buttons as in the card of the lab.
 
+use recraft_explain::facts::Facts;
+use recraft_explain::outline::{OnStage, Outline};
+use recraft_explain::words::lists::duration;
+use recraft_i18n::punctuation::with_whole_logs;
+use recraft_i18n::t;
 use recraft_lesson::{Beat, Piece, Press, Says, Shown, Spot};
+use recraft_scenario::lesson::{is_long_caption, step_count, word_for_next};
+use recraft_scenario::moves::{Choice, instruction, label};
 use recraft_scene::board::in_words;
 use recraft_scene::icons;
 use recraft_scene::name_look::{self, Look};
 use recraft_scene::palette::{Ink, Theme, Tone, rgb};
 use recraft_scene::scene::Scene;
-use recraft_script::lesson::{is_long_caption, step_count, word_for_next};
-use recraft_script::moves::{Choice, instruction, label};
 use recraft_sim::world::World;
-use recraft_telling::facts::Facts;
-use recraft_telling::outline::{OnStage, Outline};
-use recraft_telling::words::lists::duration;
-use recraft_words::punctuation::with_whole_logs;
-use recraft_words::t;
 use serde::Serialize;
 
 use crate::renderer::{FilmRenderer, Reel};

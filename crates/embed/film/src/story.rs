@@ -2,14 +2,14 @@
 
 use std::ops::RangeInclusive;
 
+use recraft_i18n::punctuation::paragraph;
+use recraft_i18n::t;
 use recraft_lesson::{Beat, Layout, Lesson, Press, Says, with_node_names};
+use recraft_scenario::lesson::script;
+use recraft_scenario::library::Entry;
+use recraft_scenario::model::Scenario;
+use recraft_scenario::{Report, most_similar, parse, play_in_its_edition};
 use recraft_scene::view::{Sees, You};
-use recraft_script::lesson::script;
-use recraft_script::library::Entry;
-use recraft_script::model::Scenario;
-use recraft_script::{Report, most_similar, parse, play_in_its_edition};
-use recraft_words::punctuation::paragraph;
-use recraft_words::t;
 use serde::Serialize;
 
 use crate::request::{Options, Request};

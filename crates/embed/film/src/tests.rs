@@ -1,8 +1,8 @@
 //! Tests of whole figures.
 
+use recraft_scenario::{parse, play};
 use recraft_scene::animate::Animation;
 use recraft_scene::compose::still_at;
-use recraft_script::{parse, play};
 use serde_json::{Value, json};
 
 use crate::file::Film;
@@ -226,7 +226,7 @@ fn the_first_screen_plays_once_and_has_all_colours_of_its_last_picture() {
     let animation = crate::first_screen::animation(size);
     assert!((3_000..12_000).contains(&animation.length_once_ms()), "{}", animation.length_once_ms());
     let svg = crate::first_screen::svg(&animation, size, Theme::Light);
-    let toy = recraft_script::moves::first_toy().unwrap();
+    let toy = recraft_scenario::moves::first_toy().unwrap();
     let mut run = toy.run().clone();
     let played = toy.play(&[]);
     run.commands.extend(played.commands);

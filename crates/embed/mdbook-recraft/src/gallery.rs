@@ -4,10 +4,10 @@ use std::fmt::Write as _;
 
 use recraft_figure::{Style, data_address, picture};
 use recraft_history::Moment;
+use recraft_i18n::xml::escape;
 use recraft_lesson::{Beat, Lesson, Part, Says};
-use recraft_script::library::{Entry, course, library};
-use recraft_script::play;
-use recraft_words::xml::escape;
+use recraft_scenario::library::{Entry, course, library};
+use recraft_scenario::play;
 
 const SIZE: (f32, f32) = (560.0, 300.0);
 

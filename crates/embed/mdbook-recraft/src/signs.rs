@@ -1,9 +1,9 @@
 //! The legend in the book: every symbol of the stage with its meaning.
 
+use recraft_explain::words::legend::legend;
+use recraft_i18n::xml::escape;
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::legend_mark;
-use recraft_telling::words::legend::legend;
-use recraft_words::xml::escape;
 
 /// The colour of the symbols, and the side length of each picture.
 const HUE: u16 = 250;

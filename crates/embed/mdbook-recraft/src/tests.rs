@@ -43,7 +43,7 @@ fn other_code_blocks_do_not_change() {
 #[test]
 fn the_legend_replaces_its_comment_in_a_chapter() {
     let output = chapter("Before.\n\n<!-- recraft: legend -->\n\nAfter.\n", SCRIPT, 0).unwrap();
-    let rows = recraft_telling::words::legend::legend().len();
+    let rows = recraft_explain::words::legend::legend().len();
     assert_eq!((output.matches("<tr>").count(), output.matches("<svg").count()), (rows, rows));
     let table = output.split("<table").nth(1).unwrap().split("</table>").next().unwrap();
     assert!(!table.contains("\n\n"), "an empty line would end the HTML");

@@ -3,12 +3,12 @@
 //! A saved history has no states, only what decides them: the setup, and the commands of each branch. So saving is
 //! cheap, and restoring plays every branch again. `recraft_share::stored` writes it as text.
 
-use recraft_sim::code::{Codec, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands};
+use recraft_i18n::NodeNames;
+use recraft_sim::codec::{Codec, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands};
 use recraft_sim::codec_of_record;
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
-use recraft_words::NodeNames;
 
 use super::edit::{EditLinks, SavedPins};
 use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, Kinds, Moment, SPACING, StopReason, Watch};

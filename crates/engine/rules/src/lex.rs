@@ -1,7 +1,7 @@
 //! The words and symbols of a text.
 
-use recraft_words::full_width::narrow;
-use recraft_words::t;
+use recraft_i18n::full_width::narrow;
+use recraft_i18n::t;
 
 use crate::Symbol;
 use crate::flaw::{Flaw, Span};

@@ -1,6 +1,6 @@
 //! The methods of lists.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::flaw::{Flaw, Span};
 use crate::heap::{List, ListId, Value};

@@ -5,7 +5,7 @@ mod pattern;
 
 use std::sync::Arc;
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::flaw::{Flaw, Span};
 use crate::lex::{Lexed, Token, lex};

@@ -3,10 +3,10 @@
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_protocol::rules::{Append, Decision, Fact, Me, NoAnswer, Rule, Rules};
 use recraft_protocol::types::{EpochTerm, Index, LogId, NodeId, NodeSet};
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use crate::book::Rulebook;
 use crate::flaw::Flaw;

@@ -1,7 +1,7 @@
 //! Runs a function.
 
-use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 
 use crate::flaw::{Flaw, Span};
 use crate::heap::{Entries, Heap, List, ListId, ObjectId, Value};

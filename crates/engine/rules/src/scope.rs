@@ -1,6 +1,6 @@
 //! Which name means which variable.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::Symbol;
 use crate::syntax::Slot;

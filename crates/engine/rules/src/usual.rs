@@ -1,7 +1,7 @@
 //! The usual wrong answers: what people write for a rule when they get it wrong, and what happens then.
 
+use recraft_i18n::t;
 use recraft_protocol::rules::Rule;
-use recraft_words::t;
 
 /// A wrong text of a rule.
 #[derive(Clone, Copy, Debug)]

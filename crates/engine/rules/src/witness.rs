@@ -2,9 +2,9 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
+use recraft_i18n::t;
 use recraft_protocol::rules::{Decision, Fact, NoAnswer, Rule, Rules};
 use recraft_protocol::types::EpochTerm;
-use recraft_words::t;
 
 use crate::raft::{ChangedRules, EPOCH, text_of};
 use crate::run::Trace;

@@ -8,7 +8,7 @@
 //! - A comparison of two [editions] looks for the kinds of runs that a correction has made worse.
 //! - A [search job](search_job) is one of the two searches, in the background of the page.
 
-mod code;
+mod codec;
 pub mod compare;
 pub mod editions;
 pub mod exhaustive;

@@ -14,7 +14,7 @@ use crate::baseline::{Done, JobId, Order, size_of};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct FlightId(pub u64);
 
-impl recraft_words::Argument for FlightId {}
+impl recraft_i18n::Argument for FlightId {}
 
 impl fmt::Display for FlightId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -24,7 +24,7 @@
 //!   hints or by trying. If they get no response, they send the request again.
 //! - The [chance] of a run says how it draws its timeouts and latencies from the seed.
 //! - The [environment] has regions, links with their own latency, and disks that take time.
-//! - Runs have a compact [code] for links and for workers. It has a version and a maximum length.
+//! - Runs have a compact [code](codec) for links and for workers. It has a version and a maximum length.
 //! - An [`Event`](event::Event) is an entry in the record of the run, with the reasons of the nodes. A
 //!   [`ClusterView`](view::ClusterView) is the present state of a cluster, as its nodes show it. The
 //!   [`Lineage`](recraft_checks::lineage::Lineage) says which cluster came from which.
@@ -55,7 +55,7 @@ pub mod ballot;
 pub mod baseline;
 pub mod chance;
 pub mod client;
-pub mod code;
+pub mod codec;
 pub mod command;
 pub mod delivery;
 pub mod downtime;

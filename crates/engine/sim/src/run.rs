@@ -1,6 +1,6 @@
 //! A run: a setup and a list of timed commands. Nothing else is needed to repeat it, bit for bit.
 
-use recraft_words::NodeNames;
+use recraft_i18n::NodeNames;
 use serde::{Deserialize, Serialize};
 
 use crate::chance::Chance;

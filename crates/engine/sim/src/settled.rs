@@ -1,6 +1,8 @@
 //! Checks whether a run has settled after all faults have ended, and whether its data matches the responses
 //! to clients.
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::config::Stage;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::io::ClientResult;
@@ -12,8 +14,6 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_protocol::value::Value;
-use recraft_words::punctuation::signs;
-use recraft_words::{NodeNames, t, tn};
 
 use crate::baseline::{JobId, Phase};
 use crate::client::{ClientView, Outstanding};

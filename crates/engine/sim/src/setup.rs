@@ -1,12 +1,12 @@
 //! The start of a run: the seed, the clusters and nodes, and the network. Together with the list of timed
 //! commands, this is the whole run.
 
+use recraft_i18n::node_names::{BadName, NodeNames};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::settings::{Delay, Settings, Timing};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
-use recraft_words::node_names::{BadName, NodeNames};
 use serde::{Deserialize, Serialize};
 
 use crate::baseline::ManagerSetup;

@@ -5,7 +5,7 @@
 //! is a no-op entry. Each operation belongs to a special client of the cluster ([`staged_client`]), and the
 //! index of its entry is the number of the request.
 //!
-//! A stage must not contradict itself. `recraft_logs` decides this, and [`StageFault`] names the problem. The check does not
+//! A stage must not contradict itself. `recraft_log_solver` decides this, and [`StageFault`] names the problem. The check does not
 //! ask whether a leader could really have created these logs.
 //!
 //! One node of a cluster can start as its leader. It has no no-op entry, so that its log is the one of the figure.
@@ -13,7 +13,7 @@
 use std::sync::Arc;
 
 use recraft_checks::Checker;
-use recraft_logs::{Contradiction, Member, check_alone, check_leader, check_pair};
+use recraft_log_solver::{Contradiction, Member, check_alone, check_leader, check_pair};
 use recraft_protocol::config::Configuration;
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::{Command, Operation};

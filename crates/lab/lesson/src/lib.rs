@@ -1,12 +1,12 @@
 //! Lessons in the form that the page needs: a run, and its *beats*. At a beat, the run stops for a caption, a
 //! question or an answer.
 //!
-//! You write a lesson as a scenario with captions and questions. `crates/lab/script` plays the scenario once. The
+//! You write a lesson as a scenario with captions and questions. `crates/lab/scenario` plays the scenario once. The
 //! result has the commands, the moments of the captions and what they point at. It also has the right choice for
 //! each question. The page plays the run on its own history from beat to beat. A beat is a [`Moment`], so you can
 //! go to it from anywhere, forwards or backwards.
 
-mod code;
+mod codec;
 mod cue;
 mod emphasis;
 mod group;

@@ -12,7 +12,7 @@ use recraft_sim::{codec_of_choice, codec_of_record};
 pub enum YourMove {
     /// The reader gives the next commands of the script, in any order. Empty if no press can give them.
     Guided(Vec<Press>),
-    /// The reader tries to reach a goal. Its lines stay in the scenario, because only `recraft_script` can judge them.
+    /// The reader tries to reach a goal. Its lines stay in the scenario, because only `recraft_scenario` can judge them.
     Challenge,
     /// A challenge that starts from an earlier state of the story.
     Flashback(Flashback),

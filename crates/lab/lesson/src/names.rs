@@ -1,9 +1,9 @@
 //! The names in a caption: `n3`, `c1`, `k1`, J, N and P, and links such as `[on the left](votes)`.
 
+use recraft_i18n::NodeNames;
+use recraft_i18n::wide::is_in_word;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::{codec_of_choice, codec_of_record};
-use recraft_words::NodeNames;
-use recraft_words::wide::is_in_word;
 
 use super::emphasis::{Emphasis, Span, spans};
 use super::{Beat, Kind, Says, Shown};

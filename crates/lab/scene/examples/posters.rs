@@ -8,12 +8,12 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 
+use recraft_scenario::library::{Entry, library};
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::first_screen;
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::svg;
 use recraft_scene::view::View;
-use recraft_script::library::{Entry, library};
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 

@@ -9,9 +9,9 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 
+use recraft_scenario::library::{Entry, course, library, templates};
 use recraft_scene::palette::Theme;
 use recraft_scene::svg::svg;
-use recraft_script::library::{Entry, course, library, templates};
 
 #[path = "../tests/scene/steps.rs"]
 mod steps;

@@ -4,15 +4,15 @@
 
 use std::borrow::Cow;
 
+use recraft_explain::data::written;
+use recraft_explain::node_log::{BEFORE_CONDITION, brief_content};
+use recraft_explain::words::reconfiguration::config_letter;
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{Index, Term};
 use recraft_sim::requests::Requests;
 use recraft_sim::setup::Setup;
-use recraft_telling::data::written;
-use recraft_telling::node_log::{BEFORE_CONDITION, brief_content};
-use recraft_telling::words::reconfiguration::config_letter;
 
 use crate::geometry::{Point, Rect};
 use crate::layout::LEAST_LETTERS;

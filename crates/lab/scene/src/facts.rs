@@ -3,6 +3,9 @@
 use std::ops::Deref;
 
 use recraft_checks::lineage::{ClusterRecord, Lineage};
+use recraft_explain::facts as truth;
+pub use recraft_explain::facts::{ClusterFacts, NodeFacts, Standing, plain_raft};
+use recraft_explain::harm::Told;
 use recraft_protocol::config::{SplitPlan, Stage};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::{Entry, Payload};
@@ -12,9 +15,6 @@ use recraft_sim::client::{FIRST_LOAD_CLIENT, MAX_CLIENTS};
 use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::facts as truth;
-pub use recraft_telling::facts::{ClusterFacts, NodeFacts, Standing, plain_raft};
-use recraft_telling::harm::Told;
 
 use crate::face::has_only_terms;
 use crate::kin::{Ancestry, Kin, hue_of_first, kinship};

@@ -3,7 +3,7 @@
 //! This crate makes everything that users see of a run, without a browser. The result is a
 //! [`Scene`](scene::Scene), a list of marks with their places and meanings. So you can test the picture, point
 //! at it and export it. The browser's canvas is only one of several renderers. The sentences about a run are in
-//! `recraft-telling`.
+//! `recraft-explain`.
 //!
 //! # From a run or a log to the screen
 //!
@@ -44,7 +44,7 @@
 //! # Rules
 //!
 //! There is no browser, no clock and nothing random: the same subject, view and motion give the same scene.
-//! Every mark has a meaning, which is explained in [`recraft_telling::words::legend`].
+//! Every mark has a meaning, which is explained in [`recraft_explain::words::legend`].
 //!
 //! # Examples
 //!

@@ -12,13 +12,13 @@ mod detours;
 mod hulls;
 mod islands;
 
+use recraft_explain::membership::Membership;
 use recraft_lesson::{Cue, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId};
 use recraft_sim::client::is_of_load;
 use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
-use recraft_telling::membership::Membership;
 
 use crate::board::grid::Seating;
 use crate::camera::Camera;

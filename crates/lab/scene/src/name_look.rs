@@ -1,15 +1,15 @@
 //! How the names in a caption look. Each has the colour of its thing on the stage.
 
+use recraft_explain::doing::Joint;
+use recraft_explain::facts::Facts;
+use recraft_i18n::t;
+use recraft_i18n::wide::columns;
 use recraft_lesson::{self as lesson, Kind, Phrase, Piece, Shown};
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::ClusterId;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::doing::Joint;
-use recraft_telling::facts::Facts;
-use recraft_words::t;
-use recraft_words::wide::columns;
 
 use crate::kin::Kin;
 

@@ -1,8 +1,8 @@
 //! Draws each mark of the legend as a small picture. It looks the same as on the stage.
 
+use recraft_i18n::t;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::flight::FlightId;
-use recraft_words::t;
 
 use crate::contour::oval;
 use crate::face::CellFace;
@@ -14,9 +14,9 @@ use crate::scene::{
 };
 use crate::scene::{BoardCell, BoardMark, CellKind, CellTerms, HarmMark, Island, Loss, RowMark, Words};
 use crate::thing::{Presence, Thing};
+use recraft_explain::glyph::Glyph;
+use recraft_explain::words::legend::Mark as Sign;
 use recraft_sim::requests::Requests;
-use recraft_telling::glyph::Glyph;
-use recraft_telling::words::legend::Mark as Sign;
 
 /// The picture of a mark, in a square of `size` pixels. It uses the colour of a cluster with this hue.
 #[must_use]

@@ -22,10 +22,10 @@ pub use light::Light;
 pub(crate) use room::BOLD;
 pub use you::{Arrow, Bubble, Tag, TagLook, YouMark};
 
+use recraft_explain::glyph::Glyph;
 use recraft_lesson::Cue;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, Term};
 use recraft_sim::flight::{Endpoint, FlightId};
-use recraft_telling::glyph::Glyph;
 
 use crate::face::CellFace;
 use crate::geometry::{Bow, Point, Rect};

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use recraft_i18n::NodeNames;
+use recraft_i18n::safe_name::safe_name;
+use recraft_i18n::short::{all_differ, short};
+use recraft_i18n::wide::columns;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::NodeId;
-use recraft_words::NodeNames;
-use recraft_words::safe_name::safe_name;
-use recraft_words::short::{all_differ, short};
-use recraft_words::wide::columns;
 
 use crate::subject::Node;
 use crate::text::width;

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-use recraft_telling::words::legend::Mark as Sign;
-use recraft_words::xml::{escape, svg_language};
+use recraft_explain::words::legend::Mark as Sign;
+use recraft_i18n::xml::{escape, svg_language};
 
 use crate::geometry::Point;
 use crate::paint::{Brush, Dash, Face, Stroke, paint};

@@ -1,8 +1,8 @@
 //! Estimates the width of texts. The layout must work without access to fonts. So the widths are those of
 //! common sans-serif fonts, and a little larger to be safe.
 
-use recraft_words::safe_name::is_invisible;
-use recraft_words::{is_chinese, wide};
+use recraft_i18n::safe_name::is_invisible;
+use recraft_i18n::{is_chinese, wide};
 
 /// How much wider than the estimate a font can be.
 const MARGIN: f32 = 1.05;

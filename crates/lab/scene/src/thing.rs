@@ -1,12 +1,12 @@
 //! Things: the look of a key with its value. Eight keys are fruit, and all others are labels with the value on them.
 //! So you see at once which nodes have the same value.
 
+use recraft_explain::data::Held;
+use recraft_i18n::t;
+use recraft_i18n::wide::columns;
 use recraft_protocol::keys::Key;
 use recraft_protocol::value::Value;
 use recraft_sim::requests::Requests;
-use recraft_telling::data::Held;
-use recraft_words::t;
-use recraft_words::wide::columns;
 
 use crate::palette::Colour;
 

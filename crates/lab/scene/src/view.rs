@@ -1,11 +1,11 @@
 //! The settings of the picture: its size, the selection, and the number of labels.
 
+pub use recraft_explain::harm::Told;
+pub use recraft_explain::target::Target;
 use recraft_lesson::{Layout, Shown};
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 use recraft_sim::flight::FlightId;
 use recraft_sim::world::World;
-pub use recraft_telling::harm::Told;
-pub use recraft_telling::target::Target;
 use serde::{Deserialize, Serialize};
 
 use crate::board::leader_among;

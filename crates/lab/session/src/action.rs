@@ -14,7 +14,7 @@ use super::pins::editing::EditRequest;
 use super::speed::Speed;
 
 /// The selected item on the stage.
-pub use recraft_telling::target::Target as Selection;
+pub use recraft_explain::target::Target as Selection;
 
 /// The open editor of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,14 +1,14 @@
 //! The branches of a run, with their names.
 
+use recraft_explain::words::lists::duration;
+use recraft_explain::words::outside::command_words;
+use recraft_explain::words::settings::mistake_title;
 use recraft_history::{Branch, BranchId, History};
+use recraft_i18n::punctuation::{signs, with_brackets};
+use recraft_i18n::t;
 use recraft_protocol::settings::{Delay, Settings};
 use recraft_sim::command::Command;
 use recraft_sim::setup::NetworkSetup;
-use recraft_telling::words::lists::duration;
-use recraft_telling::words::outside::command_words;
-use recraft_telling::words::settings::mistake_title;
-use recraft_words::punctuation::{signs, with_brackets};
-use recraft_words::t;
 
 use super::extensions::extensions;
 

@@ -1,22 +1,22 @@
 //! The user's changes to the run. Each one is a command at the present time.
 
+use recraft_explain::words::lists::sentence;
+use recraft_explain::words::outside::command_error;
+use recraft_explain::words::sentence as told;
 use recraft_history::NotDone;
 use recraft_history::edit::{Edit, EditError};
+use recraft_i18n::punctuation::with_full_stop;
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
-use recraft_script::task::ActionKind;
+use recraft_scenario::task::ActionKind;
 use recraft_sim::client::is_of_load;
 use recraft_sim::command::{Command, CommandError, TimedCommand};
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::words::lists::sentence;
-use recraft_telling::words::outside::command_error;
-use recraft_telling::words::sentence as told;
-use recraft_words::punctuation::with_full_stop;
-use recraft_words::{NodeNames, t};
 
 use super::pins::words::edit_error;
 use super::{Action, Editor, Selection, Session};

@@ -1,5 +1,7 @@
 //! Finds an item of a run that is an example of something: a message of some kind, a leader, or a configuration entry.
 
+use recraft_explain::node_log::{NodeLog, Page};
+use recraft_explain::words::papers::{Rpc, is_reply};
 use recraft_protocol::config::{ConfigEntry, MembershipStep};
 use recraft_protocol::message::{Body, Candidacy};
 use recraft_protocol::quorum::majority;
@@ -8,8 +10,6 @@ use recraft_protocol::types::NodeId;
 use recraft_sim::flight::{Cargo, Fate, FlightId};
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_telling::node_log::{NodeLog, Page};
-use recraft_telling::words::papers::{Rpc, is_reply};
 
 use super::Selection;
 

@@ -1,8 +1,8 @@
 //! The protocol's extensions as switches: each one offers a few values.
 
+use recraft_explain::words::Kind;
+use recraft_i18n::t;
 use recraft_protocol::settings::{Extensions, MembershipScheme, Reads};
-use recraft_telling::words::Kind;
-use recraft_words::t;
 
 /// An extension of Raft that you can switch on.
 pub struct Extension {

@@ -3,13 +3,13 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use recraft_explain::words::{Importance, Kind, Sentence, routine_kind, sentence};
+use recraft_i18n::NodeNames;
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::NodeId;
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::event::{Event, What};
-use recraft_telling::words::{Importance, Kind, Sentence, routine_kind, sentence};
-use recraft_words::NodeNames;
 
 /// An event with its sentence.
 #[derive(Clone, Debug)]
@@ -146,10 +146,10 @@ fn shorten(lines: &mut Vec<Rc<Line>>, steps: usize, others: usize) {
 
 #[cfg(test)]
 mod tests {
+    use recraft_i18n::NUMBERS;
     use recraft_sim::command::Command;
     use recraft_sim::presets::Preset;
     use recraft_sim::world::World;
-    use recraft_words::NUMBERS;
 
     use super::*;
 

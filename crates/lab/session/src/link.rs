@@ -6,15 +6,15 @@
 //!
 //! An invalid value is reported, and its default is used. So a link with a typing mistake still opens.
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_rules::book::Line;
-use recraft_script::chapters::{self, Chapters};
-use recraft_script::most_similar;
-use recraft_script::rulebook::LineRun;
+use recraft_scenario::chapters::{self, Chapters};
+use recraft_scenario::most_similar;
+use recraft_scenario::rulebook::LineRun;
 use recraft_sim::chance::Chance;
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use super::preset::{Preset, named};
 use super::speed::Speed;

@@ -1,6 +1,6 @@
 //! The value that an offered write has. It is a colour, so that you see it on the stage.
 
-use recraft_script::model::{Condition, NodeFact};
+use recraft_scenario::model::{Condition, NodeFact};
 
 use super::Session;
 

@@ -1,5 +1,10 @@
 //! The complete state of the selected node, and what its last event has changed.
 
+use recraft_explain::words::lists::ranges;
+use recraft_explain::words::outside::timer_words;
+use recraft_explain::words::roles;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{EpochTerm, Index, NodeId};
@@ -7,11 +12,6 @@ use recraft_sim::event::Event;
 use recraft_sim::flight::Endpoint;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::words::lists::ranges;
-use recraft_telling::words::outside::timer_words;
-use recraft_telling::words::roles;
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use super::past::place_of;
 use super::{Selection, Session};
@@ -159,7 +159,7 @@ fn parts(server: &Server, world: &World) -> Vec<Part> {
     if !config.learners.is_empty() {
         parts.push((t!("Learners"), world.names().list(&config.learners)));
     }
-    if let Some(stage) = recraft_telling::words::reconfiguration::stage(&config.stage, world.names()) {
+    if let Some(stage) = recraft_explain::words::reconfiguration::stage(&config.stage, world.names()) {
         parts.push((t!("In progress"), stage));
     }
     if server.is_up() {

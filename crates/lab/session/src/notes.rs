@@ -1,8 +1,8 @@
 //! The user's notes. They do not change the run, and Share turns them into captions.
 
 use recraft_history::Note;
+use recraft_i18n::t;
 use recraft_sim::order::Order;
-use recraft_words::t;
 
 use super::Session;
 

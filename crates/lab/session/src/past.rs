@@ -415,8 +415,8 @@ mod tests {
 
     #[test]
     fn elections_and_votes_link_to_the_messages_that_caused_them() {
+        use recraft_explain::glyph::Glyph;
         use recraft_protocol::observation::Observation;
-        use recraft_telling::glyph::Glyph;
         let session = session();
         let world = session.world();
         let of = |wanted: fn(&Observation) -> bool| {

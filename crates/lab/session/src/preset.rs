@@ -1,6 +1,6 @@
 //! What a run can start with: the simulator's presets, and their names in the menu.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 pub use recraft_sim::presets::Preset;
 

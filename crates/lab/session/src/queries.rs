@@ -1,19 +1,19 @@
 //! Answers the questions of the panels about the world and the selection.
 
+use recraft_explain::account::Account;
+use recraft_explain::claims::{Claim, Topic};
+use recraft_explain::diagnosis::Fault;
+use recraft_explain::now::{Now, narration};
+use recraft_explain::waiting::node_waits_for;
+use recraft_explain::words::lists::sentence;
 use recraft_history::MessageFate;
+use recraft_i18n::punctuation::paragraph;
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::node::Role;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
-use recraft_telling::account::Account;
-use recraft_telling::claims::{Claim, Topic};
-use recraft_telling::diagnosis::Fault;
-use recraft_telling::now::{Now, narration};
-use recraft_telling::waiting::node_waits_for;
-use recraft_telling::words::lists::sentence;
-use recraft_words::punctuation::paragraph;
-use recraft_words::{NodeNames, t};
 
 use super::commands::OWN_CLIENTS;
 use super::{Selection, Session};

@@ -1,11 +1,11 @@
 //! What the panels show of the run so far. It grows while the run continues, and starts again after a jump.
 
+use recraft_explain::diagnosis::Diagnosis;
 use recraft_history::{History, Measurement, WINDOW};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;
 use recraft_scene::kin::Kin;
 use recraft_scene::spacetime::Lives;
-use recraft_telling::diagnosis::Diagnosis;
 
 use super::aids::Aids;
 use super::feed::Feed;

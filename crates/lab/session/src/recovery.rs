@@ -1,12 +1,12 @@
 //! The plan of a forced recovery: which survivors the user has chosen, and what their logs would cost.
 
+use recraft_explain::words::lists::all_of;
+use recraft_explain::words::recovery::{lost, unconfirmed};
+use recraft_i18n::t;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::server::Server;
 use recraft_sim::steps::Phase;
-use recraft_telling::words::lists::all_of;
-use recraft_telling::words::recovery::{lost, unconfirmed};
-use recraft_words::t;
 
 use super::commands::complaint;
 use super::draft::toggle;

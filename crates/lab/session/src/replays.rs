@@ -8,9 +8,9 @@ use std::collections::VecDeque;
 use recraft_history::edit::{Edit, EditError};
 use recraft_history::undo::{Direction, RunChange};
 use recraft_history::{Forecast, History, Revision};
+use recraft_i18n::t;
 use recraft_scene::lanes::NamedPin;
 use recraft_sim::command::TimedCommand;
-use recraft_words::t;
 
 use super::pins::editing::{EditRequest, Sequel};
 use super::pins::words::{edit_error, named};

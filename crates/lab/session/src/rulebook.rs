@@ -1,14 +1,14 @@
 //! The lines of the rulebook in a run: which are off, which nodes have just used, and how to switch them.
 
+use recraft_explain::lines::uses;
+use recraft_i18n::t;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
 use recraft_rules::book::{Line, LineSet, Protocol, Rulebook};
-use recraft_script::task::ActionKind;
+use recraft_scenario::task::ActionKind;
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::traffic::Timestamp;
-use recraft_telling::lines::uses;
-use recraft_words::t;
 
 use super::{Action, Session};
 

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use recraft_i18n::t;
 use recraft_rules::book::{Line, LineSet, Part};
-use recraft_script::library::Entry;
-use recraft_script::rulebook::{LineRun, switches};
-use recraft_script::{parse, play};
-use recraft_sim::code::{Codec, Reader, Unreadable};
+use recraft_scenario::library::Entry;
+use recraft_scenario::rulebook::{LineRun, switches};
+use recraft_scenario::{parse, play};
+use recraft_sim::codec::{Codec, Reader, Unreadable};
 use recraft_sim::run::Run;
-use recraft_words::t;
 
 use crate::{Action, Session};
 

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use recraft_explain::diagnosis::Diagnosis;
+use recraft_explain::pace::pace;
 use recraft_history::{History, Note};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
@@ -11,8 +13,6 @@ use recraft_sim::chance::Chance;
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
-use recraft_telling::diagnosis::Diagnosis;
-use recraft_telling::pace::pace;
 
 use super::action::{Action, Editor, Selection};
 use super::aids::Subject;

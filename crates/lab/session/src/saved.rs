@@ -6,15 +6,15 @@
 use std::hash::Hasher;
 use std::rc::Rc;
 
+use recraft_explain::pace::pace;
 use recraft_history::undo::UndoStack;
 use recraft_history::{BranchId, History, Note, Restoring, SavedHistory};
 use recraft_lesson::Script;
 use recraft_protocol::rules::Rule;
 use recraft_protocol::types::NodeId;
-use recraft_sim::code::{Codec, Reader, Unreadable, write_run};
+use recraft_sim::codec::{Codec, Reader, Unreadable, write_run};
 use recraft_sim::codec_of_record;
 use recraft_sim::hash::StableHasher;
-use recraft_telling::pace::pace;
 
 use super::lesson::Reading;
 use super::moves::Attempt;

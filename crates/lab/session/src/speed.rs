@@ -1,6 +1,6 @@
 //! The speed of simulated time relative to real time, in fixed steps.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 /// One of the fixed speeds, as its place in [`LADDER`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,9 +1,9 @@
 //! Playing, stepping, and moving through the history of the run.
 
+use recraft_explain::pace::pace;
+use recraft_explain::words::{Importance, sentence};
 use recraft_history::{Kinds, Moment, Stop, StopReason};
-use recraft_telling::pace::pace;
-use recraft_telling::words::{Importance, sentence};
-use recraft_words::{NodeNames, t};
+use recraft_i18n::{NodeNames, t};
 
 use super::Session;
 use super::action::Travel;

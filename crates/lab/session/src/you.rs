@@ -6,7 +6,7 @@
 //! # The way of an answer
 //!
 //! A *level* is a lesson whose questions are such turns. Its script has a *beat* for each question, and one for its right answer.
-//! `crates/lab/script/src/player/turns.rs` makes these beats.
+//! `crates/lab/scenario/src/player/turns.rs` makes these beats.
 //!
 //! 1. `World::next_turn` finds the [`Turn`]: the question and its right answer. [`Session::you_card`] gives them to the page, and
 //!    `features::you::card` draws a button for each answer.
@@ -17,7 +17,7 @@
 //!    When the message arrives or the timer runs out, it replaces one rule of the node (`world/turns.rs` in `recraft_sim`).
 //! 5. A wrong answer leaves [`Event::AnsweredWrongly`]. `app/events.rs` passes it to `features::you`, which gives
 //!    [`Session::answer_to_judge`] to a worker. The worker (`crates/apps/worker/src/serve.rs`) runs the search of
-//!    `crates/lab/script/src/player/harm.rs`.
+//!    `crates/lab/scenario/src/player/harm.rs`.
 //! 6. The [`Finding`] comes back as `Msg::Harm`, to `hear_worker` in `features::you`. [`Session::show_harm`] adds its steps to the
 //!    branch, and plays them.
 //!
@@ -28,16 +28,16 @@
 
 use std::rc::Rc;
 
+use recraft_explain::harm::Told;
 use recraft_history::{BranchId, Kinds, Moment, StopReason};
 use recraft_lesson::{Beat, Says};
 use recraft_protocol::types::{Index, NodeId};
+use recraft_scenario::harm::{Finding, Harm};
 use recraft_scene::view::{self, Sees};
-use recraft_script::harm::{Finding, Harm};
 use recraft_sim::codec_of_record;
 use recraft_sim::command::Command;
 use recraft_sim::run::Run;
 use recraft_sim::turn::{Answer, Turn};
-use recraft_telling::harm::Told;
 
 use super::action::YouStep;
 use super::{Event, Session};

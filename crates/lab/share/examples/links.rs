@@ -3,11 +3,11 @@
 //! the lines that are already there.
 
 use recraft_history::History;
-use recraft_script::library::{Entry, library};
+use recraft_scenario::library::{Entry, library};
 use recraft_share::origin::hash;
 use recraft_share::text::{pack, write};
 use recraft_share::{Shared, VERSION};
-use recraft_sim::code::write_run;
+use recraft_sim::codec::write_run;
 use recraft_sim::presets::{Preset, figure_3_script};
 use recraft_sim::run::Run;
 

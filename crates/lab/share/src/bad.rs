@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_sim::code::Unreadable;
-use recraft_words::t;
+use recraft_sim::codec::Unreadable;
 
 use crate::{TEXT_MAX, VERSION};
 

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use recraft_history::Moment;
-use recraft_sim::code::LASTS_US_MAX;
+use recraft_sim::codec::LASTS_US_MAX;
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 use recraft_sim::setup::{Setup, SetupError};

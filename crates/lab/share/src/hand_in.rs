@@ -17,7 +17,7 @@
 //! # The code
 //!
 //! The code is [`MARK`] and base64url without padding. Its bytes are the version, the length of the content, four bytes
-//! of its hash, and the content in the [code of runs](recraft_sim::code). So the reader finds codes in any text: in a
+//! of its hash, and the content in the [code of runs](recraft_sim::codec). So the reader finds codes in any text: in a
 //! mail with line breaks and quotation marks, in a link, or in a table. It knows where a code ends, and notices each
 //! changed character.
 //!
@@ -31,11 +31,11 @@ use std::fmt;
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use recraft_history::Moment;
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_sim::code::{self, LASTS_US_MAX, Reader, Unreadable, write_number};
+use recraft_sim::codec::{self, LASTS_US_MAX, Reader, Unreadable, write_number};
 use recraft_sim::run::Run;
 use recraft_sim::{codec_of_choice, codec_of_record};
-use recraft_words::t;
 
 use crate::stored::checksum;
 
@@ -176,7 +176,7 @@ impl HandIn {
         for played in short.works.iter_mut().filter_map(|work| work.played.as_mut()) {
             played.run = played.run.without_names();
         }
-        let content = code::write(&short);
+        let content = codec::write(&short);
         let mut bytes = vec![VERSION];
         write_number(content.len() as u64, &mut bytes);
         bytes.extend(checksum(&content));
@@ -252,7 +252,7 @@ fn one(text: &str) -> Result<HandIn, Bad> {
     let hand_in = match version {
         1 => earlier::read_version_1(content),
         2 | 3 => earlier::read_version_3(content),
-        _ => code::read(content),
+        _ => codec::read(content),
     };
     let mut hand_in: HandIn = hand_in.map_err(|_: Unreadable| Bad::Damaged)?;
     // A changed program can write longer names.

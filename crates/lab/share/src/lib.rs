@@ -10,7 +10,7 @@
 //!
 //! 1. [`Shared`]: the run, the [moment](recraft_history::Moment) to show, and the settings of the view.
 //!    A [mark](Shared::mark) shows whether the run still goes as it did. It is written in the [code of
-//!    runs](recraft_sim::code). If the run begins like a preset, the code contains only its name and the
+//!    runs](recraft_sim::codec). If the run begins like a preset, the code contains only its name and the
 //!    differences ([`origin`]). A link can also contain [two branches](Shared::compared_with).
 //! 2. [`Packing`]: long runs are compressed, if this makes them shorter. On the page, the browser does this,
 //!    so that the page does not contain the code for it. Other programs use the feature `unpack`.

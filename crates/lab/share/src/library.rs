@@ -4,7 +4,7 @@
 //! the times of its commands change with the protocol, and the differences would no longer fit. So `assets/library-runs.txt`
 //! keeps these runs. The page loads it only for such a link. New links contain their whole run.
 
-use recraft_sim::code::{read_run, write_run};
+use recraft_sim::codec::{read_run, write_run};
 use recraft_sim::run::Run;
 
 use crate::{Packing, text};

@@ -5,7 +5,7 @@ use std::hash::Hasher;
 
 use recraft_protocol::edition::Edition;
 use recraft_sim::chance::Chance;
-use recraft_sim::code::{Codec, Reader, Unreadable, write_number, write_run};
+use recraft_sim::codec::{Codec, Reader, Unreadable, write_number, write_run};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;

@@ -1,7 +1,7 @@
 //! The content of a link, and its code.
 
 use recraft_history::{BranchId, History, Moment, Restoring, SavedHistory};
-use recraft_sim::code::{
+use recraft_sim::codec::{
     self, Codec, LASTS_US_MAX, Reader, Unreadable, read_commands, write_commands, write_number,
 };
 use recraft_sim::run::Run;
@@ -89,7 +89,7 @@ impl Shared {
     pub fn write(&self) -> Result<Vec<u8>, Bad> {
         let mut out = self.compared.as_ref().map_or_else(
             || self.write_run(),
-            |two| [&[COMPARED], &code::write(&two.saved)[..], &two.ends].concat(),
+            |two| [&[COMPARED], &codec::write(&two.saved)[..], &two.ends].concat(),
         );
         out.extend(self.mark.unwrap_or_default());
         self.view.write(&mut out);

@@ -15,14 +15,14 @@
 //! ```
 //!
 //! The text is base64url without padding. Its bytes are the [`VERSION`], four bytes of the hash of the content, and the
-//! content: a [`SavedHistory`] in the [code of runs](recraft_sim::code).
+//! content: a [`SavedHistory`] in the [code of runs](recraft_sim::codec).
 
 use std::fmt;
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use recraft_history::{History, SavedHistory};
-use recraft_sim::code;
-use recraft_words::t;
+use recraft_i18n::t;
+use recraft_sim::codec;
 
 use crate::origin::hash;
 
@@ -58,7 +58,7 @@ impl std::error::Error for Bad {}
 /// # Errors
 /// If the text would be too long.
 pub fn write(history: &History) -> Result<String, Bad> {
-    let content = code::write(&history.save());
+    let content = codec::write(&history.save());
     let text = Base64UrlUnpadded::encode_string(&[&[VERSION], &checksum(&content)[..], &content].concat());
     if text.len() > TEXT_MAX { Err(Bad::TooLong) } else { Ok(text) }
 }
@@ -74,7 +74,7 @@ pub fn read(text: &str) -> Result<SavedHistory, Bad> {
     let bytes = Base64UrlUnpadded::decode_vec(text).map_err(|_| Bad::Damaged)?;
     match bytes.split_first_chunk::<5>() {
         Some(([VERSION, sum @ ..], content)) if *sum == checksum(content) => {
-            code::read(content).map_err(|_| Bad::Damaged)
+            codec::read(content).map_err(|_| Bad::Damaged)
         }
         Some((&[version, ..], _)) if version > VERSION => Err(Bad::Version(version)),
         _ => Err(Bad::Damaged),

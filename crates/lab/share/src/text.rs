@@ -1,7 +1,7 @@
 //! The characters of a link: version, packing and content, as base64url without padding.
 
 use base64ct::{Base64UrlUnpadded, Encoding};
-use recraft_sim::code::Unreadable;
+use recraft_sim::codec::Unreadable;
 
 use crate::{Bad, TEXT_MAX, VERSION};
 

@@ -1,4 +1,4 @@
-//! Plain Raft (Ongaro and Ousterhout, 2014). The stories in `crates/lab/script/tests/raft` test most of it.
+//! Plain Raft (Ongaro and Ousterhout, 2014). The stories in `crates/lab/scenario/tests/raft` test most of it.
 
 use recraft_protocol::io::ClientResult;
 

@@ -1,4 +1,4 @@
-//! Reads the translations in `words/`, and makes the tables that [`recraft_words`] loads. See `words/README.md`.
+//! Reads the translations in `words/`, and makes the tables that [`recraft_i18n`] loads. See `words/README.md`.
 //!
 //! The build of the page uses this crate, and so do tests that need another language. It is separate from `xtask`, so that
 //! these tests do not have to compile the build tools. It only works inside the repository.
@@ -10,7 +10,7 @@ pub mod po;
 pub mod scenarios;
 pub mod table;
 
-use recraft_words::table::Rule;
+use recraft_i18n::table::Rule;
 
 pub use error::Error;
 use po::{Catalogue, Message};
@@ -41,7 +41,7 @@ pub fn speak(name: &str) -> Result<String, Error> {
     let Some(language) = languages.iter().find(|language| language.name == name) else {
         return Err(Error::new("there is no such file", message_file(name)));
     };
-    recraft_words::load(table::table(language)?)
+    recraft_i18n::load(table::table(language)?)
         .map_err(|bad| Error::new(format!("the table cannot be read: {bad:?}"), message_file(name)))?;
     scenarios::file(&[&scenarios::LIBRARY[..], &scenarios::COURSE].concat(), &language.scenarios)
 }

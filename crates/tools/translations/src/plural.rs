@@ -1,7 +1,7 @@
 //! The plural rule of a message file. It is an expression of C, such as `n%10==1 && n%100!=11 ? 0 : 1`. Translation programs
 //! write the same rule in a few ways.
 
-use recraft_words::table::Rule;
+use recraft_i18n::table::Rule;
 
 /// The rules that the page knows, as the usual programs write them, without spaces and brackets.
 const KNOWN: [(Rule, &str); 9] = [

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use recraft_words::table::Rule;
+use recraft_i18n::table::Rule;
 
 use crate::{Error, files, plural};
 
@@ -36,8 +36,8 @@ impl Message {
     /// The number by which the program finds this message in a table.
     pub fn key(&self) -> u32 {
         match &self.context {
-            Some(context) => recraft_words::key_with_context(context, &self.id),
-            None => recraft_words::key(&self.id),
+            Some(context) => recraft_i18n::key_with_context(context, &self.id),
+            None => recraft_i18n::key(&self.id),
         }
     }
 

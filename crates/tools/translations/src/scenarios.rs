@@ -1,7 +1,7 @@
 //! The scenarios of the lab in the languages of its readers.
 //!
 //! For each language, there is one text with the library, and one with the lessons, tasks and lectures. The texts inside the
-//! scenarios are translated, and the solutions of tasks are left out. `crates/lab/script/src/library.rs` reads them.
+//! scenarios are translated, and the solutions of tasks are left out. `crates/lab/scenario/src/library.rs` reads them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -33,10 +33,10 @@ pub const COURSE: [&str; 10] = [
     "lectures",
 ];
 
-/// Ends each scenario. `crates/lab/script/src/library.rs` looks for the same character.
+/// Ends each scenario. `crates/lab/scenario/src/library.rs` looks for the same character.
 const ENDS: char = '\u{c}';
 
-/// Begins a statement for the run with a line of the rulebook on: see `crates/lab/script/src/rulebook.rs`.
+/// Begins a statement for the run with a line of the rulebook on: see `crates/lab/scenario/src/rulebook.rs`.
 const WITH_LINE_ON: &str = "# on:";
 
 /// The first words of the lines whose quoted texts are for readers.

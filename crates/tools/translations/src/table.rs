@@ -1,11 +1,11 @@
-//! Creates the tables that the page loads: see `recraft_words::table`.
+//! Creates the tables that the page loads: see `recraft_i18n::table`.
 
-use recraft_words::table::{BETWEEN_FORMS, CONTEXT_ENDS, written};
+use recraft_i18n::table::{BETWEEN_FORMS, CONTEXT_ENDS, written};
 
 use crate::po::{Catalogue, Message};
 use crate::{Error, Language};
 
-/// The table of a language, as the text that [`recraft_words::load`] reads.
+/// The table of a language, as the text that [`recraft_i18n::load`] reads.
 pub fn table(language: &Language) -> Result<String, Error> {
     let Language { name, rule, decimal_mark, messages, .. } = language;
     let (end, lines) =
@@ -103,8 +103,8 @@ pub(crate) fn english(template: &Catalogue) -> Vec<Message> {
 
 #[cfg(test)]
 mod tests {
-    use recraft_words::table::Rule;
-    use recraft_words::{language, load, t, tn};
+    use recraft_i18n::table::Rule;
+    use recraft_i18n::{language, load, t, tn};
 
     use super::*;
     use crate::po::BRACES;
@@ -170,7 +170,7 @@ mod tests {
         assert_eq!((t!(in "button": "Split"), language()), ("Split", "en"));
         assert_eq!(t!("{node} has {{{set}}}", node = "n1", set = "n2"), "n1 has {n2}");
         assert_eq!(tn!(2, "{count} vote of {node}", "{count} votes of {node}", node = "n1"), "2 votes of n1");
-        assert!(recraft_words::source().is_some_and(|source| !source.contains("has {0}")));
+        assert!(recraft_i18n::source().is_some_and(|source| !source.contains("has {0}")));
     }
 
     #[test]

@@ -12,7 +12,7 @@
 //!
 //! Times are in simulated milliseconds, and can have a fraction.
 
-use recraft_words::t;
+use recraft_i18n::t;
 use recraft_worker::Flaw;
 
 mod log;

@@ -1,10 +1,10 @@
 //! Reads a message, and checks each of its fields.
 
 use recraft_history::Stop;
+use recraft_i18n::t;
 use recraft_session::link::{Theme, parse};
 use recraft_session::preset::named;
 use recraft_session::{Action, LessonStep, Preset, Speed, Travel};
-use recraft_words::t;
 
 use super::{AHEAD_MS, Level, Refusal};
 use crate::activity::Arrival;

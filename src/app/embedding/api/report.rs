@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use recraft_explain::learners::learners;
+use recraft_i18n::NUMBERS;
 use recraft_protocol::types::{EpochTerm, NodeSet};
 use recraft_session::feed::Line;
 use recraft_session::{Playback, Session};
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
-use recraft_telling::learners::learners;
-use recraft_words::NUMBERS;
 
 use super::{Level, log};
 use crate::app::embedding::position::Position;

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::lists::duration;
+use recraft_i18n::t;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_session::feed::Line;
@@ -9,8 +11,6 @@ use recraft_session::{Action, Session};
 use recraft_sim::client::{ClientView, is_of_load};
 use recraft_sim::command::Command;
 use recraft_sim::placement::Clients;
-use recraft_telling::words::lists::duration;
-use recraft_words::t;
 
 use super::{Asking, RECENT_MAX};
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_explain::words::roles;
 use recraft_protocol::config::Configuration;
 use recraft_protocol::node::Node;
 use recraft_protocol::settings::Settings;
@@ -13,7 +14,6 @@ use recraft_session::{Selection, Session};
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_telling::words::roles;
 
 use super::{Asking, DATA_MAX};
 use crate::features::data::model::{Stored, furthest};

@@ -1,8 +1,8 @@
 //! The inspector's card of a log entry: which nodes have it, and which of them know that it is committed.
 
+use recraft_explain::node_log::{NodeLog, content};
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
 use recraft_session::Session;
-use recraft_telling::node_log::{NodeLog, content};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct EntryCard {

@@ -1,5 +1,8 @@
 //! The inspector's card of an event: what happened, what caused it, and what it caused.
 
+use recraft_explain::lines::of_event;
+use recraft_explain::words::messages;
+use recraft_i18n::t;
 use recraft_rules::book::{Line as RuleLine, LineSet};
 use recraft_session::feed::Line;
 use recraft_session::past::{cause, consequences};
@@ -7,9 +10,6 @@ use recraft_session::{Selection, Session};
 use recraft_sim::event::Event;
 use recraft_sim::flight::FlightId;
 use recraft_sim::traffic::Sent;
-use recraft_telling::lines::of_event;
-use recraft_telling::words::messages;
-use recraft_words::t;
 
 use crate::features::rules::rule_behind;
 use crate::ui::words::target;

@@ -1,6 +1,16 @@
 //! The inspector's card of a message: its name, its fields and its fate.
 
+use recraft_explain::fate::fields::{Field, fields};
+use recraft_explain::fate::{Reaction, last_change};
+use recraft_explain::glyph::Glyph;
+use recraft_explain::lines::of_message;
+use recraft_explain::words::fate::{FateText, FateWriter, Mood, Tense};
+use recraft_explain::words::lists::sentence;
+use recraft_explain::words::papers::{Rpc, is_in_papers, is_reply};
+use recraft_explain::words::{self, messages};
 use recraft_history::MessageFate;
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::{NodeNames, t};
 use recraft_rules::book::{Line, LineSet};
 use recraft_session::acts::Act;
 use recraft_session::{Selection, Session};
@@ -9,16 +19,6 @@ use recraft_sim::event::Event;
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
 use recraft_sim::order::Order;
 use recraft_sim::world::World;
-use recraft_telling::fate::fields::{Field, fields};
-use recraft_telling::fate::{Reaction, last_change};
-use recraft_telling::glyph::Glyph;
-use recraft_telling::lines::of_message;
-use recraft_telling::words::fate::{FateText, FateWriter, Mood, Tense};
-use recraft_telling::words::lists::sentence;
-use recraft_telling::words::papers::{Rpc, is_in_papers, is_reply};
-use recraft_telling::words::{self, messages};
-use recraft_words::punctuation::with_brackets;
-use recraft_words::{NodeNames, t};
 
 use super::has_epochs;
 

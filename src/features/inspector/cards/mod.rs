@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_script::task::ActionKind;
+use recraft_scenario::task::ActionKind;
 use recraft_session::acts::Act;
 use recraft_session::acts::client::key_in;
 use recraft_session::past::event as event_of;

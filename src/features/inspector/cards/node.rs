@@ -2,21 +2,21 @@
 
 use std::rc::Rc;
 
+use recraft_explain::account::caution;
+use recraft_explain::facts::plain_raft;
+use recraft_explain::node_log::NodeLog;
+use recraft_explain::words::roles;
+use recraft_i18n::t;
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
-use recraft_script::task::ActionKind;
+use recraft_scenario::task::ActionKind;
 use recraft_session::acts::Act;
 use recraft_session::feed::Line;
 use recraft_session::{NodeChanges, Selection, Session, Variables};
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::account::caution;
-use recraft_telling::facts::plain_raft;
-use recraft_telling::node_log::NodeLog;
-use recraft_telling::words::roles;
-use recraft_words::t;
 
 use super::{Asking, DATA_MAX, RECENT_MAX, has_epochs};
 use crate::features::data::model::Stored;

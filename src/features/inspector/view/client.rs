@@ -1,10 +1,10 @@
 //! The inspector of a client.
 
+use recraft_explain::words::placement::beside;
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::types::NodeId;
 use recraft_session::Action;
 use recraft_sim::command::Command;
-use recraft_telling::words::placement::beside;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::key_form::key_form;

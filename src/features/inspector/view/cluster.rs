@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::keys::keys_alone;
+use recraft_explain::words::{lists, reconfiguration};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_session::draft::{Draft, Planned};
 use recraft_session::{Action, Editor};
 use recraft_sim::command::Command;
-use recraft_telling::words::keys::keys_alone;
-use recraft_telling::words::{lists, reconfiguration};
-use recraft_words::punctuation::signs;
-use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
 use super::key_form::key_form;

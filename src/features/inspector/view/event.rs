@@ -1,8 +1,8 @@
 //! The inspectors of events and of log entries.
 
+use recraft_i18n::{NodeNames, t};
 use recraft_session::{Action, Selection, Travel, time_fact};
 use recraft_sim::flight::FlightId;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::parts::{action_row, folded, heading, titled};
@@ -146,7 +146,7 @@ pub fn entry_card(card: &EntryCard, props: &super::Props) -> Html {
                             &t!(
                                 "{node} has one from {at}",
                                 node = SLOT,
-                                at = recraft_telling::words::lists::time(id.at)
+                                at = recraft_explain::words::lists::time(id.at)
                             ),
                             node_link(on, node, names),
                         )

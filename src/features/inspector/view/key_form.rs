@@ -1,7 +1,7 @@
 //! A form that writes or reads one key, as a client does.
 
+use recraft_i18n::t;
 use recraft_session::Action;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;

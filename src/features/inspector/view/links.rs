@@ -1,9 +1,9 @@
 //! The links of a node, separately for each direction.
 
+use recraft_i18n::NodeNames;
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_session::acts::{Act, link};
-use recraft_words::NodeNames;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::value_of;

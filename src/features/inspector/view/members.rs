@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::refusals::refusal;
+use recraft_i18n::NodeNames;
+use recraft_i18n::t;
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeSet;
 use recraft_session::Action;
 use recraft_session::draft::{only_copy, toggle};
 use recraft_session::extensions::membership_schemes;
 use recraft_sim::command::Command;
-use recraft_telling::words::refusals::refusal;
-use recraft_words::NodeNames;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::parts::{edit, finish};

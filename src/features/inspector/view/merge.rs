@@ -1,11 +1,11 @@
 //! The editor of a merge: the other clusters, and the nodes of the merged cluster. The stage shows the same draft.
 
+use recraft_explain::words::keys::keys_alone;
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::types::NodeId;
 use recraft_session::Action;
 use recraft_session::draft::{MergeDraft, Redraft, only_copy};
 use recraft_sim::view::ClusterView;
-use recraft_telling::words::keys::keys_alone;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::parts::{finish, outcome};

@@ -1,13 +1,13 @@
 //! The inspector of a message: its fate, its fields beside the receiver's values, and how to change its delivery.
 
+use recraft_explain::fate::fields::{CarriedEntry, Field, Name, Value};
+use recraft_explain::words::fate::Mood;
+use recraft_explain::words::messages;
+use recraft_explain::words::papers::Rpc;
+use recraft_i18n::punctuation::paragraph;
+use recraft_i18n::{NodeNames, t};
 use recraft_session::{Action, Selection};
 use recraft_sim::flight::Endpoint;
-use recraft_telling::fate::fields::{CarriedEntry, Field, Name, Value};
-use recraft_telling::words::fate::Mood;
-use recraft_telling::words::messages;
-use recraft_telling::words::papers::Rpc;
-use recraft_words::punctuation::paragraph;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::parts::{action_row, folded, heading, titled};

@@ -17,10 +17,10 @@ mod recovery;
 mod split;
 mod variables;
 
+use recraft_i18n::{NodeNames, t};
 use recraft_scene::palette::Theme;
 use recraft_session::Editor;
 use recraft_session::draft::Planned;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::cards::Inspected;

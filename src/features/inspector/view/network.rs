@@ -1,13 +1,13 @@
 //! The controls of the network: latency, loss and partitions.
 
+use recraft_i18n::NodeNames;
+use recraft_i18n::t;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::NodeSet;
 use recraft_session::Action;
 use recraft_session::draft::toggle;
 use recraft_sim::command::Command;
 use recraft_sim::setup::NetworkSetup;
-use recraft_words::NodeNames;
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::parts::{edit, folded};

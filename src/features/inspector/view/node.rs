@@ -1,8 +1,8 @@
 //! The inspector of a node: its state, what it waits for, and how to change it.
 
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_scene::palette::{Theme, Tone, step_of_term};
 use recraft_session::{Part, time_fact};
-use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
 use super::key_form::key_form;

@@ -3,15 +3,15 @@
 use std::fmt::Display;
 use std::rc::Rc;
 
+use recraft_explain::words::keys::keys;
+use recraft_explain::words::lists::sentence;
+use recraft_i18n::wide::columns;
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::quorum::majority;
 use recraft_session::acts::Act;
 use recraft_session::feed::Line;
 use recraft_session::{Action, Selection};
 use recraft_sim::command::{Command, Part};
-use recraft_telling::words::keys::keys;
-use recraft_telling::words::lists::sentence;
-use recraft_words::wide::columns;
-use recraft_words::{NodeNames, t, tn};
 use yew::prelude::*;
 
 use crate::browser::prevent_default;

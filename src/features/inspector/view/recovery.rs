@@ -1,9 +1,9 @@
 //! The editor of a forced recovery: the survivors, and the writes that they would lose.
 
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::types::ClusterId;
 use recraft_session::Action;
 use recraft_session::recovery::RecoveryPlan;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use crate::msg::Msg;

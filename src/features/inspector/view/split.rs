@@ -1,11 +1,11 @@
 //! The editor of a split: the new cluster of each node, and the keys between the clusters. The stage shows the same
 //! draft.
 
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::types::NodeSet;
 use recraft_scene::palette::{Theme, Tone};
 use recraft_session::Action;
 use recraft_session::draft::{Redraft, SplitDraft, parts_max};
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::parts::{finish, outcome};

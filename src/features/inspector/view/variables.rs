@@ -2,12 +2,12 @@
 
 use std::ops::RangeInclusive;
 
+use recraft_explain::words::lists::time;
+use recraft_explain::words::papers::Variable;
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_session::{Follower, Variables};
-use recraft_telling::words::lists::time;
-use recraft_telling::words::papers::Variable;
-use recraft_words::{NodeNames, t};
 use yew::prelude::*;
 
 use super::parts::titled;

@@ -1,8 +1,8 @@
 //! The last page of the path. It shows the cluster that the reader has split and merged, and hands it to the Sandbox.
 
+use recraft_i18n::t;
 use recraft_lesson::{Cue, Kinds};
 use recraft_scene::compose::{CardWords, card};
-use recraft_words::t;
 
 use super::view::{card_picture, chapters, last_page, want_more};
 use crate::features::lessons::Course;

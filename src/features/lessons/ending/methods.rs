@@ -2,14 +2,14 @@
 //!
 //! Its example is the change that the reader has just made.
 
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::membership::steps;
 use recraft_protocol::quorum::{SizeChange, majority};
 use recraft_protocol::settings::MembershipScheme;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_session::input::Destination;
-use recraft_words::punctuation::signs;
-use recraft_words::t;
 
 use super::view::{chapters, last_page, onward, want_more};
 use crate::features::lessons::Course;

@@ -5,16 +5,16 @@ mod finale;
 mod methods;
 pub mod view;
 
+use recraft_i18n::punctuation::{paragraph, signs, with_colon, with_full_stop};
+use recraft_i18n::t;
 use recraft_lesson::{Cue, Kind, Kinds, read_links};
+use recraft_scenario::library::Entry;
+use recraft_scenario::moves::{self, AttemptRun, Challenge};
 use recraft_scene::compose::{CardWords, card};
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
-use recraft_script::library::Entry;
-use recraft_script::moves::{self, AttemptRun, Challenge};
 use recraft_session::Challenges;
 use recraft_sim::world::World;
-use recraft_words::punctuation::{paragraph, signs, with_colon, with_full_stop};
-use recraft_words::t;
 
 use super::course;
 use super::wins::{Win, Wins};
@@ -229,8 +229,8 @@ fn quiet(cue: &Cue) -> Cue {
 mod tests {
     use recraft_protocol::edition::Edition;
     use recraft_protocol::types::NodeId;
+    use recraft_scenario::moves::cut_around;
     use recraft_scene::scene::Mark;
-    use recraft_script::moves::cut_around;
     use recraft_sim::command::TimedCommand;
 
     use super::*;

@@ -1,13 +1,13 @@
 //! The page at the end of a chapter, and the parts of it that the map shows, too.
 
+use recraft_explain::words::rulebook::short_name;
+use recraft_i18n::punctuation::{paragraph, signs, split_sentences};
+use recraft_i18n::t;
 use recraft_scene::compose::{CARD_SIZE, CardWords};
 use recraft_scene::scene::Scene;
 use recraft_session::RulebookPage;
 use recraft_session::input::{Destination, Intent};
 use recraft_sim::world::World;
-use recraft_telling::words::rulebook::short_name;
-use recraft_words::punctuation::{paragraph, signs, split_sentences};
-use recraft_words::t;
 use yew::prelude::*;
 
 use super::finale::finale;

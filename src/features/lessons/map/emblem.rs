@@ -1,7 +1,7 @@
 //! The small pictures of each chapter. Their shapes have the colours of the stage, and (0, 0) is its middle.
 
+use recraft_i18n::t;
 use recraft_scene::palette::{Theme, Tone};
-use recraft_words::t;
 
 use crate::msg::Chapter;
 use crate::ui::colour::css;

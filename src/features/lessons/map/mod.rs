@@ -3,9 +3,9 @@
 mod emblem;
 mod path;
 
+use recraft_i18n::t;
 use recraft_scene::palette::Theme;
 use recraft_share::hand_in::Work;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::features::practice::{self, Practice};

@@ -1,9 +1,9 @@
 //! One chapter on the map: its story and its quiz, the card of its ending, what adds something to them, and the rest as revision.
 
+use recraft_i18n::t;
 use recraft_lesson::Part;
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 use recraft_share::hand_in::Work;
-use recraft_words::t;
 use yew::prelude::*;
 
 use crate::browser::{self, Home};

@@ -1,7 +1,7 @@
 //! All measures of all runs, for programs. CSV and JSON have the same columns for a run.
 
-use recraft_script::model::Observed;
-use recraft_telling::csv::quoted;
+use recraft_explain::csv::quoted;
+use recraft_scenario::model::Observed;
 use serde::{Serialize, Serializer};
 
 use crate::real::verdict::Standing;

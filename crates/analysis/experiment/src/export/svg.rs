@@ -2,10 +2,10 @@
 
 use std::fmt::Write as _;
 
-use recraft_words::punctuation::{signs, two_sentences};
-use recraft_words::wide;
-use recraft_words::xml::{escape, svg_language};
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::{signs, two_sentences};
+use recraft_i18n::wide;
+use recraft_i18n::xml::{escape, svg_language};
+use recraft_i18n::{t, tn};
 
 use super::heading;
 use crate::drawing::{Frame, Mark, Position, RealStrip, Strip};

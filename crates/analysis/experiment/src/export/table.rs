@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use recraft_words::punctuation::with_brackets;
-use recraft_words::t;
-use recraft_words::wide::{columns, padding};
+use recraft_i18n::punctuation::with_brackets;
+use recraft_i18n::t;
+use recraft_i18n::wide::{columns, padding};
 
 use crate::{Chart, Design, Quantity, Value};
 

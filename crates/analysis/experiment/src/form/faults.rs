@@ -1,7 +1,7 @@
 //! What can happen after the last line. Each offer adds its lines.
 
+use recraft_i18n::t;
 use recraft_sim::environment::Region;
-use recraft_words::t;
 
 use super::Offer;
 use super::story::Story;

@@ -1,10 +1,10 @@
 //! Keeps labels and origins true when a value changes. "3 nodes" must not name a row with five nodes.
 
-use recraft_script::model::Scenario;
-use recraft_script::source::{Line, Origin, Outline, Source, SpanKind, Statement};
-use recraft_telling::words::environment::span;
+use recraft_explain::words::environment::span;
+use recraft_i18n::tn;
+use recraft_scenario::model::Scenario;
+use recraft_scenario::source::{Line, Origin, Outline, Source, SpanKind, Statement};
 use recraft_trace::System;
-use recraft_words::tn;
 
 use crate::program::{self, Pace, timeout_flag};
 

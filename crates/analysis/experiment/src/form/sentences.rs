@@ -5,17 +5,17 @@
 
 use std::ops::Range;
 
+use recraft_i18n::punctuation::{signs, with_brackets};
+use recraft_i18n::{NUMBERS, NodeNames, t};
 use recraft_protocol::types::NodeId;
-use recraft_script::model::{ClusterFact, Condition, Instruction, NodeFact, Order};
-use recraft_script::source::SpanKind::{
+use recraft_scenario::model::{ClusterFact, Condition, Instruction, NodeFact, Order};
+use recraft_scenario::source::SpanKind::{
     self, Changes, Cluster, ElectionTimeout, Keys, Latency, Name, Nodes, Number, Object, Setting, Time,
     WriteTime,
 };
-use recraft_script::source::{Line, Source, Statement};
+use recraft_scenario::source::{Line, Source, Statement};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, LinkSetup};
-use recraft_words::punctuation::{signs, with_brackets};
-use recraft_words::{NUMBERS, NodeNames, t};
 
 use super::{FIELD, Field, Sentence};
 

@@ -11,9 +11,9 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_script::model::Who;
-use recraft_script::source::{Line, Source, SpanKind, Statement};
-use recraft_script::write;
+use recraft_scenario::model::Who;
+use recraft_scenario::source::{Line, Source, SpanKind, Statement};
+use recraft_scenario::write;
 use recraft_sim::environment::Region;
 use recraft_sim::order::Order;
 

@@ -1,9 +1,9 @@
 //! What the offers need to know about an experiment: its nodes, its leader, and where its parts begin.
 
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
-use recraft_script::model::{Condition, Instruction, NodeFact, Order, Scenario, Who};
-use recraft_script::source::{Line, Source, Statement};
-use recraft_script::write;
+use recraft_scenario::model::{Condition, Instruction, NodeFact, Order, Scenario, Who};
+use recraft_scenario::source::{Line, Source, Statement};
+use recraft_scenario::write;
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Region};
 

@@ -2,17 +2,17 @@
 
 use std::ops::Range;
 
+use recraft_explain::words::environment::span;
+use recraft_i18n::t;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::NodeSet;
-use recraft_script::model::{Instruction, Order, Pool, Scenario, Who};
-use recraft_script::source::{Line, Outline, Source, SpanKind, Statement};
-use recraft_script::write::{self, quoted};
+use recraft_scenario::model::{Instruction, Order, Pool, Scenario, Who};
+use recraft_scenario::source::{Line, Outline, Source, SpanKind, Statement};
+use recraft_scenario::write::{self, quoted};
 use recraft_sim::command::Command;
 use recraft_sim::environment::Region;
 use recraft_sim::setup::LONGEST_US;
-use recraft_telling::words::environment::span;
 use recraft_trace::System;
-use recraft_words::t;
 
 use crate::Design;
 use crate::program::{self, Pace};

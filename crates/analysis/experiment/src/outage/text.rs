@@ -4,19 +4,19 @@
 
 use std::sync::Arc;
 
+use recraft_i18n::node_names::NODE_NAME_MAX;
+use recraft_i18n::short::short;
+use recraft_i18n::t;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_script::VERSION;
-use recraft_script::model::OBSERVED_MAX;
-use recraft_script::source::Origin;
-use recraft_script::write::{delay, quoted, set, time};
+use recraft_scenario::VERSION;
+use recraft_scenario::model::OBSERVED_MAX;
+use recraft_scenario::source::Origin;
+use recraft_scenario::write::{delay, quoted, set, time};
 use recraft_sim::order::Order;
 use recraft_trace::event::Node;
 use recraft_trace::incident::Failover;
 use recraft_trace::{Length, OnsetKind};
-use recraft_words::node_names::NODE_NAME_MAX;
-use recraft_words::short::short;
-use recraft_words::t;
 
 use super::{Fault, Plan};
 

@@ -1,8 +1,8 @@
 //! Where real outages stand among the runs, and what that proves.
 
-use recraft_script::model::Observed;
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
+use recraft_scenario::model::Observed;
 use serde::Serialize;
 
 use crate::chart::RUNS_FOR_95;

@@ -2,8 +2,8 @@
 
 use recraft_experiment::{Experiment, from_run};
 use recraft_protocol::edition::Edition;
-use recraft_script::library::Entry;
-use recraft_script::{parse, parse_as_of, write};
+use recraft_scenario::library::Entry;
+use recraft_scenario::{parse, parse_as_of, write};
 use recraft_sim::command::Command;
 
 #[test]

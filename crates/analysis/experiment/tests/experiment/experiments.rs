@@ -9,8 +9,8 @@ use recraft_experiment::{
 };
 use recraft_history::measure::{Meter, rank};
 use recraft_protocol::types::{ClientId, NodeSet};
-use recraft_script::library::EXPERIMENTS;
-use recraft_script::{parse, play};
+use recraft_scenario::library::EXPERIMENTS;
+use recraft_scenario::{parse, play};
 use recraft_sim::command::Command;
 use recraft_sim::placement::Clients;
 use recraft_sim::world::World;

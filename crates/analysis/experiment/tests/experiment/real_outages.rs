@@ -2,7 +2,7 @@
 
 use recraft_experiment::drawing::{Frame, Mark, RealStrip, Strip};
 use recraft_experiment::{Chart, Dot, Experiment, Form, PlayOptions, Quantity, Results, Value};
-use recraft_script::source::{Origin, Outline};
+use recraft_scenario::source::{Origin, Outline};
 use recraft_sim::setup::Setup;
 
 const TEXT: &str = r#"recraft scenario 1

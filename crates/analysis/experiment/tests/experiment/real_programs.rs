@@ -2,8 +2,8 @@
 
 use recraft_experiment::export::{self, Format};
 use recraft_experiment::{Chart, Experiment, Form, PlayOptions, Quantity, Results};
-use recraft_script::complete;
-use recraft_script::source::Outline;
+use recraft_scenario::complete;
+use recraft_scenario::source::Outline;
 
 /// An outage that is much longer than the runs. The election timeout is from `timeout_ms` to twice as much.
 fn text(heartbeat_ms: u64, timeout_ms: u64, more: &str) -> String {

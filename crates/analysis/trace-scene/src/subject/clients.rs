@@ -1,11 +1,11 @@
 //! The clients of a recording, with what they want and what they got.
 
+use recraft_i18n::t;
 use recraft_protocol::types::ClientId;
 use recraft_scene::scene::Part;
 use recraft_scene::subject::{Client, Speech};
 use recraft_trace::event::Operation;
 use recraft_trace::wire::{Exchange, exchanges};
-use recraft_words::t;
 
 use super::Logged;
 

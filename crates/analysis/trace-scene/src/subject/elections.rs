@@ -1,9 +1,9 @@
 //! The elections of a log. A candidate has the votes that the log shows for it in its term.
 
+use recraft_explain::waiting::Tally;
 use recraft_protocol::quorum::majority;
 use recraft_protocol::types::NodeSet;
 use recraft_scene::subject::{Election, Seeker};
-use recraft_telling::waiting::Tally;
 
 use super::{LogSource, NodeState, Vote, id, log};
 

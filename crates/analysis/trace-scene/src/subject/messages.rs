@@ -1,11 +1,11 @@
 //! The messages of a log that are on their way, and the message of its last event.
 
+use recraft_explain::glyph::Glyph;
+use recraft_i18n::t;
 use recraft_scene::subject::{Contents, Message, Transit};
 use recraft_sim::flight::{Endpoint, FlightId};
-use recraft_telling::glyph::Glyph;
 use recraft_trace::event::{self as log, Kind, MessageId, What};
 use recraft_trace::words;
-use recraft_words::t;
 
 use super::{LogSource, Logged, id};
 

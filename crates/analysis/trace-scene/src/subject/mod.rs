@@ -5,6 +5,7 @@ mod elections;
 mod harm;
 mod messages;
 
+use recraft_i18n::short::short;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_scene::kin::hue_of_first;
 use recraft_scene::layout::NodeGroup;
@@ -14,7 +15,6 @@ use recraft_trace::event::{self as log, Vote};
 use recraft_trace::rules::Broken;
 use recraft_trace::state::NodeState;
 use recraft_trace::{ClusterState, Trace};
-use recraft_words::short::short;
 
 use crate::board;
 

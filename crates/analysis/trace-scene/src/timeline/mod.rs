@@ -8,6 +8,8 @@ mod svg;
 #[cfg(test)]
 mod tests;
 
+use recraft_i18n::punctuation::with_colon;
+use recraft_i18n::t;
 use recraft_scene::kin::hue_of_first;
 use recraft_scene::palette::{Ink, Tone};
 use recraft_sim::order::Order;
@@ -15,8 +17,6 @@ use recraft_trace::Trace;
 use recraft_trace::timeline::{Bar, Span, Status, Timeline, WithoutLeader};
 use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::timeline::{self as words, Outages};
-use recraft_words::punctuation::with_colon;
-use recraft_words::t;
 
 pub use axis::Tick;
 pub use svg::{Document, Group, svg};

@@ -1,5 +1,9 @@
 //! A timeline as a document for a post-mortem: with its story, its date, a legend, and the causes of its outages.
 
+use recraft_i18n::punctuation::{paragraph, with_colon};
+use recraft_i18n::short::short;
+use recraft_i18n::t;
+use recraft_i18n::xml::escape;
 use recraft_scene::geometry::{Rect, pt};
 use recraft_scene::paint::{Brush, Face, Stroke};
 use recraft_scene::palette::{Ink, Theme};
@@ -11,10 +15,6 @@ use recraft_trace::timeline::{Span, Status, Timeline};
 use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::notices;
 use recraft_trace::words::timeline::{self as words, Note, Outages};
-use recraft_words::punctuation::{paragraph, with_colon};
-use recraft_words::short::short;
-use recraft_words::t;
-use recraft_words::xml::escape;
 
 use super::{Chart, Look, Piece, SHORT, overlap, share, view_of_outage};
 

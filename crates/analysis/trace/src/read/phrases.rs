@@ -4,7 +4,7 @@
 //! line that contains words with these beginnings, one after the other. `|` separates words that mean the same.
 //! In both kinds, `...` stands for any text.
 
-use recraft_words::full_width::narrowed_outside_quotes;
+use recraft_i18n::full_width::narrowed_outside_quotes;
 
 use crate::read::Source;
 use crate::read::meaning::Interpretation;

@@ -1,6 +1,6 @@
 //! Splits free text into words, numbers and symbols, for lines that people have worded themselves.
 
-use recraft_words::wide::is_wide;
+use recraft_i18n::wide::is_wide;
 
 /// A part of a line.
 #[derive(Clone, Copy, Debug, PartialEq)]

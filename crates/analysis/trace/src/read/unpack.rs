@@ -8,8 +8,8 @@ use std::borrow::Cow;
 
 use serde_json::Value;
 
-use recraft_words::full_width::{narrow, narrowed_outside_quotes};
-use recraft_words::wide::is_wide_letter;
+use recraft_i18n::full_width::{narrow, narrowed_outside_quotes};
+use recraft_i18n::wide::is_wide_letter;
 
 use crate::read::phrases::PREFIX;
 use crate::read::production::text::TEXT_FIELDS;

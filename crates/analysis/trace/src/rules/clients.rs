@@ -1,6 +1,6 @@
 //! The rules about what clients observe.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Operation, Request, Response, What};
 use crate::names::Names;

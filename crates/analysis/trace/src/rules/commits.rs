@@ -1,6 +1,6 @@
 //! The rules about logs and committed entries.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Entry, Kind, Node, Role, Term, What};
 use crate::rules::{Checker, Link, Memory, Rule, Seen, Step};

@@ -1,6 +1,6 @@
 //! The rules about terms, votes and leaders.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Kind, Node, Position, Role, Term, Vote, What};
 use crate::rules::{Checker, Rule, Seen, Step};

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use recraft_words::punctuation::{signs, two_sentences};
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::{signs, two_sentences};
+use recraft_i18n::{t, tn};
 
 use crate::event::{Cause, Connection, Event, Node, Role, What};
 use crate::leadership::{GapKind, Leadership, Length, Sign};

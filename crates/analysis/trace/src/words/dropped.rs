@@ -1,7 +1,7 @@
 //! What was left out of a trace, in words.
 
-use recraft_words::punctuation::paragraph;
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::paragraph;
+use recraft_i18n::{t, tn};
 
 use crate::read::Dropped;
 

@@ -1,7 +1,7 @@
 //! The sentences about servers that begin a new history.
 
-use recraft_words::punctuation::{two_sentences, with_full_stop};
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::{two_sentences, with_full_stop};
+use recraft_i18n::{t, tn};
 
 use crate::event::{NewHistory, Node};
 use crate::leadership::Reason;

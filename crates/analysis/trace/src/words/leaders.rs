@@ -1,7 +1,7 @@
 //! The sentences about leaders: who was leader when, when there was none, and why.
 
-use recraft_words::punctuation::{signs, two_sentences};
-use recraft_words::{decimal_mark, t, tn};
+use recraft_i18n::punctuation::{signs, two_sentences};
+use recraft_i18n::{decimal_mark, t, tn};
 
 use crate::event::{Node, Role, Term, What};
 use crate::leadership::{Election, Gap, GapKind, Length, Reason, Sign};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use recraft_words::punctuation::{two_sentences, with_full_stop};
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::{two_sentences, with_full_stop};
+use recraft_i18n::{t, tn};
 
 use crate::event::{Event, Ground, Node, What};
 use crate::leadership::{Gap, Length};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 
 use crate::event::{Cause, Connection, Event, Kind, Node, What};
 use crate::read::Notice;

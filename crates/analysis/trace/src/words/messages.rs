@@ -1,7 +1,7 @@
 //! The sentences about a cluster of which only the messages are known. Indexes are those of the program.
 
-use recraft_words::punctuation::{signs, two_sentences, with_colon};
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::{signs, two_sentences, with_colon};
+use recraft_i18n::{t, tn};
 
 use crate::event::{Kind, Message, MessageId, Node, NodeSet, Operation, Request, Response, What};
 use crate::rules::{Broken, Rule};

@@ -13,9 +13,9 @@ pub mod waiting;
 
 use std::fmt;
 
-use recraft_words::full_width::narrowed;
-use recraft_words::punctuation::signs;
-use recraft_words::{t, tn};
+use recraft_i18n::full_width::narrowed;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{t, tn};
 
 pub use reading::{caveats, notice, notices, remarks};
 

@@ -1,6 +1,6 @@
 //! What a user should know about how a trace was read.
 
-use recraft_words::{t, tn};
+use recraft_i18n::{t, tn};
 
 use super::{dropped, full_width};
 use crate::read::phrases::PHRASES_MAX;

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use recraft_words::punctuation::{signs, with_brackets, with_colon, with_full_stop};
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::{signs, with_brackets, with_colon, with_full_stop};
+use recraft_i18n::{t, tn};
 
 use crate::event::Node;
 use crate::leadership::{Election, Gap, Length};

@@ -1,8 +1,8 @@
 //! Who waits for what at the end of a recording. If a test has only run out of time, no rule explains it, but these
 //! facts show where to look.
 
-use recraft_words::punctuation::two_sentences;
-use recraft_words::{t, tn};
+use recraft_i18n::punctuation::two_sentences;
+use recraft_i18n::{t, tn};
 
 use crate::event::{Kind, Message, Node, NodeSet, Role, Term, What};
 use crate::leadership::Gap;

@@ -126,7 +126,7 @@ fn save_example(comparison: &Comparison, nth: u64, folder: &Path) -> Result<Stri
     for edition in [comparison.earlier, comparison.later] {
         let played = comparison.plan(nth).play(edition);
         let file = folder.join(format!("{}-{nth}-edition-{edition}.scenario", comparison.seed));
-        save(&file, &recraft_script::write(&played.run, played.ended_us))?;
+        save(&file, &recraft_scenario::write(&played.run, played.ended_us))?;
         text += &format!("  saved as {}\n", file.display());
     }
     Ok(text)

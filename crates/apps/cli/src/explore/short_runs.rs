@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
+use recraft_explain::words::recap::recap;
+use recraft_explain::words::violations;
+use recraft_i18n::NUMBERS;
 use recraft_search::explore::hunt::Found;
 use recraft_search::explore::rule_check::RuleCheck;
-use recraft_telling::words::recap::recap;
-use recraft_telling::words::violations;
-use recraft_words::NUMBERS;
 
 use super::save_run;
 

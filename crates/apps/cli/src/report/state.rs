@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_explain::words::reconfiguration::config_entry;
+use recraft_i18n::NUMBERS;
 use recraft_protocol::config::Configuration;
 use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{LogId, NodeSet};
-use recraft_script::{kebab, ranges_text};
+use recraft_scenario::{kebab, ranges_text};
 use recraft_sim::client::ClientView;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::words::reconfiguration::config_entry;
-use recraft_words::NUMBERS;
 use serde::Serialize;
 
 #[derive(Serialize)]

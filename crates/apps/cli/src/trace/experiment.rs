@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 use recraft_experiment::outage::{Answers, Fault, Questions, Refusal, from_log, rule_for_timers};
-use recraft_script::{time_of, time_text};
+use recraft_scenario::{time_of, time_text};
 use recraft_trace::incident::{Incident, incidents, main_incident};
 use recraft_trace::rules::broken;
 use recraft_trace::wall_clock::WallClock;

@@ -1,8 +1,8 @@
 //! Checks the examples in the documentation.
 
 use recraft_figure::with_figures;
-use recraft_script::player::Telling;
-use recraft_script::{parse, play};
+use recraft_scenario::player::Telling;
+use recraft_scenario::{parse, play};
 
 /// The code blocks of this kind in a page, with the numbers of their first lines.
 fn blocks(page: &str, kind: &str) -> Vec<(usize, String)> {

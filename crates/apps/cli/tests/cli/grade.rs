@@ -5,9 +5,9 @@ use std::path::PathBuf;
 
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
-use recraft_script::library::Entry;
-use recraft_script::practice::question;
-use recraft_script::{parse, play};
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::question;
+use recraft_scenario::{parse, play};
 use recraft_share::hand_in::{Answer, HandIn, Practised, SubmittedRun, Work};
 use serde_json::Value;
 

@@ -1,9 +1,9 @@
 //! Each lesson of the course passes, and its run answers its questions.
 
 use recraft_lesson::pieces;
-use recraft_script::model::{Instruction, Question, Scenario};
-use recraft_script::player::Telling;
-use recraft_script::{parse, play};
+use recraft_scenario::model::{Instruction, Question, Scenario};
+use recraft_scenario::player::Telling;
+use recraft_scenario::{parse, play};
 
 use crate::scenarios_in;
 

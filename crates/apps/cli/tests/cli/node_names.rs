@@ -1,7 +1,7 @@
 //! The names that a scenario or a log gives its nodes, in files and pictures.
 
 use recraft_history::Moment;
-use recraft_script::{parse, play};
+use recraft_scenario::{parse, play};
 use recraft_share::file::{RunFile, write};
 use serde_json::Value;
 

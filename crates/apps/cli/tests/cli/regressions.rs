@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use recraft_protocol::edition::Edition;
-use recraft_script::{parse, play};
+use recraft_scenario::{parse, play};
 
 use crate::{err, out, recraft};
 

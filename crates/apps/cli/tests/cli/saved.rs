@@ -5,10 +5,10 @@ use std::fs;
 
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
-use recraft_script::library::{Entry, SCENARIOS};
+use recraft_scenario::library::{Entry, SCENARIOS};
 use recraft_share::hand_in::{Answer, read};
 use recraft_share::origin::hash;
-use recraft_sim::code;
+use recraft_sim::codec;
 use serde_json::Value;
 
 use super::grade::folder;
@@ -18,7 +18,7 @@ const LAB: &str = "https://lab.example/";
 const HAND_INS: &str = "crates/apps/cli/tests/saved/hand-ins.txt";
 const OWN_LESSON: &str = "crates/apps/cli/tests/saved/own-lesson.scenario";
 const OWN_LEVEL: &str = "crates/apps/cli/tests/saved/own-level.scenario";
-const CORRECTED_MOMENTS: &str = include_str!("../../../../lab/script/tests/script/corrected_moments.txt");
+const CORRECTED_MOMENTS: &str = include_str!("../../../../lab/scenario/tests/scenario/corrected_moments.txt");
 
 /// The words of each line, without the first line, which describes the file.
 fn rows(file: &str) -> impl Iterator<Item = Vec<&str>> {
@@ -229,8 +229,8 @@ fn the_library_still_plays_its_runs_of_edition_3() {
             moments[step - 1] =
                 Moment { at_us: at_us.parse().expect("a time"), given: given.parse().expect("a number") };
         }
-        let hashes =
-            [code::write_run(entry.run()), code::write(&moments)].map(|code| format!("{:016x}", hash(&code)));
+        let hashes = [codec::write_run(entry.run()), codec::write(&moments)]
+            .map(|code| format!("{:016x}", hash(&code)));
         let is_guided = entry.beats() > 0 || entry.scenario().task.is_some();
         let was_on_the_page = !row[0].starts_with("scenarios/baseline/");
         if is_guided && was_on_the_page && hashes != row[1..] {

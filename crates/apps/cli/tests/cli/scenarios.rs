@@ -1,8 +1,8 @@
 //! Each scenario of the library passes, and has a title and a description. You get the same run if you write
 //! it as a scenario and read it again.
 
-use recraft_script::player::Telling;
-use recraft_script::{parse, play, write};
+use recraft_scenario::player::Telling;
+use recraft_scenario::{parse, play, write};
 
 use crate::scenarios_in;
 

@@ -1,7 +1,7 @@
 //! The output of `run --json` and run files follow their schemas. `cargo xtask test schemas` runs these tests.
 
 use recraft_history::Moment;
-use recraft_script::library::{Entry, library};
+use recraft_scenario::library::{Entry, library};
 use recraft_share::file::{RunFile, write};
 use serde_json::Value;
 
@@ -41,8 +41,8 @@ fn run_files() -> Vec<RunFile> {
         RunFile { title: Some(entry.title().into()), run, at }
     };
     let mut files: Vec<RunFile> = library(Entry::all()).iter().map(file).collect();
-    let scenario = recraft_script::parse(RARE_COMMANDS).expect("it is a scenario");
-    let report = recraft_script::play(&scenario);
+    let scenario = recraft_scenario::parse(RARE_COMMANDS).expect("it is a scenario");
+    let report = recraft_scenario::play(&scenario);
     assert!(report.passed());
     files.push(RunFile { title: None, run: report.run, at: Moment { at_us: 0, given: 0 } });
     files

@@ -1,14 +1,14 @@
 //! From the logs of a slide to their history, which the protocol plays.
 
+use recraft_explain::facts::Facts;
+use recraft_explain::safety::{Rows, SafeEntries, Unknown};
 use recraft_protocol::types::{ClusterId, NodeId};
-use recraft_script::library::PRACTICE;
-use recraft_script::{parse, play};
+use recraft_scenario::library::PRACTICE;
+use recraft_scenario::{parse, play};
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 use recraft_slide::{Slide, text_of};
-use recraft_telling::facts::Facts;
-use recraft_telling::safety::{Rows, SafeEntries, Unknown};
 
 use crate::slides::{SLIDE_15, SLIDE_16, SLIDE_29, played, random_rows, under_faults};
 
@@ -42,7 +42,7 @@ pub(crate) fn must_lead_to(text: &str) {
 #[test]
 #[ignore = "slow"]
 fn each_small_state_is_refused_or_plays_its_history() {
-    let table = include_str!("../../../../engine/logs/tests/logs/three-nodes.txt");
+    let table = include_str!("../../../../engine/log-solver/tests/log_solver/three-nodes.txt");
     for (text, verdict) in table.lines().filter_map(|line| line.split_once(" => ")) {
         let slide = read(text);
         if verdict == "no" {
@@ -102,7 +102,7 @@ fn the_end_of_a_random_run_has_a_history_and_its_committed_entries_are_safe() {
         if let Ok(safe) = SafeEntries::of(&world, &facts) {
             assert!(safe.last() >= world.checks().ever_committed(C1), "{text}");
         }
-        if recraft_logs::tips(&Rows::of(&facts, C1).expect("plain logs").logs).len() > 1 {
+        if recraft_log_solver::tips(&Rows::of(&facts, C1).expect("plain logs").logs).len() > 1 {
             with_branches += 1;
             must_lead_to(&text);
         }

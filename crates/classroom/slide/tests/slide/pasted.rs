@@ -3,7 +3,7 @@
 use recraft_lesson::nodes_by_name;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::NodeId;
-use recraft_script::{parse, play};
+use recraft_scenario::{parse, play};
 use recraft_sim::rng::Rng;
 use recraft_slide::{Change, Reading, Slide};
 

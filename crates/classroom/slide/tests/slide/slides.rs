@@ -1,18 +1,18 @@
 //! Logs as they stand on slides, and scenarios that start with a leader.
 
+use recraft_i18n::NodeNames;
 use recraft_lesson::Layout;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
-use recraft_script::lesson::script;
-use recraft_script::{Report, parse, play, write};
-use recraft_sim::code::{read_run, write_run};
+use recraft_scenario::lesson::script;
+use recraft_scenario::{Report, parse, play, write};
+use recraft_sim::codec::{read_run, write_run};
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 use recraft_slide::{Change, Reading, Slide, Unreadable};
 use recraft_soak as soak;
-use recraft_words::NodeNames;
 
 pub(crate) const SLIDE_15: &str =
     "1 1 1 2 2 3 3 3 3 3 leader\n1 1 1 2 2 3 3\n1 1 1 2 2 3 3 3 3 3\n1 1\n1 1 1 2 2 3 3 3";

@@ -1,7 +1,7 @@
 //! The kinds of edits, and what they do to a list of pins.
 
 use recraft_protocol::types::NodeId;
-use recraft_sim::code::LASTS_US_MAX;
+use recraft_sim::codec::LASTS_US_MAX;
 use recraft_sim::command::TimedCommand;
 
 use super::pin::{Pin, PinId};

@@ -1,6 +1,6 @@
 //! The pins that a branch keeps beside its commands, and their code. A replay finds everything else about them.
 
-use recraft_sim::code::{Codec, LASTS_US_MAX, Reader, Unreadable};
+use recraft_sim::codec::{Codec, LASTS_US_MAX, Reader, Unreadable};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::{codec_of_choice, codec_of_record};
 

@@ -10,7 +10,7 @@ mod change;
 mod restore;
 mod versions;
 
-use recraft_sim::code::{Codec, Reader, Unreadable};
+use recraft_sim::codec::{Codec, Reader, Unreadable};
 use recraft_sim::order::Order;
 
 use crate::edit::EditError;

@@ -1,6 +1,6 @@
 //! Many versions of branches in little space. Each one has only the commands and pins in which it differs from the one before.
 
-use recraft_sim::code::{Codec, Reader, Unreadable};
+use recraft_sim::codec::{Codec, Reader, Unreadable};
 use recraft_sim::codec_of_record;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::order::Order;

@@ -7,7 +7,7 @@ use recraft_protocol::message::Body;
 use recraft_protocol::settings::Extensions;
 use recraft_protocol::types::{ClusterId, NodeId, TxId};
 use recraft_sim::chance::Chance;
-use recraft_sim::code::LASTS_US_MAX;
+use recraft_sim::codec::LASTS_US_MAX;
 use recraft_sim::command::{Command, CommandError, Part, TimedCommand};
 use recraft_sim::flight::{Cargo, Flight};
 use recraft_sim::run::Run;

@@ -3,7 +3,7 @@
 use recraft_history::edit::{Edit, PinId};
 use recraft_history::{BranchId, History, Moment, Restoring, SavedHistory};
 use recraft_protocol::types::NodeId;
-use recraft_sim::code;
+use recraft_sim::codec;
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
 
@@ -29,7 +29,7 @@ fn act(history: &mut History, rng: &mut Rng) {
 }
 
 fn restored(history: &History) -> History {
-    let saved: SavedHistory = code::read(&code::write(&history.save())).expect("what was written is read");
+    let saved: SavedHistory = codec::read(&codec::write(&history.save())).expect("what was written is read");
     let mut restoring = Restoring::new(saved, None);
     while !restoring.go_on(300) {}
     restoring.finish()
@@ -79,13 +79,13 @@ fn a_changed_code_is_refused_or_gives_a_history_that_works() {
     history.seek_us(200_000);
     history.act(Command::Crash { node: NodeId(2) }).unwrap();
     history.undo().unwrap();
-    let good = code::write(&history.save());
-    let setup = code::write(&history.run().setup).len();
+    let good = codec::write(&history.save());
+    let setup = codec::write(&history.run().setup).len();
     let mut refused = 0;
     for (place, byte) in (setup..good.len()).flat_map(|place| [0, 1, 2, 3, 127].map(|byte| (place, byte))) {
         let mut changed = good.clone();
         changed[place] = byte;
-        let Ok(saved) = code::read::<SavedHistory>(&changed) else {
+        let Ok(saved) = codec::read::<SavedHistory>(&changed) else {
             refused += 1;
             continue;
         };

@@ -1,7 +1,7 @@
 //! Reads everything that has a value.
 
-use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 
 use super::{Parser, Read, is_arrow, preceded, unsupported};
 use crate::Symbol;

@@ -1,6 +1,6 @@
 //! Reads what gets a value: a name, or names for the parts of a value, such as `{ id, last: theirs }` and `[first]`.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use super::{Parser, Read, unsupported};
 use crate::Symbol;

@@ -3,12 +3,12 @@
 //! Too many messages break no rule, and the follower even catches up sooner. So no other phase notices them. In this one, a
 //! follower returns after it has missed many entries, and gets them one by one.
 
+use recraft_i18n::t;
 use recraft_protocol::settings::{Extensions, Settings};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Endpoint, Flight};
 use recraft_sim::rng::Rng;
-use recraft_words::t;
 
 use super::progress::{ENDLESS, Progress};
 use super::{Explorer, Failure, LOOK_EVERY_US};

@@ -33,6 +33,7 @@ mod surroundings;
 mod waits;
 
 use recraft_checks::Violation;
+use recraft_i18n::t;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
@@ -42,7 +43,6 @@ use recraft_sim::run::Run;
 use recraft_sim::settled;
 use recraft_sim::setup::{NetworkSetup, Setup};
 use recraft_sim::world::World;
-use recraft_words::t;
 
 use goals::Watch;
 use hunt::Goal;

@@ -5,6 +5,7 @@
 //! away for a while, and others are switched off for good. But each cluster always has a majority, and its leader does
 //! not fail. So each client must get its response after a few round trips, and each node that returns must catch up.
 
+use recraft_i18n::t;
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
@@ -13,7 +14,6 @@ use recraft_sim::rng::Rng;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
-use recraft_words::t;
 
 use super::admin::cut_ranges;
 use super::storm::one_of;

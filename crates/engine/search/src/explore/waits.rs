@@ -3,6 +3,7 @@
 //! The other phases cannot show such faults. Their snapshots are small, and their timers are so short that a wait for
 //! a heartbeat looks like a round trip. This phase follows when a run has settled, and plays one of four situations.
 
+use recraft_i18n::t;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::node::Node;
@@ -16,7 +17,6 @@ use recraft_sim::like::Like;
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::NetworkSetup;
 use recraft_sim::view::ClusterView;
-use recraft_words::t;
 
 use super::admin::cut_ranges;
 use super::progress::{ENDLESS, Patience, Progress};

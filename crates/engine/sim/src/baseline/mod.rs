@@ -65,7 +65,7 @@ pub(crate) use job::{Job, Old, Turn};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct JobId(pub u32);
 
-impl recraft_words::Argument for JobId {}
+impl recraft_i18n::Argument for JobId {}
 
 impl fmt::Display for JobId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

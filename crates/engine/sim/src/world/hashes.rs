@@ -5,7 +5,7 @@ use recraft_protocol::log::Payload;
 use recraft_protocol::machine::Response;
 use recraft_protocol::value::Value;
 
-use crate::code::Codec;
+use crate::codec::Codec;
 use crate::hash::stable_hash;
 use crate::server::Server;
 use crate::world::World;

@@ -38,6 +38,7 @@ use std::sync::Arc;
 use recraft_checks::Checker;
 use recraft_checks::lineage::Lineage;
 use recraft_checks::shared_vec::SharedVec;
+use recraft_i18n::NodeNames;
 use recraft_protocol::config::Configuration;
 use recraft_protocol::io::{Input, Output};
 use recraft_protocol::mistakes::AnyMistake;
@@ -48,7 +49,6 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_rules::ChangedRules;
 use recraft_rules::book::Protocol;
-use recraft_words::NodeNames;
 
 use crate::ballot::Ballots;
 use crate::baseline::Manager;

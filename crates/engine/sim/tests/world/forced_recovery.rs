@@ -1,4 +1,4 @@
-//! Forced recoveries at random moments of random runs. `crates/lab/script/tests/script/recovery.rs` has the single cases.
+//! Forced recoveries at random moments of random runs. `crates/lab/scenario/tests/scenario/recovery.rs` has the single cases.
 
 use recraft_checks::{Contradiction, RecoveryBlame};
 use recraft_protocol::types::{ClusterId, NodeSet};

@@ -7,7 +7,7 @@ use recraft_search::explore::goals::{Wish, shown_in};
 use recraft_search::explore::hunt::{Faults, Find, Found, Goal, Hunt};
 use recraft_search::explore::{RandomAction, Shard};
 use recraft_search::search_job::{Report, SearchJob};
-use recraft_sim::code;
+use recraft_sim::codec;
 use recraft_sim::presets::figure_3_script;
 use recraft_sim::run::Run;
 
@@ -119,9 +119,9 @@ fn a_hunt_does_not_use_disabled_faults() {
 
 /// All reports of a search. The search and the reports are sent as bytes and read again.
 fn reports(search_job: &SearchJob) -> Vec<Report> {
-    let search_job: SearchJob = code::read(&code::write(search_job)).unwrap();
+    let search_job: SearchJob = codec::read(&codec::write(search_job)).unwrap();
     let mut received = Vec::new();
-    search_job.play(&mut |report| received.push(code::read(&code::write(&report)).unwrap()));
+    search_job.play(&mut |report| received.push(codec::read(&codec::write(&report)).unwrap()));
     received
 }
 

@@ -2,7 +2,7 @@
 
 mod by_hand;
 mod clients;
-mod code;
+mod codec;
 mod editions;
 mod elections;
 mod faults;

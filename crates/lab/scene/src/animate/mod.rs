@@ -16,7 +16,7 @@ mod write;
 
 use std::mem::discriminant;
 
-use recraft_words::xml::{escape, svg_language};
+use recraft_i18n::xml::{escape, svg_language};
 
 use crate::geometry::{Point, pt};
 use crate::palette::Theme;
@@ -283,7 +283,7 @@ fn identity(mark: &Mark) -> (String, Point) {
 
 #[cfg(test)]
 mod tests {
-    use recraft_script::library::Entry;
+    use recraft_scenario::library::Entry;
     use recraft_sim::world::World;
 
     use super::*;

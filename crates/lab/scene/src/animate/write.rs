@@ -5,7 +5,7 @@
 
 use std::fmt::{Display, Write as _};
 
-use recraft_words::xml::escape;
+use recraft_i18n::xml::escape;
 
 use super::record::{Form, Shape};
 use super::track::{Keyframe, keyframes};

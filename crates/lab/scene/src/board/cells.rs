@@ -1,8 +1,8 @@
 //! Makes the cells of a row, and writes their faces and terms.
 
+use recraft_i18n::{t, tn};
 use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::{Index, Term};
-use recraft_words::{t, tn};
 
 use super::columns::Column;
 use super::grid::Grid;

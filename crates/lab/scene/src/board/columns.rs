@@ -1,8 +1,8 @@
 //! Chooses the indexes that get a column of their own. The others are folded: a column stands for a whole stretch.
 
+use recraft_explain::node_log::BEFORE_CONDITION;
 use recraft_lesson::Shown;
 use recraft_protocol::types::Index;
-use recraft_telling::node_log::BEFORE_CONDITION;
 
 use super::grid::Grid;
 use super::headings::heading_size;

@@ -1,11 +1,11 @@
 //! Frames the entries that the nodes compare in an election or for an `AppendEntries`, and says what each node decides.
 
+use recraft_i18n::t;
 use recraft_lesson::{Cue, Kind, Shown};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_words::t;
 
 use super::PlacedBoard;
 use super::columns::Column;

@@ -1,8 +1,8 @@
 //! Draws what is around the rows: hulls, the bands of committed entries, lit columns, and cuts.
 
+use recraft_i18n::t;
 use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::NodeId;
-use recraft_words::t;
 
 use super::columns::{Column, named_indexes};
 use super::grid::{LINE, PAD};

@@ -1,10 +1,10 @@
 //! Where the rows of the board belong. This depends only on who stands where, so no election and no entry moves a node.
 
+use recraft_i18n::wide;
+use recraft_i18n::{NodeNames, t};
 use recraft_lesson::Kind;
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
-use recraft_words::wide;
-use recraft_words::{NodeNames, t};
 
 use super::Board;
 use crate::camera::Camera;

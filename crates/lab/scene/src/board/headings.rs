@@ -1,7 +1,7 @@
 //! Writes the lines around the rows. Above are the title, the headings and the indexes. Below are the names of bands and symbols.
 
+use recraft_i18n::{NodeNames, t};
 use recraft_lesson::Kind;
-use recraft_words::{NodeNames, t};
 
 use super::columns::room_to_write;
 use super::grid::LINE;

@@ -24,12 +24,12 @@ mod worksheet;
 
 use std::sync::Arc;
 
+use recraft_explain::node_log::brief_content;
+use recraft_i18n::NodeNames;
 use recraft_lesson::Cue;
 use recraft_protocol::log::Payload;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, Term};
 use recraft_sim::stage::staged_client;
-use recraft_telling::node_log::brief_content;
-use recraft_words::NodeNames;
 
 use crate::face::{CellFace, says_nothing};
 use crate::facts::Facts;

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use recraft_i18n::t;
 use recraft_lesson::Cue;
 use recraft_protocol::config::Stage;
 use recraft_protocol::log::Entry as LogEntry;
@@ -12,7 +13,6 @@ use recraft_sim::flight::{Endpoint, Flight};
 use recraft_sim::order::Order;
 use recraft_sim::turn::{Answer, OldCluster, Turn};
 use recraft_sim::world::World;
-use recraft_words::t;
 
 use super::frames::ALARM_RING;
 use super::of_run::name;

@@ -3,6 +3,9 @@
 use std::cmp::Reverse;
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_explain::node_log::NodeLog;
+use recraft_explain::safety::SafeEntries;
+use recraft_i18n::t;
 use recraft_lesson::{Cue, Kind, Shown};
 use recraft_protocol::message::{Body, Message};
 use recraft_protocol::node::{Node, Role};
@@ -10,9 +13,6 @@ use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::flight::{Cargo, Endpoint, Flight};
 use recraft_sim::order::Order;
 use recraft_sim::world::World;
-use recraft_telling::node_log::NodeLog;
-use recraft_telling::safety::SafeEntries;
-use recraft_words::t;
 
 use super::{
     Board, ClusterName, CommittedRange, ConsistencyCheck, Content, Entry, Group, NO_VOTE, Progress, Row,

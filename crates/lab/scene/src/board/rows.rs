@@ -1,8 +1,8 @@
 //! Draws the rows: term, vote and cells, what a leader believes, and who can win.
 
+use recraft_i18n::t;
 use recraft_lesson::Kind;
 use recraft_protocol::types::Index;
-use recraft_words::t;
 
 use super::columns::{Column, room_to_write};
 use super::{ConsistencyCheck, PlacedBoard, Row};

@@ -1,12 +1,12 @@
 //! The board in words, for screen readers.
 
+use recraft_explain::harm::HarmedEntry;
+use recraft_explain::words::lists::entries;
+use recraft_explain::words::turn::knowledge;
+use recraft_i18n::punctuation::{signs, with_colon};
+use recraft_i18n::{NodeNames, t};
 use recraft_lesson::Cue;
 use recraft_sim::world::World;
-use recraft_telling::harm::HarmedEntry;
-use recraft_telling::words::lists::entries;
-use recraft_telling::words::turn::knowledge;
-use recraft_words::punctuation::{signs, with_colon};
-use recraft_words::{NodeNames, t};
 
 use super::columns::first_difference;
 use super::{Board, Knowledge, NO_VOTE, Row};

@@ -3,13 +3,13 @@
 
 use std::cmp::Reverse;
 
+use recraft_explain::waiting::Tally;
+use recraft_explain::words::lists::entries;
+use recraft_i18n::punctuation::{signs, with_brackets, with_colon};
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
-use recraft_telling::waiting::Tally;
-use recraft_telling::words::lists::entries;
-use recraft_words::punctuation::{signs, with_brackets, with_colon};
-use recraft_words::{NodeNames, t, tn};
 
 use super::labels::{Placer, Rank, from_the_middle};
 use super::trays;

@@ -1,7 +1,7 @@
 //! Draws an arrow with a word between clusters that merge: the question of the coordinator, the answer of the other
 //! cluster, and the decision.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::geometry::{Point, pt};
 use crate::layout::{Home, LEAST_LETTERS, Places};

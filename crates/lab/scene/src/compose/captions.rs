@@ -10,7 +10,7 @@ use crate::scene::{Align, Mark, Pip, Pips, Words};
 use crate::subject::Subject;
 use crate::text::{width, wrap};
 use crate::view::View;
-use recraft_telling::waiting::{Awaited, Tally, Waiting};
+use recraft_explain::waiting::{Awaited, Tally, Waiting};
 
 use super::labels::{Placer, Rank};
 

@@ -1,8 +1,8 @@
 //! A picture of a run with two lines of words below it, which a reader can keep and send to others.
 
+use recraft_explain::membership::Membership;
 use recraft_lesson::Cue;
 use recraft_sim::world::World;
-use recraft_telling::membership::Membership;
 
 use crate::geometry::pt;
 use crate::motion::Motion;

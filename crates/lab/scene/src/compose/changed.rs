@@ -1,8 +1,8 @@
 //! Names the rules that are switched off or changed, in a corner. So a picture of the run never looks like one of the
 //! real protocol.
 
-use recraft_words::punctuation::signs;
-use recraft_words::t;
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::t;
 
 use crate::geometry::pt;
 use crate::layout::{NOTE, is_wide};

@@ -1,11 +1,11 @@
 //! Draws clients at the door of the cluster that they ask, or beside their nodes, with what they want and what they got.
 
+use recraft_explain::data::LONG_US;
+use recraft_i18n::{t, tn};
 use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::client::is_of_load;
 use recraft_sim::order::Order;
-use recraft_telling::data::LONG_US;
-use recraft_words::{t, tn};
 
 use super::labels::{Placer, Rank};
 use super::ways::clear_bow;

@@ -3,9 +3,9 @@
 //! messages are still drawn separately. So are those for configuration changes, elections, splits, merges and
 //! pulls.
 
+use recraft_explain::glyph::Glyph;
 use recraft_sim::flight::Endpoint;
 use recraft_sim::order::Order;
-use recraft_telling::glyph::Glyph;
 
 use crate::geometry::{Bow, Point};
 use crate::palette::Ink;

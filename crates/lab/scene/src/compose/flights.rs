@@ -1,10 +1,10 @@
 //! Draws messages in flight.
 
+use recraft_explain::glyph::Glyph;
+use recraft_i18n::punctuation::with_colon;
 use recraft_lesson::Kind;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_sim::flight::Endpoint;
-use recraft_telling::glyph::Glyph;
-use recraft_words::punctuation::with_colon;
 
 use super::clients::clients;
 use super::crowd::Crowd;

@@ -3,9 +3,9 @@
 
 use std::f32::consts::TAU;
 
+use recraft_i18n::t;
 use recraft_lesson::Group;
 use recraft_protocol::types::NodeId;
-use recraft_words::t;
 
 use super::labels::{Placer, Rank};
 use crate::geometry::Point;

@@ -1,8 +1,8 @@
 //! Draws the key line above the outlines, with the data. A single cluster has a key line as soon as a client asks for a key.
 
+use recraft_i18n::{t, tn};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_sim::order::Order;
-use recraft_words::{t, tn};
 
 use crate::geometry::Rect;
 use crate::layout::{Head, Home};

@@ -1,8 +1,8 @@
 //! Draws an island below each node that does not know where it belongs. It has the colour and the name of the node's old cluster,
 //! and its epoch if there is room.
 
+use recraft_i18n::t;
 use recraft_protocol::types::ClusterId;
-use recraft_words::t;
 
 use crate::geometry::{Rect, pt};
 use crate::layout::{ISLAND_LABEL, LEAST_LETTERS, Reach};

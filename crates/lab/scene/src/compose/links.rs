@@ -1,9 +1,9 @@
 //! Decides whether the picture shows the links that are cut, or those that work. Among many cuts, the reader could not see who can
 //! still talk.
 
+use recraft_i18n::t;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::order::Order;
-use recraft_words::t;
 
 use crate::geometry::{Rect, pt};
 use crate::layout::{LEAST_LETTERS, Outline, Places};

@@ -1,6 +1,6 @@
 //! Draws harm in the rings: a lost entry below each log that lost it, and a red edge around each copy that survives.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::geometry::{Rect, pt};
 use crate::layout::LEAST_LETTERS;

@@ -1,6 +1,6 @@
 //! Draws the external manager, with a line to each node that only it can start again.
 
-use recraft_telling::managing::Managing;
+use recraft_explain::managing::Managing;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::motion::Motion;

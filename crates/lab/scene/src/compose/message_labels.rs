@@ -4,10 +4,10 @@
 //! Messages move, so their labels could flicker. Therefore a label keeps its side as long as it can. And while time passes,
 //! a label that has lost its place does not come back.
 
+use recraft_explain::glyph::Glyph;
 use recraft_protocol::table::Table;
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::order::Order;
-use recraft_telling::glyph::Glyph;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::scene::{FlightMark, Mark, Scene};

@@ -2,9 +2,9 @@
 //!
 //! The page puts a real button on each target. [`Scene::area_of`] says where.
 
+use recraft_i18n::t;
 use recraft_lesson::Spot;
 use recraft_protocol::types::NodeId;
-use recraft_words::t;
 
 use super::labels::{Placer, Rank};
 use crate::geometry::{Rect, pt};

@@ -1,10 +1,10 @@
 //! Draws nodes, with the data that they have.
 
+use recraft_explain::words::lists::time_in_brief;
+use recraft_i18n::t;
 use recraft_lesson::{Kind, Shown};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, Epoch, EpochTerm};
-use recraft_telling::words::lists::time_in_brief;
-use recraft_words::t;
 
 use crate::geometry::Rect;
 use crate::layout::LEAST_LETTERS;

@@ -1,8 +1,8 @@
 //! Writes a word at a cell with a letter that the caption names, such as "promise" at P.
 
+use recraft_i18n::t;
 use recraft_lesson::Shown;
 use recraft_sim::order::Order;
-use recraft_words::t;
 
 use super::labels::{Placer, Rank};
 use crate::face::CellFace;

@@ -1,9 +1,9 @@
 //! Draws the regions as columns with their names, and names the disks that are slower or faster than the others.
 
+use recraft_explain::words::environment::span;
+use recraft_i18n::t;
 use recraft_protocol::types::NodeSet;
 use recraft_sim::environment::{Environment, Region, Site};
-use recraft_telling::words::environment::span;
-use recraft_words::t;
 
 use crate::geometry::{Rect, pt};
 use crate::layout::Reach;

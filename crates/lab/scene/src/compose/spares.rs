@@ -1,7 +1,7 @@
 //! Labels the nodes that belong to no cluster.
 
+use recraft_i18n::t;
 use recraft_sim::order::Order;
-use recraft_words::t;
 
 use crate::geometry::pt;
 use crate::layout::spares::{LABEL_LINE, label};

@@ -2,8 +2,8 @@
 
 use std::iter::once_with;
 
-use recraft_telling::doing::Doing;
-use recraft_words::t;
+use recraft_explain::doing::Doing;
+use recraft_i18n::t;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::hit::inside;

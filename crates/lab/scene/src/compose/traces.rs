@@ -1,11 +1,11 @@
 //! Draws the gesture of the user: a cut, a link to cut, or a dragged node, client or message. A text says what will
 //! happen when they release it.
 
+use recraft_explain::words::placement;
+use recraft_i18n::t;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::client::is_of_load;
 use recraft_sim::placement::Clients;
-use recraft_telling::words::placement;
-use recraft_words::t;
 
 use crate::cutting::Landing;
 use crate::geometry::{Point, pt};
@@ -16,7 +16,7 @@ use crate::palette::Ink;
 use crate::scene::{Mark, Scene, Trace, Words};
 use crate::subject::Subject;
 use crate::view::{Grip, Target, View};
-use recraft_telling::words::lists::duration;
+use recraft_explain::words::lists::duration;
 
 pub(super) fn traces(subject: &Subject, view: &View, motion: &Motion, scene: &mut Scene) {
     let (text, at) = match view.grip {

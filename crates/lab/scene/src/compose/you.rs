@@ -1,7 +1,7 @@
 //! Marks the node that the reader is: with a ring, and with the word “you”.
 
+use recraft_i18n::t;
 use recraft_sim::order::Order;
-use recraft_words::t;
 
 use crate::geometry::{Bow, Point, pt};
 use crate::hit::inside;

@@ -3,8 +3,13 @@
 use std::ops::Range;
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_explain::words::keys::keys;
+use recraft_explain::words::lists::{all_of, duration};
+use recraft_explain::words::steps::{short_step_name, step_name};
 use recraft_history::Note;
 use recraft_history::edit::Pin;
+use recraft_i18n::punctuation::with_colon;
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
@@ -12,11 +17,6 @@ use recraft_sim::command::{Command, CommandKind};
 use recraft_sim::downtime::Downtime;
 use recraft_sim::steps::Phase;
 use recraft_sim::tracks::{Bid, Ending, Goal, Span, Status, StepName, Tracks};
-use recraft_telling::words::keys::keys;
-use recraft_telling::words::lists::{all_of, duration};
-use recraft_telling::words::steps::{short_step_name, step_name};
-use recraft_words::punctuation::with_colon;
-use recraft_words::{NodeNames, t};
 
 use super::{Bar, Fill, LETTERS, Lane, PinKey, PinMark, PinState, Row, Sign};
 use crate::kin::Kin;

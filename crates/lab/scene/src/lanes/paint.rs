@@ -1,7 +1,7 @@
 //! How the lanes look, for every renderer.
 
+use recraft_explain::words::lists::duration;
 use recraft_sim::order::Order;
-use recraft_telling::words::lists::duration;
 
 use super::picture::{CROWN_PX, TIMES_PX, level};
 use super::{

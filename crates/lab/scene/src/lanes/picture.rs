@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
+use recraft_explain::words::lists::duration;
 use recraft_sim::order::Order as _;
-use recraft_telling::words::lists::duration;
 
 use super::axis::Fit;
 use super::{Axis, Bar, Fill, Lane, PinKey, PinMark, Row, SMALL_LETTERS, Window};

@@ -1,8 +1,8 @@
 //! What the lanes show, in simulated time.
 
+use recraft_explain::words::lists::duration;
 use recraft_history::edit::PinId;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
-use recraft_telling::words::lists::duration;
 
 use super::LETTERS;
 use crate::text::width;

@@ -1,6 +1,6 @@
 //! The strip beside the clusters, for the nodes that belong to none.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::geometry::Rect;
 use crate::subject::{Node, Role, Subject};

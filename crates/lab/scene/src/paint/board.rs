@@ -1,6 +1,6 @@
 //! Draws the marks of the board.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::board::READABLE;
 use crate::board::grid::{NAMES, PIP_PITCH};

@@ -7,7 +7,7 @@
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::Ink;
 use crate::scene::{Fare, FlightMark, Obstacle, Swarm};
-use recraft_telling::glyph::Glyph;
+use recraft_explain::glyph::Glyph;
 
 use super::things::{Place, thing};
 use super::{Brush, Face, Stroke, diamond};

@@ -1,6 +1,6 @@
 //! Draws the external manager: a dark box while it runs, and a grey one with a cross while it is down.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::geometry::pt;
 use crate::layout::LEAST_LETTERS;

@@ -2,9 +2,9 @@
 
 use std::f32::consts::{FRAC_PI_2, TAU};
 
+use recraft_i18n::t;
 use recraft_lesson::Kind;
 use recraft_sim::order::Order;
-use recraft_words::t;
 
 use super::things::{self, Place};
 use super::{Brush, Face as Lettering, Faint, Stroke};

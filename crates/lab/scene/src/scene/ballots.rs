@@ -100,7 +100,7 @@ impl Tray {
 
 impl Ballots {
     pub(crate) fn and() -> &'static str {
-        recraft_words::t!("AND")
+        recraft_i18n::t!("AND")
     }
 
     /// The width of the black plate between two trays.

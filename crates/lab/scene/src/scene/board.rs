@@ -1,8 +1,8 @@
 //! The marks of the board, apart from nodes, messages, clients and hulls.
 
+use recraft_explain::words::legend::Mark as Sign;
 use recraft_lesson::{Kind, Shown};
 use recraft_protocol::types::{ClusterId, Index, NodeId, Term};
-use recraft_telling::words::legend::Mark as Sign;
 
 use super::{Mark, Scene, Words};
 use crate::board::Votes;

@@ -1,7 +1,7 @@
 //! The marks of harm. They are the same on the board and in the rings.
 
+use recraft_i18n::t;
 use recraft_protocol::types::{Index, NodeId};
-use recraft_words::t;
 
 use crate::face::{CellFace, Inscription};
 use crate::geometry::{Rect, pt};

@@ -2,7 +2,7 @@
 
 use recraft_protocol::table::SmallSet;
 
-use recraft_telling::words::legend::Mark as Sign;
+use recraft_explain::words::legend::Mark as Sign;
 
 use crate::face::CellFace;
 use crate::palette::Ink;
@@ -120,7 +120,7 @@ fn add_node(signs: &mut SmallSet<Sign>, node: &NodeMark) {
 mod tests {
     use crate::palette::Theme;
     use crate::sample::sample;
-    use recraft_telling::words::legend::{Mark as Sign, legend};
+    use recraft_explain::words::legend::{Mark as Sign, legend};
 
     #[test]
     fn every_legend_symbol_is_found_in_its_sample() {

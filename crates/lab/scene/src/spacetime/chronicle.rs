@@ -3,9 +3,9 @@
 //! A [`Chronicle`] is plain data, so a run (`of_run`) and the log of another cluster (`recraft-trace-scene`) can both fill it. It has no
 //! pixels. Times are in microseconds, and can be before the beginning.
 
+use recraft_explain::glyph::Glyph;
 use recraft_protocol::types::{ClusterId, NodeId, Term};
 use recraft_sim::flight::{Endpoint, FlightId};
-use recraft_telling::glyph::Glyph;
 
 use super::lives::Sign;
 

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
+use recraft_explain::glyph::Glyph;
+use recraft_i18n::t;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::order::Order;
-use recraft_telling::glyph::Glyph;
-use recraft_words::t;
 
 use super::chronicle::{Axis, Chronicle, Colour, Period, Waypoint};
 use super::cone::Cone;

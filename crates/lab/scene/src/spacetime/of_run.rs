@@ -2,15 +2,15 @@
 
 use std::ops::Range;
 
+use recraft_explain::glyph::Glyph;
+use recraft_explain::words::messages;
+use recraft_i18n::punctuation::with_colon;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, Fate, FlightId};
 use recraft_sim::order::Order;
 use recraft_sim::traffic::{End, Sent};
 use recraft_sim::world::World;
-use recraft_telling::glyph::Glyph;
-use recraft_telling::words::messages;
-use recraft_words::punctuation::with_colon;
 
 use crate::kin::Kin;
 use crate::short_names::ShortNames;

@@ -1,13 +1,13 @@
 //! Draws a space-time diagram with any brush.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::geometry::{Point, Rect, pt};
 use crate::paint::{Brush, Face, Stroke, diamond};
 use crate::palette::{Ink, Theme, Tone};
 use crate::scene::Align;
-use recraft_telling::glyph::Glyph;
-use recraft_telling::words::messages;
+use recraft_explain::glyph::Glyph;
+use recraft_explain::words::messages;
 
 use super::diagram::{AXIS, Band, Diagram, Lane, Line, NAMES, SignMark, Weight};
 use super::lives::Sign;

@@ -1,7 +1,7 @@
 //! What is known about the votes of a candidate.
 
+use recraft_explain::waiting::Tally;
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet};
-use recraft_telling::waiting::Tally;
 
 /// The votes of one candidate in its own term, those that a new leader needs in a joint phase, or the quorum of a leader.
 pub struct Election {

@@ -12,17 +12,17 @@ mod election;
 pub(crate) mod of_run;
 mod reader;
 
+use recraft_explain::doing::Doing;
+use recraft_explain::glyph::Glyph;
+use recraft_explain::managing::Managing;
+use recraft_explain::promise::Forbidden;
+use recraft_explain::waiting::Waiting;
+use recraft_i18n::NodeNames;
 use recraft_lesson::{Cue, Kind};
 use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId, NodeSet, Term};
 use recraft_sim::environment::Environment;
 use recraft_sim::flight::{Endpoint, FlightId};
-use recraft_telling::doing::Doing;
-use recraft_telling::glyph::Glyph;
-use recraft_telling::managing::Managing;
-use recraft_telling::promise::Forbidden;
-use recraft_telling::waiting::Waiting;
-use recraft_words::NodeNames;
 
 use crate::board::Board;
 use crate::face::CellFace;

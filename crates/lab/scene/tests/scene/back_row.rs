@@ -4,12 +4,12 @@
 
 use std::collections::BTreeSet;
 
+use recraft_scenario::library::{Entry, lectures};
 use recraft_scene::compose::still;
 use recraft_scene::magnification::{BACK_ROW_LETTERS, magnification};
 use recraft_scene::paint::paint;
 use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::view::{BoardView, View};
-use recraft_script::library::{Entry, lectures};
 use recraft_sim::world::World;
 use recraft_slide::Slide;
 

@@ -3,10 +3,10 @@
 use recraft_lesson::{Cue, Kind, Kinds};
 use recraft_protocol::node::Role;
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_scenario::library::Entry;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::scene::{Ballots, Mark, Scene, VoteArrow};
 use recraft_scene::view::View;
-use recraft_script::library::Entry;
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -192,7 +192,8 @@ fn below_the_headline_the_tray_has_the_quorum_that_it_counts() {
         ("partition n1 n2".to_owned(), "the leader reaches 2, needs 3", NodeSet::from([1, 2])),
         ("crash n2 n3".to_owned(), "2 are up, needs 3", NodeSet::from([1, 4])),
     ] {
-        let world = recraft_script::play(&recraft_script::parse(&format!("{start}{steps}")).unwrap()).world;
+        let world =
+            recraft_scenario::play(&recraft_scenario::parse(&format!("{start}{steps}")).unwrap()).world;
         let scene = still(&world, &View { has_headline: true, ..view((1440.0, 620.0)) });
         assert_eq!(sentences(&scene), [sentence]);
         assert_eq!(ticks(scene.ballots().next().unwrap()), given);

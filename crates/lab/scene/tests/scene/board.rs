@@ -1,7 +1,9 @@
 //! The board: the logs as rows.
 
+use recraft_explain::node_log::NodeLog;
 use recraft_lesson::{Cue, Kind, Kinds, Shown};
 use recraft_protocol::types::{ClusterId, NodeId};
+use recraft_scenario::library::Entry;
 use recraft_scene::board::{in_words, worksheet};
 use recraft_scene::compose::{frame, still, still_at};
 use recraft_scene::face::CellFace;
@@ -12,9 +14,7 @@ use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Band, BoardCell, BoardMark, CellKind, Mark, RowMark, Scene, Words};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, Crowning, Sees, Target, View, You};
-use recraft_script::library::Entry;
 use recraft_sim::world::World;
-use recraft_telling::node_log::NodeLog;
 
 use crate::check::Check;
 use crate::stage::{at_beat, played, script, step};

@@ -1,8 +1,8 @@
 //! What a caption of a chapter or a lecture counts or compares is in its picture, and a question does not show its answer.
 
+use recraft_scenario::library::Entry;
 use recraft_scene::geometry::Point;
 use recraft_scene::scene::{BoardMark, Mark, Scene, Voice};
-use recraft_script::library::Entry;
 
 use crate::steps::{self, SHORT_STAGE, STAGES};
 

@@ -2,12 +2,12 @@
 
 use recraft_history::Moment;
 use recraft_lesson::Cue;
+use recraft_scenario::lesson::script;
+use recraft_scenario::{parse, play};
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{Labels, Time, View};
-use recraft_script::lesson::script;
-use recraft_script::{parse, play};
 use recraft_sim::world::World;
 
 /// A desktop, a tall phone and a short one.

@@ -1,5 +1,7 @@
 //! Splits and merges: the picture shows each step.
 
+use recraft_explain::words::sentence;
+use recraft_i18n::NUMBERS;
 use recraft_protocol::config::Stage as ConfigStage;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
@@ -9,8 +11,6 @@ use recraft_scene::scene::{Scene, Title};
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
-use recraft_telling::words::sentence;
-use recraft_words::NUMBERS;
 
 use crate::stage::{Stage, leader, split_into_thirds, three_clusters};
 

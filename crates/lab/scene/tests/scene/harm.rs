@@ -2,13 +2,13 @@
 
 use recraft_lesson::{Cue, Kind, Kinds, Shown};
 use recraft_protocol::types::{Index, NodeId};
+use recraft_scenario::harm::{Finding, Harm, search};
+use recraft_scenario::library::Entry;
 use recraft_scene::board::in_words;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::scene::{BoardMark, HarmMark, Scene};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, Sees, Told, View, You};
-use recraft_script::harm::{Finding, Harm, search};
-use recraft_script::library::Entry;
 use recraft_sim::command::TimedCommand;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
@@ -78,7 +78,7 @@ fn shows_the_overwritten_rows(mistake: &Mistake, value: &str, what: &str) {
     let holders = |world: &World| -> Vec<u32> {
         let has = |node: &u32| {
             let entry = world.server(NodeId(*node)).and_then(|server| server.node_or_disk().log().get(2));
-            entry.is_some_and(|entry| recraft_telling::node_log::brief_content(entry) == value)
+            entry.is_some_and(|entry| recraft_explain::node_log::brief_content(entry) == value)
         };
         (1..=5).filter(has).collect()
     };
@@ -98,7 +98,7 @@ fn shows_the_overwritten_rows(mistake: &Mistake, value: &str, what: &str) {
             for loss in scene.harm().filter_map(|harm| harm.loss.as_ref()) {
                 assert_eq!(loss.face.as_ref().map(|it| it.face.text()).as_deref(), Some(value), "{what}");
             }
-            let says_last = svg(&scene).contains(recraft_words::t!("the last copy"));
+            let says_last = svg(&scene).contains(recraft_i18n::t!("the last copy"));
             assert!(says_last == (kept.len() == 1) || (size.0 < 500.0 && !says_last), "{what} {size:?}");
             for harm in scene.harm() {
                 let row = scene.rows().find(|row| row.node == harm.node).expect("it has a row");

@@ -1,13 +1,13 @@
 //! The outline shows what is committed, and an island shows what its node believes.
 
+use recraft_explain::facts::Facts;
+use recraft_explain::outline::{OnStage, Outline};
 use recraft_lesson::Cue;
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{frame, still};
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{Sees, View, You};
-use recraft_telling::facts::Facts;
-use recraft_telling::outline::{OnStage, Outline};
 
 use crate::members::outline_of;
 use crate::outlines::TWO_CLUSTERS;

@@ -4,11 +4,11 @@ use recraft_lesson::{Cue, Kinds, Shown, Sign};
 use recraft_protocol::config::Stage as ConfigStage;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;
+use recraft_scenario::{lesson, parse, play};
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{Mark, Scene, Voice};
 use recraft_scene::view::{Covered, View};
-use recraft_script::{lesson, parse, play};
 use recraft_sim::command::Command;
 use recraft_sim::world::World;
 

@@ -1,12 +1,12 @@
 //! A learner looks different from a voter, for as long as the quorum of its cluster leaves it out.
 
+use recraft_explain::words::roles::title_of;
 use recraft_lesson::{Cue, Kinds};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, View};
 use recraft_sim::world::World;
-use recraft_telling::words::roles::title_of;
 
 use crate::access::painted;
 use crate::overlaps::faults;

@@ -8,7 +8,7 @@
 //!   all their complaints.
 
 use recraft_lesson::Cue;
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 
 use crate::check::Check;
 use crate::steps::{self, STAGES, Step};

@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 use recraft_lesson::{Cue, Shown};
 use recraft_protocol::types::NodeId;
+use recraft_scenario::lesson::script;
+use recraft_scenario::library::{Entry, library};
+use recraft_scenario::{parse, play};
 use recraft_scene::compose::{frame, still_at};
 use recraft_scene::face::CellFace;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{Target, View};
-use recraft_script::lesson::script;
-use recraft_script::library::{Entry, library};
-use recraft_script::{parse, play};
 
 use crate::check::Check;
 use crate::stage::{at_beat, played, step};

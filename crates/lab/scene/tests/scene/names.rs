@@ -1,9 +1,9 @@
 //! The entries of splits and merges have one name each: the letter that their cells show.
 
+use recraft_explain::words::settings::missing_rule;
 use recraft_protocol::mistakes::Mistake;
 use recraft_scene::compose::still;
 use recraft_scene::view::View;
-use recraft_telling::words::settings::missing_rule;
 
 use crate::access::painted;
 use crate::check::Check;

@@ -1,15 +1,15 @@
 //! No text covers another text, a node, a crown or a cell, and none leaves the stage. This looks at what is painted, so it
 //! holds for every kind of mark.
 
+use recraft_i18n::wide::is_wide;
 use recraft_lesson::Part;
+use recraft_scenario::library::Entry;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::{Point, Rect, pt};
 use recraft_scene::paint::{Face as Lettering, paint};
 use recraft_scene::scene::{Align, BoardMark, Face, Mark, Scene, YouMark};
 use recraft_scene::text::width;
 use recraft_scene::view::{BoardView, Sees, View, You};
-use recraft_script::library::Entry;
-use recraft_words::wide::is_wide;
 
 use crate::access::Painted;
 use crate::check::Check;

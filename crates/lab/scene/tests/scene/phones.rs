@@ -1,11 +1,11 @@
 //! The pictures of the six chapters on short phones have what their captions name.
 
+use recraft_i18n::t;
 use recraft_lesson::{Kind, Shown};
 use recraft_scene::compose::still;
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{NodeMark, Scene};
 use recraft_scene::view::View;
-use recraft_words::t;
 
 use crate::check::Check;
 use crate::outlines::TWO_CLUSTERS;

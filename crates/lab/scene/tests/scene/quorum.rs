@@ -1,10 +1,10 @@
 //! The size of the quorum is in a picture only if its author asks for it.
 
 use recraft_lesson::{Cue, Kind, Shown};
+use recraft_scenario::{lesson, parse, play};
 use recraft_scene::compose::still_at;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, View};
-use recraft_script::{lesson, parse, play};
 
 use crate::overlaps::faults;
 use crate::stage::{at_beat, played};

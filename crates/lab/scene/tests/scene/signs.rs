@@ -1,5 +1,6 @@
 //! Marks that show what the texts say.
 
+use recraft_explain::words::legend::legend;
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::NodeId;
@@ -7,7 +8,6 @@ use recraft_scene::palette::Theme;
 use recraft_scene::scene::Mark;
 use recraft_scene::svg::legend_mark;
 use recraft_sim::command::Command;
-use recraft_telling::words::legend::legend;
 
 use crate::stage::Stage;
 

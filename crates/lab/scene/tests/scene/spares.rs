@@ -1,12 +1,12 @@
 //! The labels of nodes that belong to no cluster.
 
+use recraft_explain::facts::Facts;
+use recraft_explain::outline::{OnStage, Outline};
 use recraft_history::Moment;
+use recraft_scenario::{parse, play};
 use recraft_scene::compose::still;
 use recraft_scene::view::View;
-use recraft_script::{parse, play};
 use recraft_sim::world::World;
-use recraft_telling::facts::Facts;
-use recraft_telling::outline::{OnStage, Outline};
 
 use crate::access::painted;
 

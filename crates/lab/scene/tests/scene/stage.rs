@@ -4,20 +4,20 @@ use std::ops::{Deref, DerefMut};
 
 use recraft_lesson::{Cue, Script};
 use recraft_protocol::types::NodeId;
+use recraft_scenario::library::Entry;
+use recraft_scenario::{parse, play};
 use recraft_scene::compose::frame;
 use recraft_scene::geometry::Rect;
 use recraft_scene::layout::Reach;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Face, NodeMark, Scene};
 use recraft_scene::view::View;
-use recraft_script::library::Entry;
-use recraft_script::{parse, play};
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 
 use crate::steps::{self, Step};
 
-#[path = "../../../telling/tests/telling/run.rs"]
+#[path = "../../../explain/tests/explain/run.rs"]
 mod run;
 
 use run::Run;

@@ -1,5 +1,6 @@
 //! The look of nodes, logs, messages and faults.
 
+use recraft_explain::glyph::Glyph;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::Rect;
@@ -12,7 +13,6 @@ use recraft_sim::command::Command;
 use recraft_sim::flight::{Fate, FlightId};
 use recraft_sim::presets::Preset;
 use recraft_sim::setup::Setup;
-use recraft_telling::glyph::Glyph;
 
 use crate::stage::{Stage, leader};
 

@@ -1,14 +1,14 @@
 //! Every step of every lesson, story and kind of practice question, as the page shows it.
 
 use recraft_lesson::{Cue, Lesson, Says};
+use recraft_scenario::lesson::script;
+use recraft_scenario::library::Entry;
+use recraft_scenario::practice::question;
 use recraft_scene::compose::frame;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
 use recraft_scene::staging::Staging;
 use recraft_scene::view::View;
-use recraft_script::lesson::script;
-use recraft_script::library::Entry;
-use recraft_script::practice::question;
 use recraft_sim::world::World;
 
 /// The stage above a caption, in windows of 1280 × 720 and 390 × 844.

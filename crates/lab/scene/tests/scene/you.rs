@@ -1,10 +1,10 @@
 //! While the reader decides for a node, the board has only what this node knows.
 
 use recraft_lesson::Part;
+use recraft_scenario::library::Entry;
 use recraft_scene::compose::still;
 use recraft_scene::scene::{Face, Mark};
 use recraft_scene::view::{BoardView, Sees, View, You};
-use recraft_script::library::Entry;
 use recraft_sim::turn::Answer;
 
 #[test]

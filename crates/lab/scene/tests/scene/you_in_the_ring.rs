@@ -3,13 +3,13 @@
 use recraft_lesson::{Cue, Says};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::NodeId;
+use recraft_scenario::library::Entry;
 use recraft_scene::compose::{frame, still_at};
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::{Arrow, Face, Mark, Scene, YouMark};
 use recraft_scene::thing::{Fruit, Presence};
 use recraft_scene::view::{Sees, View, You};
-use recraft_script::library::Entry;
 use recraft_sim::command::Command;
 use recraft_sim::turn::{Answer, Turn};
 use recraft_sim::world::World;

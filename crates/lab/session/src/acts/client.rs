@@ -1,9 +1,9 @@
 //! What clients can do.
 
+use recraft_i18n::t;
 use recraft_protocol::keys::KeyRanges;
 use recraft_sim::order::Order;
 use recraft_sim::view::ClusterView;
-use recraft_words::t;
 
 use super::Act;
 use crate::{Action, Session};

@@ -1,11 +1,11 @@
 //! What you can do to a cluster.
 
+use recraft_i18n::t;
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::ClusterId;
 use recraft_sim::command::Command;
 use recraft_sim::steps::Phase;
 use recraft_sim::view::ClusterView;
-use recraft_words::t;
 
 use super::{Act, Entry, entry};
 use crate::commands::complaint;

@@ -1,8 +1,8 @@
 //! What you can do to the link between two nodes.
 
+use recraft_i18n::{NodeNames, t};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
-use recraft_words::{NodeNames, t};
 
 use super::{Act, Entry, entry};
 use crate::{Action, Session};

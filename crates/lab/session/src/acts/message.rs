@@ -1,8 +1,8 @@
 //! What you can do to a message on its way.
 
+use recraft_i18n::t;
 use recraft_sim::command::Command;
 use recraft_sim::flight::{Flight, FlightId};
-use recraft_words::t;
 
 use super::{Act, Entry, entry};
 use crate::Action;

@@ -13,7 +13,7 @@ mod run;
 #[cfg(test)]
 mod tests;
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use super::{Action, Selection, Session};
 

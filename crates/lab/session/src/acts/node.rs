@@ -1,5 +1,8 @@
 //! What you can do to a node.
 
+use recraft_explain::account::caution;
+use recraft_explain::facts::Facts;
+use recraft_i18n::t;
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::settings::Delay;
@@ -8,9 +11,6 @@ use recraft_sim::command::Command;
 use recraft_sim::environment::Change;
 use recraft_sim::server::Server;
 use recraft_sim::world::USUAL_PPM;
-use recraft_telling::account::caution;
-use recraft_telling::facts::Facts;
-use recraft_words::t;
 
 use super::{Act, Entry, entry, region};
 use crate::{Action, Session, YouStep};

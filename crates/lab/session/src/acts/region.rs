@@ -1,8 +1,8 @@
 //! What you can do to a region. These acts are in the table of its nodes.
 
+use recraft_i18n::t;
 use recraft_sim::command::Command;
 use recraft_sim::environment::Region;
-use recraft_words::t;
 
 use super::Act;
 use crate::{Action, Session};

@@ -1,7 +1,7 @@
 //! What you can do to the whole run: its network, its clients and its manager.
 
+use recraft_i18n::t;
 use recraft_sim::command::Command;
-use recraft_words::t;
 
 use super::{Act, Entry, entry};
 use crate::Action;

@@ -1,12 +1,12 @@
 //! Random faults add pins, and Shorten removes those that a failed check does not need. Each is one edit.
 
+use recraft_explain::words::lists::all_of;
 use recraft_history::edit::{Edit, EditError};
 use recraft_history::undo::RunChange;
+use recraft_i18n::punctuation::two_sentences;
+use recraft_i18n::{t, tn};
 use recraft_search::explore::shrink::{Shortened, Shortening};
 use recraft_search::explore::{random_faults, seed_of};
-use recraft_telling::words::lists::all_of;
-use recraft_words::punctuation::two_sentences;
-use recraft_words::{t, tn};
 
 use crate::Session;
 use crate::acts::client::key_in;

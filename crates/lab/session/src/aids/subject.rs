@@ -1,5 +1,6 @@
 //! Finds the question that belongs to the item of a card.
 
+use recraft_explain::why::Question;
 use recraft_history::edit::{Editor, Pin, PinId, Rerun};
 use recraft_protocol::log::Payload;
 use recraft_protocol::observation::Observation;
@@ -11,7 +12,6 @@ use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{Phase, Reconfiguration, StepKind};
 use recraft_sim::tracks::{Bid, Request, Span, Status, StepName, Tracks};
 use recraft_sim::world::World;
-use recraft_telling::why::Question;
 
 use super::why::{Case, Others, Start, Why};
 use crate::{Selection, Session};

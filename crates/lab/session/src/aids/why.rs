@@ -1,13 +1,13 @@
 //! Asks one question in the run, and then in the same run without each of the recent pins.
 
 use recraft_checks::lineage::ClusterRecord;
+use recraft_explain::why::{Answer, Inquiry, Question, Verdict};
+use recraft_explain::words::downtime::downtime_words;
 use recraft_history::edit::{Editor, PinId, Played, Rerun};
 use recraft_protocol::keys::KeyRanges;
 use recraft_sim::command::{Command, CommandKind};
 use recraft_sim::downtime::{Total, totals_by_keys};
 use recraft_sim::tracks::{Ending, Request, Tracks};
-use recraft_telling::why::{Answer, Inquiry, Question, Verdict};
-use recraft_telling::words::downtime::downtime_words;
 
 use crate::pins::companions::{companions_of, hidden_pins};
 

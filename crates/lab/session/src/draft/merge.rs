@@ -1,10 +1,10 @@
 //! The draft of a merge.
 
+use recraft_i18n::t;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{ClusterId, Epoch, NodeSet};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::view::ClusterView;
-use recraft_words::t;
 
 /// The clusters to merge, and the nodes that will not be members of the merged cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! The draft of a split.
 
+use recraft_explain::words::lists::{all_of, ranges};
+use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::config::{SplitPlan, SubCluster};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::quorum::majority;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::{Command, Part};
-use recraft_telling::words::lists::{all_of, ranges};
-use recraft_words::{NodeNames, t, tn};
 
 /// How to split a cluster: the subcluster of each member, and the keys between the subclusters.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -317,7 +317,7 @@ fn even_cuts(ranges: &KeyRanges, parts: usize) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use recraft_words::NUMBERS;
+    use recraft_i18n::NUMBERS;
 
     use super::*;
 

@@ -1,6 +1,6 @@
 //! All that the meaning of a press depends on, as plain data.
 
-use recraft_script::chapters::ChapterWork;
+use recraft_scenario::chapters::ChapterWork;
 use recraft_sim::codec_of_choice;
 
 use crate::{MoveRules, ReaderState, RulebookPage, Session, YouCard, key_at_turn};

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use recraft_lesson::Lesson;
 use recraft_protocol::table::Table;
-use recraft_script::moves::Challenge;
+use recraft_scenario::moves::Challenge;
 
 /// By the place of their beats.
 #[derive(Clone, Debug, Default)]

@@ -3,8 +3,8 @@
 //! `crate::input` refuses to go on from such a question. But it cannot know where a jump in time ends, so the session stops these.
 
 use recraft_history::Moment;
+use recraft_i18n::t;
 use recraft_lesson::Says;
-use recraft_words::t;
 
 use crate::Session;
 

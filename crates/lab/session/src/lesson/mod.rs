@@ -32,7 +32,7 @@ use std::rc::Rc;
 use recraft_history::{BranchId, Moment};
 use recraft_lesson::{Beat, Cue, Lesson, Says};
 use recraft_protocol::table::SmallSet;
-use recraft_script::moves::Challenge;
+use recraft_scenario::moves::Challenge;
 
 use super::Session;
 use super::speed::Speed;

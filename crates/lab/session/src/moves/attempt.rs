@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::types::NodeSet;
-use recraft_script::moves::{AttemptRun, Challenge, Ending, cut_around, presses};
-use recraft_script::task::ActionKind;
+use recraft_scenario::moves::{AttemptRun, Challenge, Ending, cut_around, presses};
+use recraft_scenario::task::ActionKind;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
@@ -219,7 +219,7 @@ impl Session {
     /// Shows the attempt with these actions at the time of the latest one. Time starts soon.
     fn try_actions(&mut self, challenge: &Challenge, actions: Vec<TimedCommand>, at_us: u64) {
         if actions.len() > challenge.actions_max() {
-            self.complaint = Some(recraft_words::t!("You have no actions left. Undo one first.").into());
+            self.complaint = Some(recraft_i18n::t!("You have no actions left. Undo one first.").into());
             return;
         }
         let has_acted = !actions.is_empty();

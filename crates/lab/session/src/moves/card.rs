@@ -1,9 +1,9 @@
 //! What the page shows of the open move.
 
+use recraft_i18n::t;
 use recraft_lesson::{MoveCue, Press, Verb};
 use recraft_protocol::mistakes::Mistakes;
-use recraft_script::moves::{Challenge, Ending};
-use recraft_words::t;
+use recraft_scenario::moves::{Challenge, Ending};
 
 use super::{Open, Rewind, Tool};
 use crate::{Session, TaskGoal};
@@ -125,7 +125,7 @@ impl Session {
                 let solution = challenge.solution().unwrap_or_default();
                 let mut all = solution
                     .iter()
-                    .flat_map(|timed| recraft_script::moves::presses(&timed.command, challenge.world()));
+                    .flat_map(|timed| recraft_scenario::moves::presses(&timed.command, challenge.world()));
                 let switches_rule = all.any(|press| press.verb == Verb::SwitchRule);
                 let fixed_mistakes = if self.has_rule_on(&challenge) {
                     self.mistakes_of_attempt(&challenge)

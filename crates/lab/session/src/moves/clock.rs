@@ -1,9 +1,9 @@
 //! In a challenge or a task, time waits for the reader. It starts at Run or soon after a press, and stops at the end that the
 //! [`Outlook`] has found.
 
+use recraft_explain::pace::pace;
 use recraft_history::BranchId;
-use recraft_script::moves::{Ending, Outlook};
-use recraft_telling::pace::pace;
+use recraft_scenario::moves::{Ending, Outlook};
 
 use super::{MoveStep, Open};
 use crate::Session;

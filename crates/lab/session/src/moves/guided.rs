@@ -5,7 +5,7 @@
 
 use recraft_lesson::{Press, Spot, Verb, YourMove};
 use recraft_protocol::types::NodeSet;
-use recraft_script::moves::cut_around;
+use recraft_scenario::moves::cut_around;
 use recraft_sim::command::{Command, TimedCommand};
 
 use super::MoveStep;

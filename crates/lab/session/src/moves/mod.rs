@@ -30,8 +30,8 @@ use std::rc::Rc;
 use recraft_history::{BranchId, Moment};
 use recraft_lesson::{Press, Spot, Verb, YourMove};
 use recraft_protocol::types::NodeSet;
-use recraft_script::moves::Challenge;
-use recraft_script::task::ActionKind;
+use recraft_scenario::moves::Challenge;
+use recraft_scenario::task::ActionKind;
 use recraft_sim::codec_of_record;
 use recraft_sim::command::{Command, TimedCommand};
 

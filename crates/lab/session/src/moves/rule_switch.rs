@@ -2,7 +2,7 @@
 
 use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::mistakes::Mistakes;
-use recraft_script::moves::Challenge;
+use recraft_scenario::moves::Challenge;
 use recraft_sim::command::Command;
 
 use crate::Session;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use recraft_script::moves::Challenge;
-use recraft_script::task::ActionKind;
+use recraft_scenario::moves::Challenge;
+use recraft_scenario::task::ActionKind;
 use recraft_sim::command::Command;
 
 use super::guided::GuidedMove;

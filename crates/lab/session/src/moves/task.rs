@@ -3,8 +3,8 @@
 use recraft_history::Moment;
 use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::types::NodeSet;
-use recraft_script::moves::{Ending, Outlook, cut_around};
-use recraft_script::task::{ActionKind, Task};
+use recraft_scenario::moves::{Ending, Outlook, cut_around};
+use recraft_scenario::task::{ActionKind, Task};
 use recraft_sim::command::Command;
 
 use super::MoveStep;

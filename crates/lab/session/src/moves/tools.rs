@@ -3,9 +3,9 @@
 use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
-use recraft_script::model::{Condition, NodeFact};
-use recraft_script::moves::{cut_around, presses};
-use recraft_script::task::{ActionKind, Goal, Task};
+use recraft_scenario::model::{Condition, NodeFact};
+use recraft_scenario::moves::{cut_around, presses};
+use recraft_scenario::task::{ActionKind, Goal, Task};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::flight::Fate;
 use recraft_sim::server::Server;

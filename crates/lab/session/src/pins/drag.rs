@@ -2,14 +2,14 @@
 
 use std::ops::Range;
 
+use recraft_explain::now::Now;
+use recraft_explain::words::steps::beginning;
 use recraft_history::edit::{Edit, EditError, Editor, PinId};
+use recraft_i18n::NodeNames;
 use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::NamedPin;
 use recraft_sim::tracks::Tracks;
 use recraft_sim::world::World;
-use recraft_telling::now::Now;
-use recraft_telling::words::steps::beginning;
-use recraft_words::NodeNames;
 
 use super::companions::with_companions;
 use super::words::{edit_error, named};

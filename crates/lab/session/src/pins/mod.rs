@@ -10,9 +10,9 @@ pub mod words;
 
 use recraft_history::BranchId;
 use recraft_history::edit::{Edit, EditError, PinId};
+use recraft_i18n::t;
 use recraft_scene::lanes::NamedPin;
 use recraft_sim::command::Command;
-use recraft_words::t;
 
 use super::{PinAction, ReaderState, Session};
 use drag::{HeldPin, snap_targets};

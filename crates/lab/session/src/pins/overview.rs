@@ -2,11 +2,11 @@
 //!
 //! All this takes replays. So it is made again when the commands change, and not while time passes.
 
+use recraft_explain::difference::Comparison;
 use recraft_history::edit::PREVIEW_US;
 use recraft_history::{Branch, BranchId, Forecast, History};
 use recraft_scene::lanes::{NamedPin, Source};
 use recraft_sim::tracks::Tracks;
-use recraft_telling::difference::Comparison;
 
 use super::pairs::{Side, pair_requests};
 use super::reading::Attempt;

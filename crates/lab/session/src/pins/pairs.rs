@@ -1,10 +1,10 @@
 //! Finds each request of one branch in another one, by the pin that has sent it.
 
+use recraft_explain::difference::RequestPair;
 use recraft_history::Branch;
 use recraft_history::edit::PinOutline;
 use recraft_sim::command::Command;
 use recraft_sim::tracks::{Request, Tracks};
-use recraft_telling::difference::RequestPair;
 
 /// One of the two runs.
 pub(super) struct Side<'a> {

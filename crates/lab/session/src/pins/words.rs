@@ -1,15 +1,15 @@
 //! The words for pins, and for edits that are not possible.
 
+use recraft_explain::words::lists::all_clauses;
+use recraft_explain::words::outside::{command_error, command_words};
+use recraft_explain::words::pins::pin_label;
+use recraft_explain::words::sentence;
 use recraft_history::edit::{EditError, Pin};
 use recraft_history::{BRANCHES_MAX, Misfit};
+use recraft_i18n::punctuation::signs;
+use recraft_i18n::{NodeNames, t};
 use recraft_scene::lanes::NamedPin;
 use recraft_sim::command::{Command, CommandError};
-use recraft_telling::words::lists::all_clauses;
-use recraft_telling::words::outside::{command_error, command_words};
-use recraft_telling::words::pins::pin_label;
-use recraft_telling::words::sentence;
-use recraft_words::punctuation::signs;
-use recraft_words::{NodeNames, t};
 
 use super::companions::hidden_pins;
 use crate::branches::{network_changes, protocol_changes};

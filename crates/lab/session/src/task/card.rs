@@ -1,11 +1,11 @@
 //! What the page shows of a task.
 
+use recraft_explain::words::lists::sentence;
+use recraft_explain::words::outside::command_words;
 use recraft_history::Moment;
 use recraft_lesson::with_node_names;
 use recraft_protocol::rules::Rule;
-use recraft_script::task::ActionKind;
-use recraft_telling::words::lists::sentence;
-use recraft_telling::words::outside::command_words;
+use recraft_scenario::task::ActionKind;
 
 use crate::Session;
 
@@ -64,7 +64,7 @@ impl TaskCard {
 
 impl Session {
     /// The goal of the task that must be reached next.
-    pub(crate) fn next_goal(&self) -> Option<&recraft_script::task::Goal> {
+    pub(crate) fn next_goal(&self) -> Option<&recraft_scenario::task::Goal> {
         let player = self.task.as_ref()?;
         player.task().goals.get(player.verdict.reached.len())
     }

@@ -11,12 +11,12 @@ mod card;
 mod replay;
 
 use recraft_history::{BranchId, Moment};
+use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_script::model::{ClusterFact, Condition};
-use recraft_script::task::{ActionKind, GRACE_US, Judge, Task, Verdict};
+use recraft_scenario::model::{ClusterFact, Condition};
+use recraft_scenario::task::{ActionKind, GRACE_US, Judge, Task, Verdict};
 use recraft_sim::codec_of_record;
 use recraft_sim::run::Run;
-use recraft_words::t;
 
 use super::Session;
 use super::action::TaskStep;

@@ -1,9 +1,9 @@
 //! Undo and Redo without a stack: they follow the commands of the run, and the links between its branches.
 
+use recraft_explain::words::outside::command_words;
 use recraft_history::Moment;
+use recraft_i18n::t;
 use recraft_sim::command::Command;
-use recraft_telling::words::outside::command_words;
-use recraft_words::t;
 
 use crate::Session;
 use crate::pins::companions::is_followed_by_companion;

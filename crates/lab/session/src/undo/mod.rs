@@ -6,8 +6,8 @@ mod words;
 
 use recraft_history::undo::{Change, Direction, RunChange, Snapshot, UndoStack};
 use recraft_history::{BranchId, Fork};
+use recraft_i18n::t;
 use recraft_sim::command::Command;
-use recraft_words::t;
 
 use super::Session;
 use super::branches::branches;

@@ -1,9 +1,9 @@
 //! What the user has done, as an imperative: "crash n1".
 
+use recraft_explain::words::outside::command_words;
 use recraft_history::Note;
 use recraft_history::undo::{Change, Direction, RunChange};
-use recraft_telling::words::outside::command_words;
-use recraft_words::{NodeNames, t};
+use recraft_i18n::{NodeNames, t};
 
 /// How many characters of a note are quoted.
 const QUOTED_MAX: usize = 40;

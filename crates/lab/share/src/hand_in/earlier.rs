@@ -2,7 +2,7 @@
 //!
 //! Version 1 has neither an id nor practice. Version 2 is version 3 without the answers of levels.
 
-use recraft_sim::code::{self, Unreadable};
+use recraft_sim::codec::{self, Unreadable};
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 use recraft_sim::{codec_of_choice, codec_of_record};
 
@@ -52,12 +52,12 @@ codec_of_record!(Practised3 { template, seed, fingerprint, answer });
 codec_of_choice!(Answer3 { 0 => Nothing, 1 => Choice(choice), 2 => Words(words), 3 => Decided { seed, choice } });
 
 pub(super) fn read_version_1(content: &[u8]) -> Result<HandIn, Unreadable> {
-    let HandIn1 { name, works } = code::read(content)?;
+    let HandIn1 { name, works } = codec::read(content)?;
     Ok(HandIn { name, id: String::new(), works: works.into_iter().map(Work::from).collect() })
 }
 
 pub(super) fn read_version_3(content: &[u8]) -> Result<HandIn, Unreadable> {
-    let HandIn3 { name, id, works } = code::read(content)?;
+    let HandIn3 { name, id, works } = codec::read(content)?;
     Ok(HandIn { name, id, works: works.into_iter().map(Work::from).collect() })
 }
 

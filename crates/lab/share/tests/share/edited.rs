@@ -3,7 +3,7 @@
 use recraft_history::edit::{Edit, EditError, Editor, Pin, PinId};
 use recraft_history::{History, Restoring};
 use recraft_protocol::types::NodeId;
-use recraft_script::{parse, play, write};
+use recraft_scenario::{parse, play, write};
 use recraft_search::explore::{Campaign, Knobs};
 use recraft_share::file::{self, RunFile};
 use recraft_share::origin::Origin;

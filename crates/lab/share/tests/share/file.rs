@@ -2,7 +2,7 @@
 
 use recraft_history::Moment;
 use recraft_protocol::mistakes::{AnyMistake, Mistakes};
-use recraft_script::library::{Entry, library};
+use recraft_scenario::library::{Entry, library};
 use recraft_share::file::{BYTES_MAX, RunFile, Wrong, read, write};
 use recraft_sim::presets::{Preset, figure_3_script};
 use recraft_sim::setup::SetupError;

@@ -10,7 +10,7 @@ use recraft_share::library;
 use recraft_share::origin::{Origin, hash};
 use recraft_share::text::{pack, read, unpack, write};
 use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX};
-use recraft_sim::code::{Unreadable, write_run};
+use recraft_sim::codec::{Unreadable, write_run};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::{Preset, figure_3_parts, figure_3_script};
 use recraft_sim::run::Run;

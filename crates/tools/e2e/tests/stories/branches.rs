@@ -1,7 +1,7 @@
 //! The same run with one change: the later commands, the name of the branch, and a link to the comparison.
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
-use recraft_script::{parse, play};
+use recraft_scenario::{parse, play};
 use recraft_share::{Packing, Shared, text};
 use recraft_sim::run::Moment;
 

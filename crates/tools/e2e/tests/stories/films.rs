@@ -10,7 +10,7 @@ use recraft_e2e::{
     Look, OrFail, Outcome, Page, Running, Site, Size, in_each_browser, in_each_browser_as, key, tested_page,
 };
 use recraft_film::{Figure, Request, answer, draw, english_library};
-use recraft_script::{parse, play};
+use recraft_scenario::{parse, play};
 use serde_json::{Value, json};
 
 use super::host::{ask, frame, lab, open};

@@ -1,8 +1,8 @@
 //! Lessons: one with the keyboard only, one with the pointer and a wrong answer, and the presenter view.
 
 use recraft_e2e::{Look, Outcome, Page, Scheme, Size, in_each_browser, in_each_browser_as, key};
+use recraft_explain::words::settings::mistake_title;
 use recraft_protocol::mistakes::Mistake;
-use recraft_telling::words::settings::mistake_title;
 
 /// The lesson for the tests.
 const LESSON: &str = "02-leader-election";

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 use recraft_e2e::{OrFail, Outcome, Page, in_each_browser};
 use recraft_history::Moment;
-use recraft_script::library::Entry;
-use recraft_script::{parse, play};
+use recraft_scenario::library::Entry;
+use recraft_scenario::{parse, play};
 use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work};
 use zip::write::SimpleFileOptions;
 

@@ -1,6 +1,6 @@
 //! The texts of the library and the course, so that a test need not quote them.
 
-use recraft_script::library::Entry;
+use recraft_scenario::library::Entry;
 
 /// The texts of all beats of a scenario or a lesson, as the page shows them.
 pub(crate) fn of(name: &str) -> Vec<String> {

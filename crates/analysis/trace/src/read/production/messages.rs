@@ -1,6 +1,6 @@
 //! The sentences that are about a message: requests for votes, their responses, and the transfer of leadership.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Kind, Message, Node, Term, Vote, What};
 use crate::read::meaning::{Interpretation, Meaning};

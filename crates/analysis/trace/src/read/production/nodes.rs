@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Cause, Node, Role};
 use crate::read::meaning::Meaning;

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::read::production::part::{Part, are_mixed, overlap};
 

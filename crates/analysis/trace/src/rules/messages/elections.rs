@@ -1,6 +1,6 @@
 //! What messages prove about votes and leaders.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Node, Position, Term};
 use crate::rules::{Checker, Rule};

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Operation, Request, Response, What};
 use crate::names::Names;

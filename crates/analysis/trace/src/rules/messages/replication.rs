@@ -1,6 +1,6 @@
 //! What messages prove about logs and commits.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Entry, Kind, Message, Node, Position, Term};
 use crate::rules::{Checker, Rule};

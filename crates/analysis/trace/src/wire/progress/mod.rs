@@ -7,7 +7,7 @@ mod replication;
 mod timer;
 mod winners;
 
-use recraft_words::t;
+use recraft_i18n::t;
 use serde::Serialize;
 
 use crate::event::NodeSet;

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Kind, Message, Node, Position, Term, What};
 use crate::trace::Trace;

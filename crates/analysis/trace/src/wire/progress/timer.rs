@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::event::{Kind, Message, Term, What};
 use crate::trace::Trace;

@@ -1,6 +1,6 @@
 //! Candidates that win, and then stay silent until the next election.
 
-use recraft_words::t;
+use recraft_i18n::t;
 
 use crate::trace::Trace;
 use crate::wire::ballots::{Ballot, ballots};

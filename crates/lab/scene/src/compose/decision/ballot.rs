@@ -1,8 +1,8 @@
 //! The reader's vote: a ballot beside their node, on its way, or at the candidate.
 
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
-use recraft_words::t;
 
 use crate::compose::labels::{Placer, Rank};
 use crate::compose::you::{is_crossed, ring_radius, words};

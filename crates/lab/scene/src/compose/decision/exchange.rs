@@ -2,8 +2,8 @@
 
 use std::f32::consts::TAU;
 
+use recraft_i18n::t;
 use recraft_sim::order::Order;
-use recraft_words::t;
 
 use crate::compose::labels::Rank;
 use crate::geometry::{Bow, Point, Rect, pt};

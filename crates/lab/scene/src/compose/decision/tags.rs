@@ -1,9 +1,9 @@
 //! Writes on the lower rim of each node what a turn must know of it.
 
+use recraft_explain::waiting::Tally;
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
-use recraft_telling::waiting::Tally;
-use recraft_words::t;
 
 use crate::compose::ballots;
 use crate::geometry::{Rect, limited, pt};

@@ -2,6 +2,9 @@
 
 use std::cmp::Reverse;
 
+use recraft_explain::data::{Fault, Says, written};
+use recraft_explain::node_log::condition;
+use recraft_i18n::t;
 use recraft_lesson::{Cue, Shown};
 use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::types::NodeId;
@@ -9,9 +12,6 @@ use recraft_sim::client::ClientView;
 use recraft_sim::command::Command;
 use recraft_sim::order::Order;
 use recraft_sim::placement::Clients;
-use recraft_telling::data::{Fault, Says, written};
-use recraft_telling::node_log::condition;
-use recraft_words::t;
 
 use crate::facts::Facts;
 use crate::scene::Part;

@@ -1,11 +1,11 @@
 //! The clusters of a run, and the merges between them.
 
+use recraft_explain::account::yes_votes;
+use recraft_explain::doing::{has_agreed_to_split, has_promised};
+use recraft_explain::membership::Membership;
+use recraft_explain::waiting::waiting_for;
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::ClusterId;
-use recraft_telling::account::yes_votes;
-use recraft_telling::doing::{has_agreed_to_split, has_promised};
-use recraft_telling::membership::Membership;
-use recraft_telling::waiting::waiting_for;
 
 use crate::facts::{ClusterFacts, Facts};
 use crate::proposal::Proposal;

@@ -1,13 +1,13 @@
 //! The elections of a run. A candidate has only the votes that have reached it.
 
+use recraft_explain::account::Account;
+use recraft_explain::claims::Claim;
+use recraft_explain::doing::Joint;
+use recraft_explain::waiting::tallies;
+use recraft_explain::words::reconfiguration::config_letter;
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::NodeSet;
-use recraft_telling::account::Account;
-use recraft_telling::claims::Claim;
-use recraft_telling::doing::Joint;
-use recraft_telling::waiting::tallies;
-use recraft_telling::words::reconfiguration::config_letter;
 
 use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
 use crate::subject::{Election, Seeker};

@@ -3,12 +3,12 @@
 //! First the nodes sort themselves, and then the clusters part. So the nodes of each subcluster stand together
 //! as soon as the cluster plans the split. A merge of neighbours is the opposite: no node moves until it has settled.
 
+use recraft_explain::membership::Membership;
 use recraft_protocol::config::{Configuration, SplitPlan, Stage, SubCluster};
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::order::Order;
-use recraft_telling::membership::Membership;
 
 use crate::facts::{ClusterFacts, Facts};
 use crate::layout::{Block, NodeGroup};

@@ -2,6 +2,12 @@
 
 use std::sync::Arc;
 
+use recraft_explain::data::written;
+use recraft_explain::glyph::Glyph;
+use recraft_explain::words::messages::{carried_change, label, remark};
+use recraft_explain::words::papers::{is_reply, message_name};
+use recraft_explain::words::spoken::{self, InSight};
+use recraft_i18n::punctuation::with_brackets;
 use recraft_lesson::{Cue, Kind};
 use recraft_protocol::io::{ClientReply, ClientResult};
 use recraft_protocol::keys::Key;
@@ -9,12 +15,6 @@ use recraft_protocol::log::{Entry, Payload};
 use recraft_protocol::machine::{Command, Response};
 use recraft_protocol::message::Body;
 use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, Loss};
-use recraft_telling::data::written;
-use recraft_telling::glyph::Glyph;
-use recraft_telling::words::messages::{carried_change, label, remark};
-use recraft_telling::words::papers::{is_reply, message_name};
-use recraft_telling::words::spoken::{self, InSight};
-use recraft_words::punctuation::with_brackets;
 
 use crate::facts::Facts;
 use crate::subject::{Contents, Message, Origin, Transit};

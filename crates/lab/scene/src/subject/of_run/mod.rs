@@ -11,17 +11,17 @@ pub(crate) mod rules;
 mod service;
 mod veil;
 
+use recraft_explain::doing::Doing;
+use recraft_explain::harm::HarmedEntry;
+use recraft_explain::managing::Managing;
+use recraft_explain::membership::Membership;
+use recraft_explain::promise::Forbidden;
+use recraft_explain::words::quorum;
 use recraft_lesson::{Cue, Kind};
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
 use recraft_sim::turn::Answer;
 use recraft_sim::world::World;
-use recraft_telling::doing::Doing;
-use recraft_telling::harm::HarmedEntry;
-use recraft_telling::managing::Managing;
-use recraft_telling::membership::Membership;
-use recraft_telling::promise::Forbidden;
-use recraft_telling::words::quorum;
 
 use super::{Harm, Role, Subject, Turn, Viewpoint};
 use crate::board::{Board, Knowledge};

@@ -1,5 +1,7 @@
 //! The nodes of a run, with their data and their logs.
 
+use recraft_explain::data::Held;
+use recraft_explain::membership::Membership;
 use recraft_lesson::Cue;
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::keys::Key;
@@ -7,8 +9,6 @@ use recraft_protocol::log::Payload;
 use recraft_protocol::node as protocol;
 use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
-use recraft_telling::data::Held;
-use recraft_telling::membership::Membership;
 
 use crate::face::CellFace;
 use crate::facts::{Facts, NodeFacts, Standing};

@@ -1,14 +1,14 @@
 //! Narrows the rings to the turn of a reader who is a node.
 
+use recraft_explain::glyph::Glyph;
+use recraft_explain::waiting::tallies;
+use recraft_explain::words::lists::short_time;
 use recraft_lesson::{RingTurn, Shown};
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{EpochTerm, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::turn::{Answer, Turn};
-use recraft_telling::glyph::Glyph;
-use recraft_telling::waiting::tallies;
-use recraft_telling::words::lists::short_time;
 
 use super::{elections, veil};
 use crate::board::Knowledge;

@@ -1,11 +1,11 @@
 //! The notes in the corner of the stage about rules that are switched off or changed.
 
+use recraft_explain::lines::made_mistakes;
+use recraft_explain::words::rulebook::short_name;
+use recraft_explain::words::settings::missing_rule;
 use recraft_protocol::mistakes::Mistakes;
 use recraft_protocol::rules::Rule;
 use recraft_sim::world::World;
-use recraft_telling::lines::made_mistakes;
-use recraft_telling::words::rulebook::short_name;
-use recraft_telling::words::settings::missing_rule;
 
 use crate::view::{RuleNotes, View};
 

@@ -1,10 +1,10 @@
 //! Takes out of the rings what one node cannot know of the others.
 
+use recraft_explain::data::Held;
+use recraft_explain::membership::Membership;
 use recraft_protocol::config::Stage;
 use recraft_protocol::node as protocol;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
-use recraft_telling::data::Held;
-use recraft_telling::membership::Membership;
 
 use crate::facts::Facts;
 use crate::subject::{Merge, MergePhase, Node, Role, Subject};

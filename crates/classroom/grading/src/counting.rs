@@ -1,0 +1,144 @@
+//! What counts, and what else the students have handed in.
+//!
+//! Everything that counts raises the maximum of every student. So the teacher decides it, and never a student or a majority.
+
+use recraft_i18n::punctuation::{signs, two_sentences};
+use recraft_i18n::{t, tn};
+use recraft_protocol::table::{SmallSet, Table};
+use recraft_scenario::chapters::ChapterWork;
+use recraft_sim::codec_of_record;
+use recraft_sim::order::Order;
+
+use crate::table::{Points, one_line, points_max};
+use crate::{Course, Marks};
+
+/// A remark names so many works that do not count.
+const SHOWN_MAX: usize = 10;
+
+/// A task, a lesson or a quiz, and how many students have handed it in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HandedIn {
+    /// Its name in hand-ins.
+    pub name: String,
+    pub students: usize,
+}
+
+codec_of_record!(HandedIn { name, students });
+
+impl HandedIn {
+    /// A title for it, with the number of students.
+    #[must_use]
+    pub fn label(&self, title: &str) -> String {
+        tn!(
+            self.students,
+            "“{title}” ({count} student)",
+            "“{title}” ({count} students)",
+            title = one_line(title, 80)
+        )
+    }
+}
+
+/// What counts if the teacher has named nothing. This is clear only if the hand-ins contain nothing else: one work, or the
+/// chapters of one link. A hand-in lists all of these, also those that its student has not begun.
+#[must_use]
+pub fn obvious_works(works: &[HandedIn]) -> &[HandedIn] {
+    let is_of_link =
+        |work: &HandedIn| ChapterWork::named(&work.name).is_some() && work.students == works[0].students;
+    if works.len() == 1 || works.iter().all(is_of_link) { works } else { &[] }
+}
+
+/// The works that count, in the order of the course.
+#[must_use]
+pub fn counted(course: &Course, marks: &Marks) -> Vec<HandedIn> {
+    let students =
+        |place: usize| marks.students.iter().filter(|student| student.marks[place].has_work()).count();
+    course
+        .iter()
+        .enumerate()
+        .map(|(place, one)| HandedIn { name: one.name.clone(), students: students(place) })
+        .collect()
+}
+
+/// The other works in the hand-ins. Those of the most students come first, and chapters keep their order.
+#[must_use]
+pub fn not_counted(marks: &Marks) -> Vec<HandedIn> {
+    let mut students = Table::<String, usize>::new();
+    for name in marks.students.iter().flat_map(|student| student.other_works.iter()) {
+        *students.or_default(name.clone()) += 1;
+    }
+    let mut works: Vec<HandedIn> =
+        students.iter().map(|(name, &students)| HandedIn { name: name.clone(), students }).collect();
+    works.order_by_key(|work| (std::cmp::Reverse(work.students), ChapterWork::named(&work.name)));
+    works
+}
+
+/// The names of some works in a row, each with its number of students.
+#[must_use]
+pub fn listed(works: &[HandedIn]) -> String {
+    let mut labels: Vec<String> = works.iter().take(SHOWN_MAX).map(|work| work.label(&work.name)).collect();
+    if works.len() > SHOWN_MAX {
+        labels.push("…".into());
+    }
+    labels.join(signs().list)
+}
+
+/// Says what counts, and what it is worth.
+#[must_use]
+pub fn remark(course: &Course, marks: &Marks, worth: Points) -> String {
+    let mut works = Vec::new();
+    for (place, one) in course.iter().enumerate() {
+        let points = points_max(one, one.questions(marks.edition(place)), worth);
+        works.push(tn!(
+            points,
+            "“{title}” ({count} point)",
+            "“{title}” ({count} points)",
+            title = one_line(&one.title, 80)
+        ));
+    }
+    let counted = t!("Counted: {works}.", works = works.join(signs().list));
+    match &not_counted(marks)[..] {
+        [] => counted,
+        others => two_sentences(counted, t!("Not counted: {works}.", works = listed(others))),
+    }
+}
+
+/// What can lower or change the marks of a whole class, although the teacher may not want it.
+#[must_use]
+pub fn warnings(course: &Course, marks: &Marks) -> Vec<String> {
+    let mut warnings = Vec::new();
+    let all = marks.students.iter().filter(|student| student.has_work()).count();
+    for (one, work) in course.iter().zip(counted(course, marks)) {
+        if work.students < all && 2 * work.students <= all {
+            warnings.push(t!(
+                "“{title}” counts for every student, but it is in only {count} of {all} hand-ins.",
+                title = one_line(&one.title, 80),
+                count = work.students,
+                all
+            ));
+        }
+    }
+    warnings.extend(maximums_by_majority(course, marks));
+    warnings
+}
+
+/// A student without answers, and a column without a maximum, get the number of questions that most students had. One more
+/// hand-in can change that majority, so the teacher is told wherever it decides something.
+#[must_use]
+pub fn maximums_by_majority(course: &Course, marks: &Marks) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for (place, one) in course.iter().enumerate() {
+        let with_work = marks.students.iter().filter(|student| student.has_work());
+        let mut maximums = SmallSet::new();
+        for student in with_work {
+            maximums.insert(one.questions(student.marks[place].edition));
+        }
+        if maximums.len() > 1 {
+            warnings.push(t!(
+                "“{title}” has other questions in other editions. Where a common maximum is needed, it is that of most students: {count} questions.",
+                title = one_line(&one.title, 80),
+                count = one.questions(marks.edition(place))
+            ));
+        }
+    }
+    warnings
+}

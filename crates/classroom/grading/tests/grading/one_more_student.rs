@@ -1,0 +1,151 @@
+//! One more hand-in never changes the mark of another student silently. This tries all classes of up to three students.
+
+use recraft_grading::counting::{self, obvious_works};
+use recraft_grading::table::Points;
+use recraft_grading::{Assignment, Class, ClassList, Course, Filling, Found, Host, Marks, grade, gradebook};
+use recraft_protocol::edition::Edition;
+use recraft_scenario::library::Entry;
+use recraft_scenario::parse;
+use recraft_scenario::practice::question;
+use recraft_scenario::practice::quiz::Quiz;
+use recraft_share::hand_in::{Answer, HandIn, Practised, Work};
+
+/// It has five questions in edition 3, and six in edition 4.
+const LEVEL_TEXT: &str = include_str!("../../../../apps/cli/tests/saved/own-level.scenario");
+const LEVEL: &str = "level";
+const QUIZ: &str = "practice-1:1";
+const LONGER_QUIZ: &str = "practice-2:1";
+const LIST: &str = "Name,Number,Grade,Maximum\nAda A,101,,10\nBen B,102,,10\nCy C,103,,10\nMate M,104,,10\n";
+const NAMES: [&str; 3] = ["Ada A", "Ben B", "Cy C"];
+
+/// The hand-ins that a student can send, still without a name.
+fn hand_ins() -> Vec<HandIn> {
+    let kind = Entry::all_practice().remove(0);
+    let asked = question(&kind.text(), 1).expect("a question");
+    let right = Practised {
+        template: kind.name().into(),
+        seed: asked.seed(),
+        edition: asked.edition(),
+        fingerprint: asked.fingerprint(),
+        answer: Some(asked.right as u32),
+    };
+    let quiz = |of: &str| Work { of: of.into(), practised: vec![right.clone()], ..Work::default() };
+    let level = |edition| Work {
+        of: LEVEL.into(),
+        answers: vec![Answer::Decided { seed: 5, choice: 0, edition }; 5],
+        ..Work::default()
+    };
+    let alone = |works| HandIn { works, ..HandIn::default() };
+    vec![
+        alone(vec![quiz(QUIZ)]),
+        alone(vec![quiz(LONGER_QUIZ)]),
+        alone(vec![level(Edition::RECOVERY)]),
+        alone(vec![level(Edition::LATEST)]),
+        alone(vec![quiz(QUIZ), level(Edition::LATEST)]),
+        alone(vec![quiz("unknown")]),
+        HandIn { id: "104".into(), ..alone(vec![level(Edition::RECOVERY)]) },
+    ]
+}
+
+fn course(names: &[&str]) -> Course {
+    let assignment = |name: &&str| match Quiz::named(name) {
+        Some(quiz) => {
+            let templates = quiz.texts(&Entry::all_practice()).expect("its kinds exist");
+            Some(Assignment::quiz((*name).into(), quiz.title(), templates))
+        }
+        None if *name == LEVEL => {
+            Assignment::new(LEVEL, &parse(LEVEL_TEXT).expect("a level")).expect("it begins")
+        }
+        None => None,
+    };
+    names.iter().filter_map(assignment).collect()
+}
+
+/// A hand-in with a number is one of a team with this student. The teacher gives it to both.
+fn marks(course: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> Marks {
+    let mut found = Vec::new();
+    for &(row, hand_in) in students {
+        let mut hand_in = hand_in.clone();
+        if hand_in.id.is_empty() {
+            hand_in.name = NAMES[row].into();
+        } else {
+            hand_in.id = format!("{}, {}", 101 + row, hand_in.id);
+        }
+        found.push(Found { place: format!("{row}.txt"), sender: String::new(), what: Ok(hand_in) });
+    }
+    let host = Host { threads: 1, stops: || false, tells: |_, _| () };
+    grade(course, found, Some(Class { list, chosen: &[Some(0); 3] }), host)
+}
+
+struct Outcome {
+    /// The line of each student in two gradebooks: with a maximum of 10, and with a new column.
+    lines: Vec<(String, String)>,
+    warns: bool,
+}
+
+/// `None` if the teacher is asked what counts.
+fn outcome(named: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> Option<Outcome> {
+    let assumed;
+    let course = if named.is_empty() {
+        let works = counting::not_counted(&marks(named, list, students));
+        assumed = course(&[&obvious_works(&works).first()?.name]);
+        &assumed
+    } else {
+        named
+    };
+    let marks = marks(course, list, students);
+    let text = |column| {
+        let filling = Filling { column: Some(column), worth: Points { task: 1, answer: 1 }, thresholds: &[] };
+        gradebook(course, &marks, list, filling).text.expect("the column takes points")
+    };
+    let lines = text("Grade")
+        .lines()
+        .zip(text("New").lines())
+        .skip(1)
+        .map(|(scaled, plain)| (scaled.into(), plain.into()))
+        .collect();
+    Some(Outcome { lines, warns: !counting::maximums_by_majority(course, &marks).is_empty() })
+}
+
+#[test]
+#[ignore = "slow"]
+fn one_more_hand_in_changes_no_other_mark_without_a_question_or_a_warning() {
+    let list = ClassList::read(LIST).expect("a list");
+    let hand_ins = hand_ins();
+    let mut classes = Vec::new();
+    for first in 0..hand_ins.len() {
+        for second in first..hand_ins.len() {
+            classes.push(vec![first, second]);
+            classes.extend((second..hand_ins.len()).map(|third| vec![first, second, third]));
+        }
+    }
+    let (mut asked, mut warned, mut same) = (0, 0, 0);
+    for named in [&[][..], &[QUIZ], &[LEVEL], &[QUIZ, LEVEL]] {
+        let course = course(named);
+        for class in &classes {
+            let students: Vec<_> = class.iter().map(|&kind| &hand_ins[kind]).enumerate().collect();
+            let Some(after) = outcome(&course, &list, &students) else {
+                asked += 1;
+                continue;
+            };
+            for new in 0..students.len() {
+                let mut others = students.clone();
+                others.remove(new);
+                let before = outcome(&course, &list, &others).expect("fewer hand-ins raise no new question");
+                for (row, _) in others {
+                    if before.lines[row] == after.lines[row] {
+                        same += 1;
+                    } else {
+                        assert!(
+                            after.warns,
+                            "{named:?}, {class:?}: {:?} became {:?}",
+                            before.lines[row], after.lines[row]
+                        );
+                        warned += 1;
+                    }
+                }
+            }
+        }
+    }
+    assert!(asked > 0 && warned > 0 && same > 10 * warned, "{asked}, {warned}, {same}");
+}
