@@ -1,5 +1,5 @@
 // The reader's language: which one it is, the few texts that are shown before the program has started, and the table of texts that the program
-// reads when it starts. words/README.md says where the texts come from.
+// reads when it starts. locales/README.md says where the texts come from.
 const languages = await (await fetch(new URL("./words/languages.json", document.baseURI))).json();
 const KEY = "recraft-language";
 

@@ -14,7 +14,8 @@ fn main() -> std::io::Result<()> {
         std::fs::write(root.join("corpus/rules").join(rule.name()), text_of(rule))?;
     }
     let corpus = root.join("corpus/json");
-    let mut files: Vec<_> = std::fs::read_dir(root.join("../scenarios"))?.collect::<Result<_, _>>()?;
+    let mut files: Vec<_> =
+        std::fs::read_dir(root.join("../content/scenarios"))?.collect::<Result<_, _>>()?;
     files.sort_by_key(std::fs::DirEntry::path);
     for file in files.iter().map(std::fs::DirEntry::path).filter(|path| path.is_file()) {
         let Ok(scenario) = recraft_scenario::parse(&std::fs::read_to_string(&file)?) else { continue };

@@ -49,7 +49,7 @@ impl std::error::Error for Failure {}
 
 impl From<recraft_translations::Error> for Failure {
     fn from(error: recraft_translations::Error) -> Self {
-        Self::new(error.what).at(error.location).advice("see words/README.md")
+        Self::new(error.what).at(error.location).advice("see locales/README.md")
     }
 }
 

@@ -13,7 +13,7 @@ use crate::process::{cargo, output};
 use crate::{project, sample_log};
 
 /// The sources that Cargo does not name as crates.
-const OTHERS: [&str; 24] = [
+const OTHERS: [&str; 18] = [
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -21,21 +21,15 @@ const OTHERS: [&str; 24] = [
     "LICENSE-WHATWG",
     "Trunk.toml",
     "assets",
+    "content",
     "crates/embed/figure",
     "crates/tools/translations",
     "docs/how-a-cluster-splits",
     "docs/how-a-cluster-splits.md",
-    "experiments",
     "index.html",
-    "lectures",
-    "lessons",
-    "levels",
-    "practice",
-    "scenarios",
+    "locales",
     "src",
     "styles",
-    "tasks",
-    "words",
     "xtask/src",
     sample_log::SOURCE,
 ];

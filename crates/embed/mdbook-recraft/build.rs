@@ -3,9 +3,9 @@
 use std::fs;
 
 fn main() {
-    const WORDS: &str = "../../../words";
-    println!("cargo::rerun-if-changed={WORDS}");
-    let files = fs::read_dir(WORDS).expect("the project has translations").flatten();
+    const LOCALES: &str = "../../../locales";
+    println!("cargo::rerun-if-changed={LOCALES}");
+    let files = fs::read_dir(LOCALES).expect("the project has translations").flatten();
     let names = files.map(|file| file.file_name().to_string_lossy().into_owned());
     let mut languages: Vec<String> =
         names.filter_map(|name| Some(name.strip_suffix(".po")?.to_owned())).collect();

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// The folders in the project. No two of their scenarios have the same name.
+/// The folders in `content`. No two of their scenarios have the same name.
 const FOLDERS: [&str; 11] = [
     "scenarios",
     "scenarios/mistakes",
@@ -31,14 +31,15 @@ fn main() -> Result<(), Box<dyn Error>> {
     write("chapter_quizzes.rs", &["practice/chapters"])
 }
 
-/// Writes a list with the path and the text of each scenario in these folders.
+/// Writes a list with the path and the text of each scenario in these folders. The paths start inside `content`, because
+/// users name scenarios by them.
 fn write(file: &str, folders: &[&str]) -> Result<(), Box<dyn Error>> {
-    let project = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../../..");
+    let content = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../../../content");
     let mut list = String::from("&[\n");
     for folder in folders {
-        println!("cargo::rerun-if-changed={}", project.join(folder).display());
+        println!("cargo::rerun-if-changed={}", content.join(folder).display());
         let files: Result<Vec<PathBuf>, _> =
-            fs::read_dir(project.join(folder))?.map(|entry| Ok::<_, std::io::Error>(entry?.path())).collect();
+            fs::read_dir(content.join(folder))?.map(|entry| Ok::<_, std::io::Error>(entry?.path())).collect();
         let mut files = files?;
         files.retain(|file| file.extension().is_some_and(|extension| extension == "scenario"));
         files.sort();

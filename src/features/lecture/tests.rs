@@ -9,8 +9,8 @@ use super::view::about;
 use crate::activity::QuestionLink;
 use crate::page::library::{Library, scenario};
 
-const RAFT: &str = include_str!("../../../lectures/raft.md");
-const RECRAFT: &str = include_str!("../../../lectures/recraft.md");
+const RAFT: &str = include_str!("../../../content/lectures/raft.md");
+const RECRAFT: &str = include_str!("../../../content/lectures/recraft.md");
 
 fn targets(text: &str) -> Vec<Target> {
     let items = Lecture::read(text).unwrap().items;

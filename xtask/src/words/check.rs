@@ -40,7 +40,9 @@ pub struct Findings {
 pub fn translation(file: &Catalogue, template: &Catalogue) -> Findings {
     let mut found = Findings::default();
     let Some(rule) = file.plural_rule() else {
-        found.wrong.push("the header has no Plural-Forms that the lab knows: see words/README.md".to_owned());
+        found
+            .wrong
+            .push("the header has no Plural-Forms that the lab knows: see locales/README.md".to_owned());
         return found;
     };
     let translations = file.by_name();

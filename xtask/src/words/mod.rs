@@ -1,5 +1,5 @@
-//! `cargo xtask words`: updates the message files in `words/`, and creates the tables for the page. See
-//! `words/README.md`.
+//! `cargo xtask words`: updates the message files in `locales/`, and creates the tables for the page. See
+//! `locales/README.md`.
 
 pub mod check;
 pub mod gather;
@@ -69,7 +69,7 @@ pub fn test() -> Outcome {
     let mut wrong = check::messages(&english(&template).messages);
     let mut missing = Vec::new();
     if Catalogue::open(TEMPLATE)? != template {
-        missing.push("words/messages.pot is older than the sources: run `cargo xtask words`".to_owned());
+        missing.push("locales/messages.pot is older than the sources: run `cargo xtask words`".to_owned());
     }
     let texts = scenarios::texts()?;
     for language in translated_languages()? {
@@ -89,7 +89,7 @@ pub fn test() -> Outcome {
     }
     let count = wrong.len();
     Err(Failure::new(format!("{count} things are wrong with the messages:\n  {}", wrong.join("\n  ")))
-        .advice("see words/README.md"))
+        .advice("see locales/README.md"))
 }
 
 /// Adds the tables of all languages to the page in this folder.

@@ -24,7 +24,7 @@ pub(crate) struct Options {}
 const EARLIER_PATH: &str = "scenarios/baseline/merge.scenario";
 const PRESENT_NAME: &str = "manager-merges";
 
-/// The text of a scenario. It can be named as in the lab (`merge`), or by its path in the project
+/// The text of a scenario. It can be named as in the lab (`merge`), or by its path inside `content`
 /// (`lessons/02-leader-election.scenario`).
 pub(crate) fn text(path: &Path) -> Option<&'static str> {
     let asked = path.to_str()?.replace('\\', "/");

@@ -56,7 +56,7 @@ fn the_gallery_contains_every_scenario_and_lesson() {
     let output = chapter("<!-- recraft: gallery -->\n", SCRIPT, 0).unwrap();
     for folder in ["scenarios", "lessons"] {
         let attribute = folder.trim_end_matches('s');
-        let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../..");
+        let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content");
         for file in std::fs::read_dir(format!("{root}/{folder}")).unwrap() {
             let path = file.unwrap().path();
             if path.is_file() {

@@ -27,7 +27,7 @@
 //!
 //! # Where the texts are
 //!
-//! `cargo xtask words` collects all messages in `words/messages.pot`. Files such as `words/es.po` translate
+//! `cargo xtask words` collects all messages in `locales/messages.pot`. Files such as `locales/es.po` translate
 //! them. For the page, each language becomes a table (see [`table`]) in its own file. The page loads one
 //! table before it shows anything, also for English. So the compiled program contains only [keys](key), which
 //! the compiler computes, and no texts. `cargo xtask test words` checks that all keys are different. It also

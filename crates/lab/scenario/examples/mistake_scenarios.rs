@@ -1,7 +1,7 @@
 //! Finds a random run that shows each deliberate mistake. Then makes the run shorter, and writes it into a
 //! folder as a scenario.
 //!
-//! `cargo run --profile native -p recraft-scenario --example mistake_scenarios -- scenarios/mistakes [MISTAKE
+//! `cargo run --profile native -p recraft-scenario --example mistake_scenarios -- content/scenarios/mistakes [MISTAKE
 //! …]`
 
 use std::fmt::Write;
@@ -21,7 +21,7 @@ const CHOICES: usize = 4;
 
 fn main() -> std::io::Result<()> {
     let words: Vec<String> = std::env::args().skip(1).collect();
-    let folder = words.first().map_or("scenarios/mistakes", String::as_str);
+    let folder = words.first().map_or("content/scenarios/mistakes", String::as_str);
     let named: Vec<Mistake> = words.iter().filter_map(|word| Mistake::named(word)).collect();
     for mistake in if named.is_empty() { Mistake::ALL.to_vec() } else { named } {
         let Some(shrunk) = smallest(mistake) else {

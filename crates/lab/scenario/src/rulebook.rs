@@ -1,6 +1,6 @@
 //! The runs of the rulebook's lines.
 //!
-//! Each line with a switch has one file, `scenarios/rules/without-NAME.scenario`. It is an ordinary scenario, which shows the
+//! Each line with a switch has one file, `content/scenarios/rules/without-NAME.scenario`. It is an ordinary scenario, which shows the
 //! harm. All other runs of the line are derived from it, so they have the same commands:
 //!
 //! - The statement below `# The switch:` switches the line off. [`text`] replaces it with the switches of any set of lines.

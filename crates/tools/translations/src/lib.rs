@@ -1,4 +1,4 @@
-//! Reads the translations in `words/`, and makes the tables that [`recraft_i18n`] loads. See `words/README.md`.
+//! Reads the translations in `locales/`, and makes the tables that [`recraft_i18n`] loads. See `locales/README.md`.
 //!
 //! The build of the page uses this crate, and so do tests that need another language. It is separate from `xtask`, so that
 //! these tests do not have to compile the build tools. It only works inside the repository.
@@ -17,7 +17,7 @@ use po::{Catalogue, Message};
 use scenarios::Translations;
 
 /// The path of the template, which has all messages in English.
-pub const TEMPLATE: &str = "words/messages.pot";
+pub const TEMPLATE: &str = "locales/messages.pot";
 
 /// A language of the page.
 #[derive(Clone, Debug)]
@@ -95,7 +95,7 @@ pub fn english(template: &Catalogue) -> Language {
 /// The translated texts of lessons and scenarios: all message files in the folder of the language. Missing
 /// texts are shown in English, and the check lists them.
 pub fn scenarios_in(language: &str) -> Result<Translations, Error> {
-    let folder = format!("words/{language}");
+    let folder = format!("locales/{language}");
     if !files::absolute(&folder).is_dir() {
         return Ok(Translations::new());
     }
@@ -114,12 +114,12 @@ pub fn scenarios_in(language: &str) -> Result<Translations, Error> {
 
 /// The codes of all languages that have a message file.
 pub fn translated_languages() -> Result<Vec<String>, Error> {
-    let paths = files::list("words")?;
-    let codes = paths.iter().filter_map(|path| path.strip_prefix("words/")?.strip_suffix(".po"));
+    let paths = files::list("locales")?;
+    let codes = paths.iter().filter_map(|path| path.strip_prefix("locales/")?.strip_suffix(".po"));
     Ok(codes.map(str::to_owned).collect())
 }
 
 /// The path of the message file of a language.
 pub fn message_file(language: &str) -> String {
-    format!("words/{language}.po")
+    format!("locales/{language}.po")
 }

@@ -8,6 +8,9 @@ use std::path::Path;
 
 use crate::{Error, files};
 
+/// The folder that holds all scenarios. The lab and its users name them by their paths inside it.
+const CONTENT: &str = "content/";
+
 /// The folders of each text.
 pub const LIBRARY: [&str; 9] = [
     "scenarios",
@@ -74,14 +77,15 @@ pub fn file(folders: &[&str], translations: &Translations) -> Result<String, Err
 fn sources(folders: &[&str]) -> Result<Vec<(String, String)>, Error> {
     let mut found = Vec::new();
     for folder in folders {
-        for file in files::list(folder)? {
+        for file in files::list(&format!("{CONTENT}{folder}"))? {
             let text = files::read(&file)?;
             let mut is_in_task = false;
             let lines = text.lines().take_while(|line| {
                 is_in_task |= line.trim_start().starts_with("task ");
                 !(is_in_task && line.trim() == "solution")
             });
-            found.push((file, lines.map(|line| format!("{line}\n")).collect()));
+            let path = file.trim_start_matches(CONTENT).to_owned();
+            found.push((path, lines.map(|line| format!("{line}\n")).collect()));
         }
     }
     Ok(found)

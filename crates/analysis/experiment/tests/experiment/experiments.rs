@@ -241,7 +241,7 @@ fn the_ready_experiments_show_what_they_say() {
 #[test]
 #[ignore = "slow"]
 fn the_lecture_quotes_the_figures_of_its_charts() {
-    let lecture = include_str!("../../../../../lectures/recraft.md");
+    let lecture = include_str!("../../../../../content/lectures/recraft.md");
     let seconds = |row: &Row| {
         let Value::Is(us) = row.figures.unwrap().median else { panic!("{row:?}") };
         format!("{:.1} s", Duration::from_micros(us).as_secs_f64())

@@ -48,37 +48,55 @@ fn scenario_errors_show_file_line_column_and_mark() {
 
 #[test]
 fn render_draws_pictures_strips_and_diagrams_as_svg() {
-    let picture = out(&recraft(&["render", "scenarios/election.scenario", "--at", "150ms"]));
+    let picture = out(&recraft(&["render", "content/scenarios/election.scenario", "--at", "150ms"]));
     assert!(picture.starts_with("<svg ") && picture.trim_end().ends_with("</svg>"));
-    let later = out(&recraft(&["render", "scenarios/election.scenario"]));
+    let later = out(&recraft(&["render", "content/scenarios/election.scenario"]));
     assert!(later != picture);
-    let strip =
-        ["render", "scenarios/election.scenario", "--film", "3", "--size", "400x300", "--columns", "3"];
+    let strip = [
+        "render",
+        "content/scenarios/election.scenario",
+        "--film",
+        "3",
+        "--size",
+        "400x300",
+        "--columns",
+        "3",
+    ];
     let strip = out(&recraft(&strip));
     assert!(strip.contains("width=\"1200\"") && strip.contains("There is no leader yet"), "{strip}");
-    let captions = out(&recraft(&["render", "scenarios/election.scenario", "--captions", "--from", "200ms"]));
+    let captions =
+        out(&recraft(&["render", "content/scenarios/election.scenario", "--captions", "--from", "200ms"]));
     assert!(captions.contains("The old leader has restarted") && captions.contains(">896 ms</text>"));
     assert!(!captions.contains("There is no leader yet") && captions.contains(">An election</text>"));
     let diagram = |more: &[&str]| {
-        out(&recraft(&[&["render", "scenarios/election.scenario", "--space-time"], more].concat()))
+        out(&recraft(&[&["render", "content/scenarios/election.scenario", "--space-time"], more].concat()))
     };
     let whole = diagram(&[]);
     assert!(whole.starts_with("<svg ") && whole.contains(">n1</text>"));
     let early = diagram(&["--at", "150ms"]);
     assert!(early != whole && diagram(&["--at", "150ms", "--span", "20ms"]) != early);
-    assert_eq!(recraft(&["render", "scenarios/election.scenario", "--span", "20ms"]).status.code(), Some(2));
+    assert_eq!(
+        recraft(&["render", "content/scenarios/election.scenario", "--span", "20ms"]).status.code(),
+        Some(2)
+    );
     let path = format!("{}/picture.svg", env!("CARGO_TARGET_TMPDIR"));
-    let output = recraft(&["render", "scenarios/election.scenario", "--dark", "-o", &path]);
+    let output = recraft(&["render", "content/scenarios/election.scenario", "--dark", "-o", &path]);
     assert_eq!((output.status.code(), out(&output).len()), (Some(0), 0));
     assert!(std::fs::read_to_string(path).is_ok_and(|text| text.starts_with("<svg ")));
-    assert_eq!(recraft(&["render", "scenarios/election.scenario", "--at", "soon"]).status.code(), Some(2));
-    assert_eq!(recraft(&["render", "scenarios/election.scenario", "--size", "9x9"]).status.code(), Some(2));
+    assert_eq!(
+        recraft(&["render", "content/scenarios/election.scenario", "--at", "soon"]).status.code(),
+        Some(2)
+    );
+    assert_eq!(
+        recraft(&["render", "content/scenarios/election.scenario", "--size", "9x9"]).status.code(),
+        Some(2)
+    );
 }
 
 #[test]
 fn an_animation_is_small_and_follows_light_and_dark_mode() {
     let render = |more: &[&str]| {
-        out(&recraft(&[&["render", "scenarios/election.scenario", "--animate"], more].concat()))
+        out(&recraft(&[&["render", "content/scenarios/election.scenario", "--animate"], more].concat()))
     };
     let film = render(&["--to", "250ms"]);
     let length = film.split(".end\" dur=\"").nth(1).and_then(|rest| rest.split("s\"").next());
@@ -87,7 +105,9 @@ fn an_animation_is_small_and_follows_light_and_dark_mode() {
     assert!(film.contains("prefers-color-scheme:dark") && film.contains("One node has received a majority"));
     assert!(!render(&["--to", "250ms", "--light"]).contains("prefers-color-scheme"));
     assert_eq!(
-        recraft(&["render", "scenarios/election.scenario", "--animate", "--from", "9s"]).status.code(),
+        recraft(&["render", "content/scenarios/election.scenario", "--animate", "--from", "9s"])
+            .status
+            .code(),
         Some(2)
     );
 }
@@ -96,7 +116,9 @@ fn an_animation_is_small_and_follows_light_and_dark_mode() {
 fn link_and_embed_print_a_link_and_an_html_figure() {
     let lab = ["--lab", "https://lab.example/raft"];
     let print = |command: &str, more: &[&str]| {
-        recraft(&[&[command, "scenarios/election.scenario", "--at", "640ms"], &lab[..], more].concat())
+        recraft(
+            &[&[command, "content/scenarios/election.scenario", "--at", "640ms"], &lab[..], more].concat(),
+        )
     };
     let link = out(&print("link", &[]));
     // It has captions, so the link contains its text.
@@ -116,10 +138,10 @@ fn link_and_embed_print_a_link_and_an_html_figure() {
     let path = format!("{}/embedded.svg", env!("CARGO_TARGET_TMPDIR"));
     let html = out(&print("embed", &["--picture", &path]));
     assert!(html.contains(&format!("<img src=\"{path}\"")) && std::fs::exists(path).is_ok_and(|is| is));
-    let alone = recraft(&["link", "scenarios/election.scenario"]);
+    let alone = recraft(&["link", "content/scenarios/election.scenario"]);
     assert!(alone.status.code() == Some(2) && err(&alone).contains("--lab https://"), "{}", err(&alone));
     assert_eq!(
-        recraft(&["link", "scenarios/election.scenario", "--lab", "javascript:x"]).status.code(),
+        recraft(&["link", "content/scenarios/election.scenario", "--lab", "javascript:x"]).status.code(),
         Some(2)
     );
 }

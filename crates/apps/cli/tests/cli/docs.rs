@@ -82,7 +82,7 @@ fn the_pictures_in_the_repository_are_those_of_this_program() {
 #[test]
 fn the_gallery_names_every_scenario_with_its_title() {
     let page = std::fs::read_to_string(crate::root().join("docs/gallery.md")).expect("there is a page");
-    let scenarios = std::fs::read_dir(crate::root().join("scenarios")).expect("there are scenarios");
+    let scenarios = std::fs::read_dir(crate::root().join("content/scenarios")).expect("there are scenarios");
     let mut rows = 0;
     for path in scenarios.map(|entry| entry.expect("it can be read").path()).filter(|path| path.is_file()) {
         let scenario = parse(&std::fs::read_to_string(&path).expect("it is a text")).expect("it can be read");

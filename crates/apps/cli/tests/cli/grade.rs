@@ -15,7 +15,7 @@ use super::{err, out, recraft, root, scenarios_in};
 
 /// The work of a student who plays these lines after the start of a task.
 pub(crate) fn work(task: &str, lines: &str) -> Work {
-    let text = fs::read_to_string(root().join(format!("tasks/{task}.scenario"))).expect("a task");
+    let text = fs::read_to_string(root().join(format!("content/tasks/{task}.scenario"))).expect("a task");
     let scenario = parse(&text).expect("it has no errors");
     let (start, _) = text.split_once("\ntask ").expect("a task");
     let report = play(&parse(&format!("{start}\n{lines}\n")).expect("the lines have no errors"));
@@ -40,7 +40,7 @@ pub(crate) const SOLVED: &str = "crash n1 n2 n3\nafter 2s";
 
 #[test]
 fn every_task_is_solved_by_its_solution() {
-    let tasks = scenarios_in("tasks");
+    let tasks = scenarios_in("content/tasks");
     assert!(tasks.len() >= 12, "{}", tasks.len());
     let mut arguments = vec!["check", "--quiet"];
     arguments.extend(tasks.iter().filter_map(|path| path.to_str()));
@@ -50,7 +50,7 @@ fn every_task_is_solved_by_its_solution() {
 
 #[test]
 fn a_solution_that_does_not_solve_its_task_is_an_error() {
-    let text = fs::read_to_string(root().join("tasks/stop-a-cluster.scenario")).expect("a task");
+    let text = fs::read_to_string(root().join("content/tasks/stop-a-cluster.scenario")).expect("a task");
     let output =
         recraft(&["check", &super::file("unsolved", &text.replace("crash n1 n2 n3", "crash n1 n2"))]);
     assert_eq!(output.status.code(), Some(1));

@@ -11,7 +11,7 @@ pub(crate) fn documents(arguments: &[&str]) -> Vec<Value> {
 
 #[test]
 fn a_document_contains_the_result_of_the_run() {
-    let document = documents(&["run", "--json", "scenarios/figure-8.scenario"]).remove(0);
+    let document = documents(&["run", "--json", "content/scenarios/figure-8.scenario"]).remove(0);
     assert_eq!(document["passed"], true);
     let entries = document["nodes"][1]["log"]["entries"].as_array().expect("n2 has a log");
     let terms: Vec<_> = entries.iter().map(|entry| entry["term"].as_u64()).collect();
@@ -27,10 +27,10 @@ fn a_document_contains_the_result_of_the_run() {
 
 #[test]
 fn observations_can_be_omitted_and_runs_are_repeatable() {
-    let arguments = ["run", "--json", "--no-observations", "scenarios/merge.scenario"];
+    let arguments = ["run", "--json", "--no-observations", "content/scenarios/merge.scenario"];
     let documents = [documents(&arguments).remove(0), documents(&arguments).remove(0)];
     assert_eq!(documents[0], documents[1]);
     assert!(documents[0].get("observations").is_none());
-    let output = recraft(&["run", "--no-observations", "scenarios/merge.scenario"]);
+    let output = recraft(&["run", "--no-observations", "content/scenarios/merge.scenario"]);
     assert_eq!(output.status.code(), Some(2), "{}", err(&output));
 }

@@ -13,7 +13,7 @@ fn lessons() -> Vec<(String, String)> {
         let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         (name, std::fs::read_to_string(&file).expect("it can be read"))
     };
-    scenarios_in("lessons").into_iter().map(read).collect()
+    scenarios_in("content/lessons").into_iter().map(read).collect()
 }
 
 fn lesson(name: &str, text: &str) -> Scenario {

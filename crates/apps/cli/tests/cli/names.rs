@@ -157,7 +157,8 @@ fn each_file_in_the_manual_exists_or_is_made_by_the_project() {
             let file = piece.rsplit('/').next().unwrap_or_default();
             let is_file =
                 file.rsplit_once('.').is_some_and(|(stem, kind)| !stem.is_empty() && KINDS.contains(&kind));
-            let is_folder = piece.contains('/') && ["crates", "src", "xtask", "scenarios"].contains(&first);
+            let is_folder =
+                piece.contains('/') && ["crates", "src", "xtask", "content", "locales"].contains(&first);
             if !is_path || !(is_file || is_folder) || OTHER_FILES.contains(&file) {
                 continue;
             }
@@ -176,9 +177,9 @@ fn each_file_in_the_manual_exists_or_is_made_by_the_project() {
 #[test]
 fn the_numbers_of_lessons_tasks_and_rules_in_the_manual_are_right() {
     let counts = [
-        ("lessons", scenarios_in("lessons").len()),
-        ("tasks", scenarios_in("tasks").len()),
-        ("kinds", scenarios_in("practice").len()),
+        ("lessons", scenarios_in("content/lessons").len()),
+        ("tasks", scenarios_in("content/tasks").len()),
+        ("kinds", scenarios_in("content/practice").len()),
         ("rules", Rule::ALL.len()),
         ("mistakes", Mistake::ALL.len()),
     ];

@@ -23,7 +23,7 @@ fn the_page_says_what_it_opens() {
             r#"#log-inside</script><script type="text/plain" id="file log-inside.txt">H4sI"#,
         ),
         ("merge", "#scenario="),
-        ("scenarios/merge.scenario", "#scenario="),
+        ("content/scenarios/merge.scenario", "#scenario="),
         ("02-leader-election", "?lesson=02-leader-election<"),
         ("practice-10", "?practice=10<"),
     ] {

@@ -133,7 +133,8 @@ fn the_faults_that_edition_3_corrects_are_still_in_edition_2() {
 #[test]
 #[ignore = "slow"]
 fn the_tasks_of_the_course_work_in_the_latest_edition() {
-    for file in crate::scenarios_in("tasks").into_iter().chain(crate::scenarios_in("lessons")) {
+    for file in crate::scenarios_in("content/tasks").into_iter().chain(crate::scenarios_in("content/lessons"))
+    {
         let output = recraft(&["check", file.to_str().expect("a path")]);
         assert!(output.status.success() && !err(&output).contains("edition"), "{}", err(&output));
     }

@@ -59,7 +59,7 @@ fn a_scenario_and_its_run_file_give_the_same_run() {
         let document: Value = serde_json::from_str(&out(&output)).expect("it is JSON");
         document["state_hash"].clone()
     };
-    let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../scenarios/figure-8.scenario");
+    let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../content/scenarios/figure-8.scenario");
     let first = hash(&["run", "--json", "--no-observations", "--run-file", &path, scenario]);
     assert_eq!(hash(&["run", "--json", "--no-observations", &path]), first);
 }

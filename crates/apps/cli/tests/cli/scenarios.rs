@@ -8,7 +8,7 @@ use crate::scenarios_in;
 
 #[test]
 fn every_library_scenario_passes_and_replays() {
-    let files = scenarios_in("scenarios");
+    let files = scenarios_in("content/scenarios");
     assert!(files.len() >= 24, "only {} scenarios were found", files.len());
     for file in files {
         let name = file.display();
@@ -35,7 +35,7 @@ fn a_scenario_with_a_mistake_fails_without_it() {
         ("figure-8-mistake", "set mistake commit-old-term-by-counting"),
         ("single-server-change-bug", ", mistake change-before-commit-in-term"),
     ] {
-        let file = crate::root().join(format!("scenarios/{name}.scenario"));
+        let file = crate::root().join(format!("content/scenarios/{name}.scenario"));
         let text = std::fs::read_to_string(file).expect("it can be read");
         assert!(text.contains(line), "{name}");
         let report = play(&parse(&text.replace(line, "")).expect("it can be read"));

@@ -69,7 +69,7 @@ fn every_document_matches_the_schema_without_extra_fields() {
     strict(&mut schema);
     let validator = jsonschema::validator_for(&schema).expect("the schema is one");
     let files: Vec<String> =
-        scenarios_in("scenarios").iter().map(|path| path.to_string_lossy().into_owned()).collect();
+        scenarios_in("content/scenarios").iter().map(|path| path.to_string_lossy().into_owned()).collect();
     let mut arguments = vec!["run", "--json"];
     arguments.extend(files.iter().map(String::as_str));
     let bad = file("bad-json", "recraft scenario 1\nnodes 3\nexpect x");
@@ -100,7 +100,7 @@ fn every_document_matches_the_schema_without_extra_fields() {
 #[test]
 fn the_schema_refuses_an_invalid_document() {
     let validator = jsonschema::validator_for(&schema_of("run")).expect("the schema is one");
-    let mut document = documents(&["run", "--json", "scenarios/election.scenario"]).remove(0);
+    let mut document = documents(&["run", "--json", "content/scenarios/election.scenario"]).remove(0);
     assert!(validator.is_valid(&document));
     document["nodes"][0]["id"] = Value::String("c1".into());
     assert!(!validator.is_valid(&document));

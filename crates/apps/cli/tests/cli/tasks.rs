@@ -6,7 +6,7 @@ use super::{err, file, recraft, root};
 
 /// What `recraft check` says if these lines are the solution of a task. It is empty if they solve it.
 fn complaint(task: &str, lines: &str) -> String {
-    let text = fs::read_to_string(root().join(format!("tasks/{task}.scenario"))).expect("a task");
+    let text = fs::read_to_string(root().join(format!("content/tasks/{task}.scenario"))).expect("a task");
     let (task_text, _) = text.split_once("\nsolution\n").expect("a solution");
     err(&recraft(&["check", "--quiet", &file(task, &format!("{task_text}\nsolution\n{lines}\n"))]))
 }

@@ -161,7 +161,7 @@ fn the_example_log_on_each_page_can_be_read() {
 #[test]
 fn a_run_written_as_a_trace_breaks_no_rule() {
     let trace = file("trace", "");
-    let run = recraft(&["run", "--quiet", "--trace", &trace, "scenarios/election.scenario"]);
+    let run = recraft(&["run", "--quiet", "--trace", &trace, "content/scenarios/election.scenario"]);
     assert_eq!(run.status.code(), Some(0), "{}", err(&run));
     let output = recraft(&["trace", "--quiet", &trace]);
     assert_eq!(output.status.code(), Some(0), "{}", out(&output));

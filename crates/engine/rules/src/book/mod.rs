@@ -3,7 +3,7 @@
 //! A run stores nothing about lines. A switch sets a deliberate mistake, changes a timer, or replaces a function. So
 //! [`Rulebook::of`] reads the lines back from the settings and the code of a run, and [`Protocol::switch`] changes both.
 //!
-//! The words of each line are in `recraft_explain::words::rulebook`, and its run is in `scenarios/rules`.
+//! The words of each line are in `recraft_explain::words::rulebook`, and its run is in `content/scenarios/rules`.
 
 mod code;
 mod lines;

@@ -8,7 +8,7 @@ use recraft_scenario::{parse, play};
 use recraft_search::explore::mistakes::only_delays;
 
 fn scenario_text(mistake: Mistake) -> String {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../scenarios/mistakes");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../content/scenarios/mistakes");
     std::fs::read_to_string(folder.join(format!("{mistake}.scenario")))
         .unwrap_or_else(|error| panic!("there is no run for {mistake}: {error}"))
 }

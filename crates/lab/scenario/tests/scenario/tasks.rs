@@ -184,7 +184,7 @@ fn errors_in_a_task_say_what_fits_there() {
 
 #[test]
 fn a_wrong_rule_is_explained_in_the_verdict() {
-    let scenario = parse(include_str!("../../../../../tasks/write-the-vote-rule.scenario")).unwrap();
+    let scenario = parse(include_str!("../../../../../content/tasks/write-the-vote-rule.scenario")).unwrap();
     let judge = Judge::new(&scenario).unwrap();
     let verdict = |text: &str| {
         let (mut run, begins) = (judge.start().clone(), judge.begins());
