@@ -278,7 +278,7 @@ impl App {
             Msg::Print(prints) => self.print(prints),
             Msg::Start { preset, seed } => self.start_run(preset, seed),
             Msg::ExplainCrown(node) => explain_crown(node, page),
-            Msg::CloseWhy => page.session.inquire(None),
+            Msg::CloseWhy => page.session.aids_mut().inquire(None),
             Msg::SaveDiagram => self.diagram.save(page),
             Msg::PresenterPanel(view) => page.places.presenter_panel = view,
             Msg::Show(tab) => page.show_view(tab),

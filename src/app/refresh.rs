@@ -39,7 +39,7 @@ impl App {
         self.page.bring_back_lone_view();
         // On a slide, the future would answer the question.
         let allows_pins = self.page.embedded.is_none() && !is_fresh_slide(&self.page);
-        self.page.session.allow_pins(allows_pins);
+        self.page.session.pins_mut().allow(allows_pins);
         let has_changed =
             self.make_room_for_column() | self.compute_panels() | self.lanes.refresh(&mut self.page);
         // The lanes close a card whose item is gone.

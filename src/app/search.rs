@@ -220,7 +220,7 @@ impl App {
                 Msg::Lanes(LanesMsg::AddNote),
             ),
         ];
-        if session.first_violation_us().is_some() {
+        if session.lanes().first_violation_us().is_some() {
             entries.push(act(
                 t!("Shorten"),
                 t!("Remove the pins that the failed check does not need"),

@@ -55,7 +55,7 @@ fn toggled(set: fn(Extensions, bool) -> Extensions, session: &Session) -> Option
     let has = |settings: &Settings| with(settings, true) == *settings;
     let mut edits = Vec::new();
     for pin in
-        session.lanes_now().pins.iter().map(|named| &named.pin).filter(|pin| pin.works() && pin.at_us > 0)
+        session.lanes().now().pins.iter().map(|named| &named.pin).filter(|pin| pin.works() && pin.at_us > 0)
     {
         if let Some((old, new)) = pin.settings_change()
             && has(old) != has(new)
@@ -87,7 +87,7 @@ const fn from_beginning(settings: Settings) -> Edit {
 
 /// Whether a command after the beginning chooses the method of membership changes. It would override the button.
 pub fn changes_method_later(session: &Session) -> bool {
-    let later = session.lanes_now().pins.iter().filter(|named| named.pin.works() && named.pin.at_us > 0);
+    let later = session.lanes().now().pins.iter().filter(|named| named.pin.works() && named.pin.at_us > 0);
     later
         .filter_map(|named| named.pin.settings_change())
         .any(|(old, new)| old.extensions.membership != new.extensions.membership)

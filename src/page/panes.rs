@@ -106,7 +106,7 @@ impl Page {
         match self.places.lanes {
             Some(Detail::Clusters) => Detail::Clusters,
             Some(Detail::Nodes) if self.session.has_pins() => Detail::Nodes,
-            _ if self.session.compared_branch().is_some() => Detail::Nodes,
+            _ if self.session.lanes().compared_branch().is_some() => Detail::Nodes,
             _ => Detail::Steps,
         }
     }

@@ -135,7 +135,7 @@ fn the_map_of_the_slow_write_has_its_borders_at_538_and_555_ms() {
     let mut lab = Lab::slow_write();
     lab.send(Msg::Lanes(LanesMsg::Open(LaneItem::Pin(CRASH_OF_N1))));
     lab.wait();
-    let rows = &lab.session().fault_map().expect("a map").rows;
+    let rows = &lab.session().aids().fault_map().expect("a map").rows;
     let starts = |index: usize| {
         rows[index]
             .1
@@ -240,11 +240,11 @@ fn random_faults_are_one_edit_and_shorten_keeps_the_failure() {
     let long = lab.session().run();
     lab.run("#shorten");
     let first =
-        lab.session().lanes_now().pins.iter().find(|named| named.pin.settings_change().is_none()).unwrap();
+        lab.session().lanes().now().pins.iter().find(|named| named.pin.settings_change().is_none()).unwrap();
     assert!(
         lab.picture().time_in_view().contains(&first.pin.at_us) && lab.text("notice").contains(&first.label)
     );
-    assert!(lab.session().lanes_now().pins.len() < long.commands.len());
+    assert!(lab.session().lanes().now().pins.len() < long.commands.len());
     assert!(lab.session().world().checks().first_violation().is_some());
     lab.run("Undo");
     assert_eq!(lab.session().run(), long);
@@ -265,7 +265,7 @@ fn lessons_tasks_and_figures_have_no_aids() {
         lab.send(Msg::Act(Action::Select(Some(Selection::Node(NodeId(1))))));
         for node in lab.session().world().everyone().iter() {
             lab.send(Msg::ExplainCrown(node));
-            assert!(lab.session().why().is_none());
+            assert!(lab.session().aids().why().is_none());
         }
         lab.send(Msg::Act(Action::Pin(PinAction::RandomFaults)));
         assert_eq!(lab.session().run(), run);
@@ -332,7 +332,7 @@ fn a_fault_from_the_map_gives_the_run_that_the_map_has_promised() {
     for kind in ["#map-crash", "#map-cut"] {
         let mut lab = Lab::led("five");
         lab.run(&format!("#offer-split #pin-0 #map-show {kind}"));
-        let alone = lab.session().fault_map().unwrap().rows.clone();
+        let alone = lab.session().aids().fault_map().unwrap().rows.clone();
         lab.play_for_ms(30);
         lab.run("Escape #offer-cut");
         lab.command(Command::Crash { node: NodeId(2) });
@@ -340,7 +340,7 @@ fn a_fault_from_the_map_gives_the_run_that_the_map_has_promised() {
         // One moment is before the user's faults, and one after them.
         for at_us in [1_010_000, 1_040_000] {
             lab.run(&format!("#pin-0 #map-show {kind}"));
-            assert_eq!(lab.session().fault_map().unwrap().rows, alone);
+            assert_eq!(lab.session().aids().fault_map().unwrap().rows, alone);
             lab.send(Msg::Lanes(LanesMsg::Aim(Some(NodeId(2)), at_us)));
             assert!(lab.text("map-place").ends_with(": completed."));
             lab.run("#map-add");
@@ -405,8 +405,13 @@ fn a_map_keeps_steps_by_hand_only_if_it_keeps_their_hold() {
     let step = Command::FireTimer { node: NodeId(2), timer: Timer::Election };
     let left_out = |lab: &Lab| -> Vec<Command> {
         let session = lab.session();
-        assert!(session.mapped_request().is_some());
-        session.left_out_of_map().iter().map(|&id| session.pin(id).unwrap().pin.command.clone()).collect()
+        assert!(session.aids().mapped_request(session.lanes()).is_some());
+        session
+            .aids()
+            .left_out_of_map()
+            .iter()
+            .map(|&id| session.lanes().pin(id).unwrap().pin.command.clone())
+            .collect()
     };
     let mut held_later = Lab::led("five");
     held_later.run("#offer-split");

@@ -57,9 +57,9 @@ fn each_failure_ends_in_the_sandbox_with_its_faults_as_pins() {
         }
         assert!(lab.app.page.is_sandbox() && lab.session().has_pins(), "{name}");
         assert_eq!(lab.app.page.places.lanes, Some(Detail::Nodes), "{name}");
-        assert_eq!(lab.session().lanes_now().pins.len(), entry.run().commands.len(), "{name}");
+        assert_eq!(lab.session().lanes().now().pins.len(), entry.run().commands.len(), "{name}");
         let world = lab.session().world();
         assert_eq!(world.first_disturbed_us(), Some(world.now_us()), "{name}");
-        assert!(lab.session().lanes_now().pins.iter().any(|named| named.pin.command.disturbs()), "{name}");
+        assert!(lab.session().lanes().now().pins.iter().any(|named| named.pin.command.disturbs()), "{name}");
     }
 }

@@ -42,7 +42,7 @@ impl Lab {
     }
 
     fn pin_named(&self, label: &str) -> PinId {
-        self.session().lanes_now().pins.iter().rfind(|named| named.label == label).expect(label).pin.id
+        self.session().lanes().now().pins.iter().rfind(|named| named.label == label).expect(label).pin.id
     }
 
     fn open_pin(&mut self, label: &str) {
@@ -100,7 +100,7 @@ fn a_cancelled_merge_was_aborted_and_the_headline_names_all_nodes_that_are_down(
     lab.open_pin("cancel");
     lab.run("#pin-switch");
     assert_eq!(
-        lab.session().differences()[0],
+        lab.session().pins().differences()[0],
         "The merge at 320 ms has not finished by 3.00 s. Before, it was aborted at 822 ms."
     );
     lab.send(Msg::Lanes(LanesMsg::GoTo(500_000)));
@@ -119,7 +119,7 @@ fn a_refused_merge_begins_with_the_vote_and_the_step_of_another_request_has_its_
     lab.open_pin("members");
     lab.run("#pin-switch #pin-switch");
     assert_eq!(
-        lab.session().differences()[0],
+        lab.session().pins().differences()[0],
         "The merge at 320 ms is aborted at 398 ms. Before, it took 1.01 s."
     );
 }
@@ -219,7 +219,7 @@ fn the_first_difference_is_about_the_keys_and_the_data_that_an_edit_has_hit() {
     let first_after = |scenario: String, presses: &str| {
         let mut lab = Lab::at_ms(&scenario, 2_000);
         lab.run(presses);
-        lab.session().differences()[0].clone()
+        lab.session().pins().differences()[0].clone()
     };
     assert_eq!(
         first_after(
@@ -271,7 +271,7 @@ fn an_entry_that_a_resumed_leader_loses_at_once_has_its_card() {
 fn the_worst_crash_of_a_merge_takes_three_actions_and_gives_the_run_that_it_has_promised() {
     let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms merge c1 with c2"), 300);
     lab.run("#pin-2 #map-show");
-    let (_, worst) = lab.session().fault_map().unwrap().worst.clone().unwrap();
+    let (_, worst) = lab.session().aids().fault_map().unwrap().worst.clone().unwrap();
     let [now, before] =
         [worst.cost, worst.usual].map(|cost| total(Total { is_open: false, us: cost.downtime_us.unwrap() }));
     let change = format!("downtime is {now} instead of {before}");
@@ -285,7 +285,7 @@ fn the_worst_crash_of_a_merge_takes_three_actions_and_gives_the_run_that_it_has_
     let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}at 300ms merge c1 with c2\nat 310ms crash n6"), 300);
     lab.run("#pin-3 #map-worst");
     let [.., crash] = &lab.session().run().commands[..] else { panic!("no commands") };
-    let (_, worst) = lab.session().fault_map().unwrap().worst.as_ref().unwrap();
+    let (_, worst) = lab.session().aids().fault_map().unwrap().worst.as_ref().unwrap();
     assert_eq!((lab.session().run().commands.len(), crash.at_us), (4, worst.time.start));
 }
 
@@ -368,14 +368,14 @@ fn in_random_runs_a_row_names_exactly_what_it_removes_and_promises_its_downtime(
         crashes.into_iter().take(3).for_each(|crash| lab.command(crash));
         lab.send(Msg::Lanes(LanesMsg::Show(Detail::Nodes)));
         lab.open_item(LaneItem::Downtime(2_000_000));
-        let Some(why) = lab.session().why() else { continue };
+        let Some(why) = lab.session().aids().why() else { continue };
         let end_us = why.own.as_ref().unwrap().end_us;
-        let early_fault_us = lab.session().lanes_now().tracks.early_fault_us(end_us);
+        let early_fault_us = lab.session().lanes().now().tracks.early_fault_us(end_us);
         for pin in why.variants.iter().map(|variant| variant.without[0]).collect::<Vec<_>>() {
             let row = lab.text(&format!("without-{}", pin.0));
             lab.run(&format!("#without-{}", pin.0));
             let off =
-                lab.session().lanes_now().pins.iter().filter(|named| !named.pin.is_on && !named.is_hidden);
+                lab.session().lanes().now().pins.iter().filter(|named| !named.pin.is_on && !named.is_hidden);
             let label = match off.collect::<Vec<_>>()[..] {
                 [only] => only.title.clone(),
                 [one, _] if let Command::CutLink { from, to } = one.pin.command => {
@@ -471,7 +471,7 @@ fn of_the_worst_outcome_the_worst_case_is_that_with_the_longest_downtime() {
         at 900ms crash n1";
     let mut lab = Lab::at_ms(&with_seed(FIVE, 21, rest), 1_200);
     lab.open_pin("partition");
-    let map = lab.session().fault_map().unwrap();
+    let map = lab.session().aids().fault_map().unwrap();
     let (_, worst) = map.worst.as_ref().unwrap();
     let alike =
         map.rows.iter().flat_map(|(_, regions)| regions).filter(|region| region.outcome == worst.outcome);

@@ -71,7 +71,7 @@ impl Lab {
     }
 
     pub fn time_of(&self, pin: PinId) -> u64 {
-        self.session().pin(pin).expect("a pin").pin.at_us
+        self.session().lanes().pin(pin).expect("a pin").pin.at_us
     }
 }
 
@@ -103,7 +103,8 @@ fn a_drag_is_shown_at_once_and_becomes_one_edit_that_survives_a_reload() {
     let outage_us = lab.time_of(RESTART_OF_N1) - lab.time_of(CRASH_OF_N1);
     lab.point(Phase::Down, lab.on_lane(NodeId(1), lab.time_of(CRASH_OF_N1)));
     lab.point(Phase::Move, lab.on_lane(NodeId(2), 700_000));
-    let target = lab.session().snap_targets().iter().find(|target| target.words == "when J is committed");
+    let target =
+        lab.session().pins().snap_targets().iter().find(|target| target.words == "when J is committed");
     let at_us = target.expect("the run without the crash commits J").at_us;
     let near = lab.on_lane(NodeId(3), at_us).plus(pt(4.0, 0.0));
     lab.point(Phase::Move, near);
@@ -147,7 +148,7 @@ fn a_pin_that_is_switched_off_is_measured_and_its_repair_says_why_it_is_hollow()
     let note = lab.text("lanes-note");
     assert!(note.starts_with("The downtime is 458 ms instead of 1.20 s."), "{note}");
     assert!(note.contains("The split at 489 ms takes 502 ms instead of 1.24 s."), "{note}");
-    assert_eq!(lab.session().differences()[4], "The write at 925 ms takes 515 ms instead of 1.09 s.");
+    assert_eq!(lab.session().pins().differences()[4], "The write at 925 ms takes 515 ms instead of 1.09 s.");
     assert!(lab.text("outline-lanes").contains("crash n5. This command is switched off."));
     lab.run("#lanes-later #lanes-later #pin-6");
     assert_eq!(lab.text("pin-idle"), "It does not work here: n5 is already running.");
@@ -221,7 +222,7 @@ fn figures_and_lessons_have_neither_pins_nor_a_future() {
     for url in ["embed?preset=five", "?scenario=chapter-2&step=3", "?lesson=level-2-whose-log"] {
         let mut lab = Lab::open(url);
         lab.command(Command::Crash { node: NodeId(2) });
-        let now = lab.session().lanes_now();
+        let now = lab.session().lanes().now();
         assert!(lab.picture().is_slim && now.pins.is_empty() && now.end_us <= now.played_us, "{url}");
     }
 }
@@ -277,11 +278,11 @@ fn a_comparison_covers_what_was_played_and_ends_with_the_next_command() {
         "{}",
         lab.text("lanes-note")
     );
-    assert_eq!(lab.session().lanes_before().unwrap().end_us, 6_000_000);
+    assert_eq!(lab.session().lanes().before().unwrap().end_us, 6_000_000);
     lab.play_for_ms(7_000);
-    assert_eq!(lab.session().lanes_before().unwrap().end_us, 9_000_000);
+    assert_eq!(lab.session().lanes().before().unwrap().end_us, 9_000_000);
     lab.run("#offer-write");
-    assert!(lab.session().before_branch().is_none());
+    assert!(lab.session().lanes().before_branch().is_none());
 }
 
 #[test]
@@ -292,12 +293,12 @@ fn the_sentence_puts_the_outcome_of_a_split_first_but_does_not_repeat_the_edit()
     ] {
         let mut lab = Lab::with_scenario(SLOW_WRITE);
         lab.run(presses);
-        assert_eq!(lab.session().differences()[0], sentence);
+        assert_eq!(lab.session().pins().differences()[0], sentence);
     }
     let mut lab = Lab::with_scenario(&SLOW_WRITE.replace("restart n5", ""));
     lab.run("#pin-5 #pin-switch");
     assert_eq!(
-        lab.session().differences()[0],
+        lab.session().pins().differences()[0],
         "The split at 489 ms has not finished by 4.00 s. Before, it took 1.24 s."
     );
 }

@@ -153,7 +153,7 @@ fn the_page_hides_what_happens_after_an_open_question() {
             if matches!(beat.says, Says::Question { .. }) && end_us > now_us {
                 questions += 1;
                 assert_eq!((line.head_us, line.past, line.redo), (now_us, false, None), "{}", lesson.name);
-                let rows = session.lanes_now().rows(Detail::Clusters, &(0..u64::MAX));
+                let rows = session.lanes().now().rows(Detail::Clusters, &(0..u64::MAX));
                 assert!(
                     rows.iter().flat_map(|row| &row.bars).all(|bar| bar.until_us <= now_us),
                     "{}",

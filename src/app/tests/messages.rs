@@ -32,7 +32,7 @@ fn step(session: &mut Session, count: usize) {
 
 fn after_election() -> Session {
     let mut session = Session::with_chance(Preset::Five, 3, Chance::Keyed);
-    session.allow_pins(true);
+    session.pins_mut().allow(true);
     step(&mut session, 3);
     session
 }

@@ -84,7 +84,7 @@ fn placements_by_hand_are_undone_one_by_one() {
 fn a_placement_moves_with_its_cut_and_is_also_a_pin_of_its_own() {
     let (mut lab, node) = with_drawn_cut();
     let [placement, cut] = [PinId(1), PinId(2)];
-    assert_eq!(lab.session().pin(placement).unwrap().label, format!("beside {node}"));
+    assert_eq!(lab.session().lanes().pin(placement).unwrap().label, format!("beside {node}"));
     lab.send(Msg::Act(Action::Pin(PinAction::Edit(Edit::Move { pin: cut, at_us: 1_200_000, node: None }))));
     lab.wait();
     assert_eq!([placement, cut].map(|pin| lab.time_of(pin)), [1_200_000; 2]);

@@ -16,7 +16,7 @@ const RESTART: PinId = PinId(2);
 
 /// Under load, n1 crashes early and restarts late. The cursor is at the beginning.
 fn make_long(session: &mut Session) {
-    session.allow_pins(true);
+    session.pins_mut().allow(true);
     session.act(Action::Do(Command::Load { clients: 16, pause_us: 1_000 }));
     session.play_to(CRASH_US);
     session.act(Action::Do(Command::Crash { node: NodeId(1) }));
@@ -53,11 +53,11 @@ fn an_edit_shows_its_progress_and_a_newer_one_replaces_it() {
     let first = session.progress().expect("the replay is not finished");
     work_one_slice(&mut session);
     assert_ne!(session.progress().expect("one slice is not enough"), first);
-    assert_eq!((time_of_crash(&session), session.pin(CRASH).unwrap().pin.at_us), (CRASH_US, 600_000));
+    assert_eq!((time_of_crash(&session), session.lanes().pin(CRASH).unwrap().pin.at_us), (CRASH_US, 600_000));
 
     session.act(Action::Pin(PinAction::Adjust { pin: CRASH, at_us: 700_000, node: Some(NodeId(2)) }));
     session.act(moved(800_000));
-    assert_eq!(session.pin(CRASH).unwrap().pin.at_us, 800_000, "it does not wait for the first one");
+    assert_eq!(session.lanes().pin(CRASH).unwrap().pin.at_us, 800_000, "it does not wait for the first one");
     session.finish_replays();
     expected.edit(&Edit::Move { pin: CRASH, at_us: 800_000, node: Some(NodeId(2)) }).unwrap();
     expected.play_to(800_000);
@@ -96,14 +96,14 @@ fn after_a_reload_the_pins_are_found_in_slices() {
     let history = saved.replay(None).finish();
     let mut again = session.blank();
     again.restore(saved, history);
-    again.allow_pins(true);
+    again.pins_mut().allow(true);
     again.refresh();
-    assert!(again.is_reading_pins() && again.pin(CRASH).is_none());
+    assert!(again.pins().are_being_read() && again.lanes().pin(CRASH).is_none());
     // A command must not be given before the lab knows that later pins depend on it.
     again.act(Action::Do(Command::Crash { node: NodeId(3) }));
     again.finish_replays();
     again.refresh();
-    assert_eq!((again.lanes_now().pins.len(), again.undoable().as_deref()), (4, Some("crash n3")));
+    assert_eq!((again.lanes().now().pins.len(), again.undoable().as_deref()), (4, Some("crash n3")));
     assert!(again.history().undoes_edit());
 }
 
@@ -138,10 +138,10 @@ fn a_pin_that_is_dragged_during_a_replay_moves_and_two_waiting_switches_cancel_o
         session.act(Action::Pin(PinAction::Edit(Edit::Switch { pin: RESTART, on: false })));
     }
     session.pick_up(LOAD, &(0..1_000_000));
-    session.hold_at(10_000, None);
+    session.pins_mut().hold_at(10_000, None);
     session.work_on_replays(|| true);
-    assert_eq!(session.pin(CRASH).unwrap().pin.at_us, 600_000, "the drag shows the changed run");
-    let edit = session.let_go().expect("the pin is still held");
+    assert_eq!(session.lanes().pin(CRASH).unwrap().pin.at_us, 600_000, "the drag shows the changed run");
+    let edit = session.pins_mut().let_go().expect("the pin is still held");
     session.act(Action::Pin(PinAction::Edit(edit)));
     session.finish_replays();
     let times_us: Vec<u64> = session.run().commands.iter().map(|timed| timed.at_us).collect();

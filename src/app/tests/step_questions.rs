@@ -156,7 +156,7 @@ fn each_step_of_random_runs_has_a_question_with_an_answer() {
         let end_us = run.last_command_us();
         lab.app.page.session.load(run, end_us);
         lab.send(Msg::Lanes(LanesMsg::Show(Detail::Nodes)));
-        let tracks = lab.session().lanes_now().tracks.clone();
+        let tracks = lab.session().lanes().now().tracks.clone();
         for record in tracks.lineage().iter() {
             let mut asked = BTreeSet::new();
             for step in tracks.steps(record.cluster, &(0..end_us)) {

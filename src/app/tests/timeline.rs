@@ -79,8 +79,8 @@ fn a_step_has_a_duration_only_if_its_bar_is_the_whole_phase() {
     lab.run("#lanes-toggle #random-faults Space");
     lab.play_for_ms(6_000);
     lab.run("#lanes-fit");
-    let tracks = lab.session().lanes_now().tracks;
-    let end_us = lab.session().lanes_now().end_us;
+    let tracks = lab.session().lanes().now().tracks;
+    let end_us = lab.session().lanes().now().end_us;
     let phases = tracks.phases(ClusterId(1), &(0..end_us));
     let (timed, others): (Vec<&Bar>, Vec<&Bar>) =
         lab.picture().steps().partition(|bar| bar.duration_us.is_some());

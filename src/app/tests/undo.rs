@@ -152,7 +152,7 @@ fn work(session: &Session) -> String {
 
 fn sandbox(seed: u64) -> Session {
     let mut session = Session::new(Preset::Three, seed);
-    session.allow_pins(true);
+    session.pins_mut().allow(true);
     session.refresh();
     session
 }
@@ -162,7 +162,7 @@ fn reloaded(session: &Session) -> Session {
     let mut again = session.blank();
     let history = saved.replay(None).finish();
     again.restore(saved, history);
-    again.allow_pins(true);
+    again.pins_mut().allow(true);
     again.refresh();
     again
 }
@@ -177,7 +177,7 @@ fn act(session: &mut Session, action: Action) {
 fn act_at_random(session: &mut Session, rng: &mut Rng) {
     let node = NodeId(1 + rng.below(3) as u32);
     let at_us = rng.below(session.history().branch().head().at_us + 1);
-    let pins: Vec<PinId> = session.lanes_now().pins.iter().map(|named| named.pin.id).collect();
+    let pins: Vec<PinId> = session.lanes().now().pins.iter().map(|named| named.pin.id).collect();
     let pin = rng.pick(&pins).copied().unwrap_or_default();
     let ids: Vec<BranchId> = session.history().branches().map(recraft_history::Branch::id).collect();
     let branch = *rng.pick(&ids).expect("a branch");

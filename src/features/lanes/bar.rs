@@ -59,12 +59,12 @@ pub fn footer(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Ele
 /// The branches and the words. While there is more to say than a hint, the style sheet takes room from the buttons that follow.
 fn row(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
     let session = &page.session;
-    let has_before = session.before_branch().is_some();
+    let has_before = session.lanes().before_branch().is_some();
     if lanes.picture.is_slim || !(has_before || session.has_pins()) {
         return None;
     }
     let on = &page.on;
-    let is_unfolded = session.compared_branch().is_some();
+    let is_unfolded = session.lanes().compared_branch().is_some();
     let landing = landing(lanes, page);
     let is_dragging = landing.is_some();
     let mut sentence = p("").id("lanes-note").role("status").class_if("hint", !has_before && !is_dragging);
@@ -72,25 +72,25 @@ fn row(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
         sentence = sentence.on_click(act(on, toggle_before(page)));
     }
     // A selected fault is there to be moved, so what an edit has changed comes first. Its card explains the map.
-    let explains_map = session.fault_map().is_some()
-        && (!has_before || matches!(session.map_choice(), Some(MapChoice::Request(..))));
+    let explains_map = session.aids().fault_map().is_some()
+        && (!has_before || matches!(session.aids().map_choice(), Some(MapChoice::Request(..))));
     // The folded bar has two lines.
     let has_room = has_before
         && !is_dragging
         && !explains_map
         && !session.is_revising()
-        && session.differences().first().is_some_and(|first| columns(first) <= LINE_COLUMNS);
+        && session.pins().differences().first().is_some_and(|first| columns(first) <= LINE_COLUMNS);
     let text = match landing {
         _ if session.is_revising() => t!("The lanes still show the run before your change.").into(),
         Some(landing) => landing,
-        None if session.is_reading_pins() && session.awaits_pins() => {
+        None if session.pins().are_being_read() && session.pins().are_awaited() => {
             t!("Replaying the run to find its pins…").into()
         }
         None if explains_map => {
             t!("The outcome if the fault happens there, for this seed, without repairs.").into()
         }
-        None if has_before => session.differences().first().cloned().unwrap_or_default(),
-        None if session.awaits_pins() => {
+        None if has_before => session.pins().differences().first().cloned().unwrap_or_default(),
+        None if session.pins().are_awaited() => {
             t!("The last command is far ahead. The pins appear when the run gets closer to it.").into()
         }
         None if lanes.picture.rows.iter().any(|(row, _)| matches!(row.lane, Lane::Cluster(_))) => {
@@ -99,10 +99,10 @@ fn row(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
         None => t!("Drag a pin, or click a lane or a step.").into(),
     };
     let shown = if is_unfolded { DIFFERENCES_UNFOLDED } else { DIFFERENCES_FOLDED };
-    let others = session.differences().iter().take(shown).skip(1).cloned().collect::<Vec<_>>();
+    let others = session.pins().differences().iter().take(shown).skip(1).cloned().collect::<Vec<_>>();
     let others = (is_unfolded || has_room).then(|| span("hint").child(" ").child(paragraph(&others)));
     // The name of a branch is about an older edit. Beside the sentence about the latest one, it would mislead.
-    let branches = branches_menu(timeline, session.compared_branch(), on);
+    let branches = branches_menu(timeline, session.lanes().compared_branch(), on);
     Some(
         div("lanes-bar")
             .class_if("unfolded", is_unfolded)
@@ -136,8 +136,8 @@ fn note_button(page: &Page) -> Element {
 
 /// Shorten takes the place of Random faults as soon as a check fails.
 fn faults_button(page: &Page) -> Element {
-    if page.session.first_violation_us().is_some() {
-        let word = if page.session.is_shortening() { t!("Stop shortening") } else { t!("Shorten") };
+    if page.session.lanes().first_violation_us().is_some() {
+        let word = if page.session.aids().is_shortening() { t!("Stop shortening") } else { t!("Shorten") };
         let title = t!("Remove the pins that the failed check does not need");
         aid("shorten", Icon::Scissors, word, title, Msg::Act(Action::Pin(PinAction::Shorten)), page)
             .class("urgent")
@@ -152,7 +152,7 @@ fn faults_button(page: &Page) -> Element {
 /// While two runs are compared, it plays the present one with many seeds, including its later pins.
 fn what_if_button(page: &Page) -> Element {
     let session = &page.session;
-    if session.before_branch().is_some() && session.compared_branch().is_some() {
+    if session.lanes().before_branch().is_some() && session.lanes().compared_branch().is_some() {
         let many = button("button quiet").id("many-seeds").child(t!("Try with 200 seeds"));
         return many.on_click(press(&page.on, Msg::WhatIf(WhatIfMsg::OfWholeRun)));
     }
@@ -162,16 +162,16 @@ fn what_if_button(page: &Page) -> Element {
 
 fn landing(lanes: &Lanes, page: &Page) -> Option<String> {
     let session = &page.session;
-    session.trial()?;
+    session.pins().trial()?;
     let (PinKey::Command(id), _) = lanes.dragged_pin()? else { return None };
-    let named = session.pin(id)?;
+    let named = session.lanes().pin(id)?;
     let outcome = outcome_at(&named.pin, session);
     if outcome.is_some() && page.device.is_narrow() {
         return outcome;
     }
     let at = milliseconds(named.pin.at_us);
     let mut sentences =
-        vec![match session.snap_targets().iter().find(|target| target.at_us == named.pin.at_us) {
+        vec![match session.pins().snap_targets().iter().find(|target| target.at_us == named.pin.at_us) {
             Some(target) => {
                 t!("At {at} ms, {when}: {command}.", at, when = target.words, command = named.title)
             }

@@ -33,7 +33,7 @@ pub const CARD: &str = "lane-card";
 
 pub fn card(lanes: &Lanes, page: &Page) -> Option<Element> {
     Some(match lanes.selected.as_ref()? {
-        LaneItem::Pin(id) => of_pin(page.session.pin(*id)?, lanes, page),
+        LaneItem::Pin(id) => of_pin(page.session.lanes().pin(*id)?, lanes, page),
         LaneItem::Note(id) => notes::card(page.session.note(*id)?, &lanes.picture, page),
         LaneItem::Step(step) => of_step(present_step(lanes, &page.session).unwrap_or(step), page),
         LaneItem::Downtime(_) => downtime::card(page),
@@ -83,8 +83,14 @@ fn of_pin(NamedPin { pin, label, title, .. }: &NamedPin, lanes: &Lanes, page: &P
     };
     let is_cut = matches!(pin.command, Command::CutLink { .. });
     let is_recovery = matches!(pin.command, Command::ForceMembers { .. })
-        && page.session.lanes_now().pins.iter().any(|other| other.is_hidden && other.pin.at_us == pin.at_us);
-    let has_repair = page.session.lanes_now().pins.iter().any(|other| other.pin.fault() == Some(pin.id));
+        && page
+            .session
+            .lanes()
+            .now()
+            .pins
+            .iter()
+            .any(|other| other.is_hidden && other.pin.at_us == pin.at_us);
+    let has_repair = page.session.lanes().now().pins.iter().any(|other| other.pin.fault() == Some(pin.id));
     let place = pin.can_move().then(|| {
         div("row").child(time_field(pin, page)).child(pin.node().map(|node| node_menu(pin, node, page)))
     });
@@ -117,7 +123,7 @@ fn of_pin(NamedPin { pin, label, title, .. }: &NamedPin, lanes: &Lanes, page: &P
 
 fn time_field(pin: &Pin, page: &Page) -> Element {
     let id = pin.id;
-    let last_ms = page.session.lanes_now().end_us.max(pin.at_us).div_ceil(1_000);
+    let last_ms = page.session.lanes().now().end_us.max(pin.at_us).div_ceil(1_000);
     let change = page.on.reform(move |event: Event| match typed_time::read_us(&value_of(&event), last_ms) {
         Ok(at_us) => Msg::Act(Action::Pin(PinAction::Adjust { pin: id, at_us, node: None })),
         Err(why_not) => Msg::Complain(why_not),
@@ -144,13 +150,13 @@ fn node_menu(pin: &Pin, own: NodeId, page: &Page) -> Element {
     el("label")
         .class("field")
         .child(el("span").child(t!("Node")))
-        .child(menu.children(page.session.lanes_now().tracks.nodes().map(option)))
+        .child(menu.children(page.session.lanes().now().tracks.nodes().map(option)))
 }
 
 /// The lanes have already shown the run without this command, also in their pale future. As an edit, it is compared with that run.
 fn as_edit(mut act: Act, session: &Session) -> Act {
     if let Ok(Action::Do(command)) = &act.does
-        && !session.awaits_pins()
+        && !session.pins().are_awaited()
     {
         let timed = TimedCommand { at_us: session.world().now_us(), command: command.clone() };
         act.does = Ok(Action::Pin(PinAction::Edit(Edit::Add(timed))));
@@ -218,7 +224,7 @@ fn of_settings(page: &Page) -> Element {
 
 /// The step that the open card explains. After an edit, this is no longer the one that was clicked.
 fn present_step<'a>(lanes: &'a Lanes, session: &Session) -> Option<&'a Bar> {
-    let Subject::Step(cluster, us) = session.subject()? else { return None };
+    let Subject::Step(cluster, us) = session.aids().subject()? else { return None };
     lanes
         .picture
         .steps()
@@ -227,7 +233,7 @@ fn present_step<'a>(lanes: &'a Lanes, session: &Session) -> Option<&'a Bar> {
 
 /// People look for a gap between the two steps of a split. This says that there is none, if the second one begins at this time.
 fn between_steps(us: u64, session: &Session) -> Option<Element> {
-    let tracks = session.lanes_now().tracks;
+    let tracks = session.lanes().now().tracks;
     let is_border = |record: &ClusterRecord| {
         matches!(
             tracks.phase_changes(record.cluster, us)[..],
@@ -258,7 +264,7 @@ fn of_step(step: &Bar, page: &Page) -> Element {
     let name = step.labels.first().map_or("", String::as_str);
     // Other steps can interrupt a leader's time in office, so its step may begin long after its election.
     let is_office = step.fill == Fill::LedStep
-        && page.session.why().is_some_and(|why| matches!(why.question(), Question::Crown { .. }));
+        && page.session.aids().why().is_some_and(|why| matches!(why.question(), Question::Crown { .. }));
     let since = if is_office { String::new() } else { t!("from {at}", at = duration(step.from_us)) };
     frame(name, since, page)
         .child(why(page))

@@ -28,7 +28,7 @@ pub(super) fn card(page: &Page) -> Element {
 
 /// The card of the lane. It leads to each downtime, also from the keyboard.
 pub(super) fn list(page: &Page) -> Element {
-    let lanes = page.session.lanes_now();
+    let lanes = page.session.lanes().now();
     let now_us = page.session.world().now_us();
     let around = lanes.tracks.time_around(now_us, PHASES_AROUND);
     let time = around.start..around.end.min(lanes.end_us);

@@ -11,7 +11,7 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::lanes::{Bar, Detail, Fill, Lane, PinKey, PinState, Row, Shade, Sign, Window};
 use recraft_scene::palette::{Ink, rgb};
 use recraft_search::fault_map::{Fault, FaultMap, Outcome, Region};
-use recraft_session::aids::{FaultKind, MapChoice, can_be_mapped, has_map};
+use recraft_session::aids::{FaultKind, MapChoice, can_be_mapped, has_map, second_fault};
 use recraft_session::{PinAction, Session};
 
 use super::map_summary::summary;
@@ -37,7 +37,7 @@ impl Lanes {
         self.select(Some(LaneItem::Pin(request)), page);
         self.map_kind = kind;
         self.dropped = None;
-        if let Some(named) = page.session.pin(request) {
+        if let Some(named) = page.session.lanes().pin(request) {
             self.window = Window { at_us: named.pin.at_us, share: START_SHARE };
             self.scrolled_at_us = Some(page.session.world().now_us());
         }
@@ -56,7 +56,7 @@ impl Lanes {
     pub(super) fn map_choice(&self, session: &Session) -> Option<MapChoice> {
         let selected = match self.selected {
             Some(LaneItem::Pin(id)) => {
-                session.lanes_of_run().pins.iter().find(|named| named.pin.id == id).map(|named| &named.pin)
+                session.lanes().of_run().pins.iter().find(|named| named.pin.id == id).map(|named| &named.pin)
             }
             _ => None,
         };
@@ -65,10 +65,10 @@ impl Lanes {
             _ => None,
         };
         if let Some((PinKey::Command(pin), _)) = self.dragged_pin()
-            && session.trial().is_some()
+            && session.pins().trial().is_some()
         {
             // While any other pin is held, the lanes show a run for which the map does not hold.
-            return if has_map(&session.pin(pin)?.pin) {
+            return if has_map(&session.lanes().pin(pin)?.pin) {
                 Some(MapChoice::Fault { pin, request })
             } else {
                 None
@@ -83,14 +83,14 @@ impl Lanes {
 
 /// Puts the regions on the rows of the present run. A partition or a cut link has them on the lane of its pin.
 pub(super) fn add_regions<'a>(rows: impl Iterator<Item = &'a mut Row>, session: &Session, time: &Range<u64>) {
-    let Some(map) = session.fault_map() else { return };
+    let Some(map) = session.aids().fault_map() else { return };
     for row in rows.filter(|row| !row.is_before) {
         for mark in &mut row.pins {
-            if matches!(mark.id, PinKey::Command(id) if session.left_out_of_map().contains(&id)) {
+            if matches!(mark.id, PinKey::Command(id) if session.aids().left_out_of_map().contains(&id)) {
                 mark.state = PinState::Off;
             }
         }
-        let is_here = |fault: &Fault| match (fault.node(), session.map_choice()) {
+        let is_here = |fault: &Fault| match (fault.node(), session.aids().map_choice()) {
             (Some(node), _) => row.lane == Lane::Node(node),
             (None, Some(MapChoice::Fault { pin, .. })) => {
                 row.pins.iter().any(|mark| mark.id == PinKey::Command(pin))
@@ -128,12 +128,17 @@ pub(super) fn add_regions<'a>(rows: impl Iterator<Item = &'a mut Row>, session: 
 
 /// Lanes that are folded into clusters get a lane for each node of the map.
 pub(super) fn add_missing_lanes(rows: &mut Vec<Row>, session: &Session) {
-    let nodes =
-        session.fault_map().into_iter().flat_map(|map| &map.rows).filter_map(|(fault, _)| fault.node());
+    let nodes = session
+        .aids()
+        .fault_map()
+        .into_iter()
+        .flat_map(|map| &map.rows)
+        .filter_map(|(fault, _)| fault.node());
     let missing: Vec<NodeId> =
         nodes.filter(|node| rows.iter().all(|row| row.lane != Lane::Node(*node))).collect();
     // A selected fault must stay under the pointer.
-    let index = if matches!(session.map_choice(), Some(MapChoice::Request(..))) { 0 } else { rows.len() };
+    let index =
+        if matches!(session.aids().map_choice(), Some(MapChoice::Request(..))) { 0 } else { rows.len() };
     rows.splice(
         index..index,
         missing.into_iter().map(|node| Row::new(Lane::Node(node), session.names().of(node))),
@@ -205,7 +210,7 @@ fn look(outcome: Outcome) -> Look {
 }
 
 fn words_at(node: Option<NodeId>, at_us: u64, session: &Session) -> Option<String> {
-    let map = session.fault_map()?;
+    let map = session.aids().fault_map()?;
     let (_, regions) = map.rows.iter().find(|(fault, _)| fault.node() == node)?;
     Some(region_words(regions.iter().find(|region| region.time.contains(&at_us))?, map))
 }
@@ -215,7 +220,7 @@ pub(super) fn outcome_at(pin: &Pin, session: &Session) -> Option<String> {
     let outcome = words_at(pin.node(), pin.at_us, session)?;
     Some(t!(
         "For {request}, with this seed and no later commands: {outcome}.",
-        request = request_name(session.mapped_request()?),
+        request = request_name(session.aids().mapped_request(session.lanes())?),
         outcome
     ))
 }
@@ -223,12 +228,12 @@ pub(super) fn outcome_at(pin: &Pin, session: &Session) -> Option<String> {
 /// The part of a pin's card that explains the map. `None` if this pin shows no map.
 pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Option<Element> {
     let session = &page.session;
-    let choice = session.map_choice()?;
+    let choice = session.aids().map_choice()?;
     let frame = section("why-part")
         .id("fault-map")
         .label(t!("Where can this fail?"))
-        .truth("aria-busy", session.is_mapping());
-    let Some(request) = session.mapped_request() else {
+        .truth("aria-busy", session.aids().is_mapping());
+    let Some(request) = session.aids().mapped_request(session.lanes()) else {
         return Some(frame.child(
             p("dim small").child(t!(
                 "Add a write, a split or a merge. Then the lanes show what this fault does to it."
@@ -237,7 +242,7 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
     };
     let name = request_name(request);
     let at = duration(request.at_us);
-    let down = match session.second_fault(request) {
+    let down = match second_fault(request, session.lanes()) {
         Some((node, Edit::Switch { on: false, .. })) => Some(session.names().of(node)),
         _ => None,
     };
@@ -258,7 +263,7 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
             t!("What becomes of {request} at {at} if you move this fault?", request = name, at)
         }
     };
-    let result = match session.fault_map() {
+    let result = match session.aids().fault_map() {
         None => p("dim").child(t!("Replaying the run…")),
         Some(map) if map.runs == 0 => {
             p("dim").child(t!("There is no map, because the request or the fault does not work here."))
@@ -282,7 +287,7 @@ pub(super) fn card_part(pin: &Pin, aimed_at: Option<NodeId>, page: &Page) -> Opt
 
 /// The action that closes the map of a request.
 pub(super) fn hide_button(page: &Page) -> Option<Element> {
-    let MapChoice::Request(request, _) = page.session.map_choice()? else { return None };
+    let MapChoice::Request(request, _) = page.session.aids().map_choice()? else { return None };
     let hide = Msg::Lanes(LanesMsg::Map(request, None));
     Some(button("button").id("map-hide").on_click(press(&page.on, hide)).child(t!("Hide the map")))
 }
@@ -312,7 +317,11 @@ fn offer_at_cursor(node: NodeId, page: &Page) -> Option<Element> {
 
 /// Says how many pins a fault at this time switches off, so that the run ends as the map says. `None` if there are none.
 pub(super) fn side_effect(at_us: u64, session: &Session) -> Option<String> {
-    let replaced = session.replaced_by_fault(at_us).into_iter().filter_map(|id| session.pin(id));
+    let replaced = session
+        .aids()
+        .replaced_by_fault(at_us, session.lanes())
+        .into_iter()
+        .filter_map(|id| session.lanes().pin(id));
     let count = replaced.filter(|named| !named.is_hidden).count();
     if count == 0 {
         return None;
@@ -329,7 +338,7 @@ fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Ele
         button("button").id(id).on_click(press(&page.on, Msg::Lanes(LanesMsg::Map(request.id, kind))))
     };
     let MapChoice::Request(_, chosen) = choice else {
-        let is_victim = page.session.second_fault(request).map(|(node, _)| node) == selected.node();
+        let is_victim = second_fault(request, page.session.lanes()).map(|(node, _)| node) == selected.node();
         return div("row").child(if is_victim { None } else { second_fault_button(request, None, page) });
     };
     let option = |id, kind| show(id, Some(kind)).truth("aria-pressed", kind == chosen);
@@ -341,7 +350,7 @@ fn choices(choice: MapChoice, request: &Pin, selected: &Pin, page: &Page) -> Ele
 
 /// Says that the map of a request is without the faults that follow it.
 fn left_out(session: &Session) -> Option<Element> {
-    let mut pins = session.left_out_of_map().iter().filter_map(|&id| session.pin(id));
+    let mut pins = session.aids().left_out_of_map().iter().filter_map(|&id| session.lanes().pin(id));
     let first = pins.find(|named| !named.is_hidden)?;
     let text = t!("This map leaves out “{command}”, and any later fault or load.", command = first.title);
     Some(p("small").id("map-other").child(text))
@@ -374,13 +383,13 @@ fn limits(map: &FaultMap, page: &Page) -> Element {
             t!("A check has already failed before the request. The map can miss further violations.").into(),
         );
     }
-    if matches!(page.session.map_choice(), Some(MapChoice::Fault { .. })) {
+    if matches!(page.session.aids().map_choice(), Some(MapChoice::Fault { .. })) {
         sentences.push(t!("After the request has ended, the map shows the effect on the clusters.").into());
     }
     if map.stops_load {
         sentences.push(t!("The load stops where the map begins.").into());
     }
-    if (2..page.session.lanes_now().tracks.nodes().len()).contains(&map.rows.len()) {
+    if (2..page.session.lanes().now().tracks.nodes().len()).contains(&map.rows.len()) {
         sentences.push(t!("The map has only {count} of the nodes.", count = map.rows.len()));
     }
     let explore = button("link")

@@ -86,7 +86,7 @@ fn placement(fault: &Fault, case: &Case, choice: MapChoice, page: &Page) -> Vec<
     let messages = match (choice, fault.node()) {
         (MapChoice::Fault { pin, .. }, node) => {
             // At the same time, the fault could come before a command that its copy already had.
-            let pins = page.session.lanes_of_run().pins;
+            let pins = page.session.lanes().of_run().pins;
             let follows_command = pins.iter().any(|named| named.pin.at_us == at_us && named.pin.id > pin);
             vec![LanesMsg::Edit(PinAction::Adjust { pin, at_us: at_us + u64::from(follows_command), node })]
         }

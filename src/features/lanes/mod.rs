@@ -186,7 +186,7 @@ impl Lanes {
         if detail != Detail::Steps
             && !page.playback().is_moving()
             && let Some(latest) =
-                page.session.lanes_now().pins.iter().rfind(|named| named.pin.at_us <= now_us)
+                page.session.lanes().now().pins.iter().rfind(|named| named.pin.at_us <= now_us)
         {
             self.window = Window { at_us: latest.pin.at_us, share: CURSOR_SHARE };
             self.scrolled_at_us = Some(now_us);
@@ -201,7 +201,7 @@ impl Lanes {
     fn show_pin(&mut self, id: PinId, page: &mut Page) {
         self.show(Detail::Nodes, page);
         self.select(Some(LaneItem::Pin(id)), page);
-        if let Some(named) = page.session.pin(id) {
+        if let Some(named) = page.session.lanes().pin(id) {
             self.window = Window { at_us: named.pin.at_us, share: CURSOR_SHARE };
             self.scrolled_at_us = Some(page.session.world().now_us());
         }
@@ -211,7 +211,7 @@ impl Lanes {
     /// Shows a shortened run from its first fault or request, although the cursor is at the failed check.
     pub fn scroll_to_first_cause(&mut self, page: &Page) {
         if let Some(first) =
-            page.session.lanes_now().pins.iter().find(|named| named.pin.settings_change().is_none())
+            page.session.lanes().now().pins.iter().find(|named| named.pin.settings_change().is_none())
         {
             self.window = Window { at_us: first.pin.at_us, share: map::START_SHARE };
             self.scrolled_at_us = Some(page.session.world().now_us());
@@ -247,7 +247,7 @@ impl Lanes {
             page.session.act(Action::Select(None));
             page.places.turn_to_state();
             let subject = subject_of(item, page.session.world().now_us());
-            page.session.inquire(subject);
+            page.session.aids_mut().inquire(subject);
             self.keep_in_view(item, page);
             // The question is at the top of the card.
             browser::scroll_to_start(column::PANEL);
@@ -264,7 +264,7 @@ impl Lanes {
             return;
         }
         let at_us = match *item {
-            LaneItem::Pin(id) => page.session.pin(id).map(|named| named.pin.at_us),
+            LaneItem::Pin(id) => page.session.lanes().pin(id).map(|named| named.pin.at_us),
             LaneItem::Note(id) => page.session.note(id).map(|note| note.at_us),
             LaneItem::Lane(_) | LaneItem::Step(_) | LaneItem::Downtime(_) => None,
         };
@@ -305,12 +305,12 @@ impl Lanes {
         };
         picture.drag = None;
         if let Some((id, origin)) = self.dragged_pin()
-            && session.trial().is_some()
+            && session.pins().trial().is_some()
         {
             picture.selected = Some(id);
             picture.drag = Some(Drag {
                 origin,
-                targets_us: session.snap_targets().iter().map(|target| target.at_us).collect(),
+                targets_us: session.pins().snap_targets().iter().map(|target| target.at_us).collect(),
             });
         }
         if picture == self.picture {
@@ -326,7 +326,7 @@ impl Lanes {
     fn follow_selection(&mut self, page: &mut Page) {
         let session = &page.session;
         let is_gone = match self.selected {
-            Some(LaneItem::Pin(id)) => session.pin(id).is_none() && !session.is_reading_pins(),
+            Some(LaneItem::Pin(id)) => session.lanes().pin(id).is_none() && !session.pins().are_being_read(),
             Some(LaneItem::Note(id)) => session.note(id).is_none(),
             Some(LaneItem::Lane(_) | LaneItem::Step(_) | LaneItem::Downtime(_)) | None => false,
         };
@@ -336,7 +336,7 @@ impl Lanes {
         }
         let session = &mut page.session;
         if self.selected.is_none() && session.selection().is_none() {
-            session.inquire(None);
+            session.aids_mut().inquire(None);
         }
         session.drop_empty_notes(if let Some(LaneItem::Note(id)) = self.selected { Some(id) } else { None });
         session.choose_map(self.map_choice(session));
@@ -380,7 +380,7 @@ impl Lanes {
             page.places.lanes.is_none() && page.places.level.is_none() && !page.device.is_narrow();
         if !is_undecided
             || !page.has_run()
-            || !page.session.lanes_now().pins.iter().any(|named| named.pin.command.disturbs())
+            || !page.session.lanes().now().pins.iter().any(|named| named.pin.command.disturbs())
         {
             return;
         }
@@ -442,7 +442,7 @@ fn go_to(us: u64, page: &mut Page) {
     match page.activities.log_mut() {
         Some(log) => log.act(&Action::Travel(Travel::To(us))),
         None => {
-            let us = us.min(page.session.lanes_now().end_us);
+            let us = us.min(page.session.lanes().now().end_us);
             if us > page.session.history().branch().head().at_us {
                 page.session.reach(us);
             }

@@ -38,8 +38,8 @@ pub fn space(page: &Page, width: f32) -> Space {
 }
 
 pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -> Picture {
-    let now = session.lanes_now();
-    let before = if detail == Detail::Steps { None } else { session.lanes_before() };
+    let now = session.lanes().now();
+    let before = if detail == Detail::Steps { None } else { session.lanes().before() };
     let end_us = end_of_axis(session, &now);
     let mut time = 0..end_us;
     if !space.fits_whole_time {
@@ -51,11 +51,11 @@ pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -
 
     let mut rows = rows_of_now(session, detail, &time);
     // The axis makes room for the map of a request. Under a selected fault it must not move, because a drag may follow.
-    if matches!(session.map_choice(), Some(MapChoice::Request(..))) {
+    if matches!(session.aids().map_choice(), Some(MapChoice::Request(..))) {
         map::add_regions(rows.iter_mut(), session, &time);
     }
     if let Some(before) = before {
-        let is_unfolded = session.compared_branch().is_some();
+        let is_unfolded = session.lanes().compared_branch().is_some();
         let mut earlier = rows_of(session, &before, if is_unfolded { detail } else { Detail::Steps }, &time);
         if !is_unfolded && !session.sees_only_own_node() {
             earlier.push(before.row_of_downtime(&time));
@@ -77,7 +77,7 @@ pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -
 
 /// The rows of the present run, with those for the notes and the map.
 pub fn rows_of_now(session: &Session, detail: Detail, time: &Range<u64>) -> Vec<Row> {
-    let mut rows = rows_of(session, &session.lanes_now(), detail, time);
+    let mut rows = rows_of(session, &session.lanes().now(), detail, time);
     if detail != Detail::Steps && session.has_pins() {
         if !session.notes().is_empty() {
             let below_downtime =

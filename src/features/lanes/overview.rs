@@ -23,7 +23,7 @@ pub(super) fn overview(picture: &Picture, page: &Page) -> Element {
 
     let mut marks = Vec::new();
     let mut free_x = 0.0;
-    let pins = if session.has_pins() { session.lanes_now().pins } else { &[] };
+    let pins = if session.has_pins() { session.lanes().now().pins } else { &[] };
     for named in pins {
         let x = picture.axis.x(named.pin.at_us);
         if (free_x..picture.width).contains(&x) {

@@ -149,11 +149,11 @@ impl Lanes {
     fn hold(&self, id: PinId, pin: PressedPin, way: Point, page: &mut Page) {
         let session = &mut page.session;
         // Its old time is a target, too, so that a move to another lane can keep it.
-        let targets_us = session.snap_targets().iter().map(|target| target.at_us).chain([pin.at_us]);
+        let targets_us = session.pins().snap_targets().iter().map(|target| target.at_us).chain([pin.at_us]);
         let at_us = self.picture.snapped(self.picture.axis.x(pin.at_us) + way.x, targets_us, SNAP_PX);
         let at_us = at_us.min(self.picture.time_in_view().end.saturating_sub(1));
 
-        let mut node = session.pin(id).and_then(|named| named.pin.node());
+        let mut node = session.lanes().pin(id).and_then(|named| named.pin.node());
         let y = pin.frame.centre().y;
         if node.is_some()
             && let [Some(Lane::Node(_)), Some(Lane::Node(other))] =
@@ -161,12 +161,12 @@ impl Lanes {
         {
             node = Some(other);
         }
-        session.hold_at(at_us, node);
+        session.pins_mut().hold_at(at_us, node);
     }
 
     /// Puts a dragged pin back.
     pub(super) fn cancel_press(&mut self, page: &mut Page) {
-        page.session.let_go();
+        page.session.pins_mut().let_go();
         if let Some(PressedPin { id: PinKey::Note(id), at_us, .. }) =
             self.press.take().and_then(|press| press.pin)
         {
@@ -177,7 +177,7 @@ impl Lanes {
     fn release(&mut self, page: &mut Page) {
         let Some(press) = self.press.take() else { return };
         page.session.end_note_edit();
-        if let Some(edit) = page.session.let_go() {
+        if let Some(edit) = page.session.pins_mut().let_go() {
             page.act(Action::Pin(PinAction::Edit(edit)));
             self.dropped = Some((page.session.history().branch().id(), page.session.world().now_us()));
         }
@@ -224,7 +224,8 @@ impl Lanes {
                             && named.pin.command.client() == Some(client)
                     };
                     page.session
-                        .lanes_now()
+                        .lanes()
+                        .now()
                         .pins
                         .iter()
                         .rfind(is_its_pin)
@@ -237,16 +238,18 @@ impl Lanes {
             if let Some(Lane::Node(node)) = lane
                 && self.picture.has_crown_at(at)
             {
-                page.session.inquire(self.picture.bar_at(at).map(|bar| Subject::Crown(node, bar.from_us)));
+                page.session
+                    .aids_mut()
+                    .inquire(self.picture.bar_at(at).map(|bar| Subject::Crown(node, bar.from_us)));
             }
         }
     }
 
     fn click_on_map(&mut self, node: Option<NodeId>, at_us: u64, page: &mut Page) {
-        let Some(MapChoice::Fault { pin, .. }) = page.session.map_choice() else {
+        let Some(MapChoice::Fault { pin, .. }) = page.session.aids().map_choice() else {
             return self.aim(node, at_us, page);
         };
-        let has_node = page.session.pin(pin).is_some_and(|named| named.pin.node().is_some());
+        let has_node = page.session.lanes().pin(pin).is_some_and(|named| named.pin.node().is_some());
         page.act(Action::Pin(PinAction::Adjust { pin, at_us, node: if has_node { node } else { None } }));
     }
 
@@ -261,7 +264,10 @@ impl Lanes {
 /// Unfolds the lanes of Before, or folds them again.
 pub(super) fn toggle_before(page: &Page) -> Action {
     let session = &page.session;
-    let other =
-        if session.compared_branch().is_some() { None } else { session.before_branch().map(Branch::id) };
+    let other = if session.lanes().compared_branch().is_some() {
+        None
+    } else {
+        session.lanes().before_branch().map(Branch::id)
+    };
     Action::Travel(Travel::Compare(other))
 }

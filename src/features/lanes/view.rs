@@ -46,7 +46,7 @@ pub fn lanes(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Html {
     let has_letters = page.has_run()
         && !is_above_diagram
         && picture.is_slim
-        && page.session.lanes_now().tracks.lineage().iter().nth(1).is_some();
+        && page.session.lanes().now().tracks.lineage().iter().nth(1).is_some();
     let sheet = div("lanes-sheet")
         .style(format!("height:{:.0}px", picture.height))
         .child(slider(lanes, timeline, page))
@@ -192,7 +192,7 @@ fn before_button(picture: &Picture, page: &Page) -> Option<Element> {
         overlay(name_frame(*frame))
             .id("lanes-before")
             .label(t!("Show the lanes of both runs"))
-            .truth("aria-expanded", page.session.compared_branch().is_some())
+            .truth("aria-expanded", page.session.lanes().compared_branch().is_some())
             .on_click(act(&page.on, toggle_before(page))),
     )
 }
@@ -212,7 +212,7 @@ fn lane_buttons(picture: &Picture, page: &Page) -> Element {
         let made = opening(key.into(), frame).attr("data-roving", "true");
         Some(match key {
             PinKey::Command(id) => {
-                let named = page.session.pin(id)?;
+                let named = page.session.lanes().pin(id)?;
                 made.label(pin_words(named, page.session.names()))
                     .attr("aria-describedby", "pin-keys")
                     .on_key_down(pin_keys(&named.pin, page))
@@ -245,7 +245,7 @@ fn lane_buttons(picture: &Picture, page: &Page) -> Element {
 
 fn pin_keys(pin: &Pin, page: &Page) -> Callback<KeyboardEvent> {
     let Pin { id, at_us, is_on, .. } = *pin;
-    let nodes = || page.session.lanes_now().tracks.nodes();
+    let nodes = || page.session.lanes().now().tracks.nodes();
     let above: Option<NodeId> = pin.node().and_then(|own| nodes().take_while(|node| *node < own).last());
     let below = pin.node().and_then(|own| nodes().find(|node| *node > own));
     send(&page.on, move |event: KeyboardEvent| {
@@ -320,10 +320,10 @@ fn tip(lanes: &Lanes, at: Point, page: &Page) -> Option<Element> {
         log.log.said((us / EVENT_US) as usize)
     } else if let Some((pin, _)) = picture.pin_at(at, 0.0) {
         match pin.id {
-            PinKey::Command(id) => pin_words(page.session.pin(id)?, page.session.names()),
+            PinKey::Command(id) => pin_words(page.session.lanes().pin(id)?, page.session.names()),
             PinKey::Note(id) => notes::note_words(page.session.note(id)?),
         }
-    } else if picture.row_at(at.y)?.is_before && page.session.compared_branch().is_none() {
+    } else if picture.row_at(at.y)?.is_before && page.session.lanes().compared_branch().is_none() {
         t!("Show the lanes of both runs").into()
     } else if at.x < picture.plot().start || picture.lane_at(at.y) == Some(Lane::Settings) {
         return None;

@@ -27,7 +27,7 @@ pub fn lines(picture: &Picture, session: &Session) -> Vec<String> {
     if session.sees_only_own_node() {
         return Vec::new();
     }
-    let now = session.lanes_now();
+    let now = session.lanes().now();
     let view = picture.time_in_view();
     let pins = now.pins.iter().filter(|named| !named.is_hidden && view.contains(&named.pin.at_us));
     let mut lines: Vec<(u64, String)> =

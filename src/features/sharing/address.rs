@@ -204,7 +204,7 @@ impl<'a> OnStage<'a> {
 
     /// The card of the lesson, if others can get its captions. These belong to the script alone.
     fn card(self) -> Option<LessonCard> {
-        if self.session.compared_branch().is_some() {
+        if self.session.lanes().compared_branch().is_some() {
             return None;
         }
         self.session.lesson().filter(|card| !card.left)

@@ -387,7 +387,7 @@ impl Sharing {
         let same = coming.open_in(&mut session);
         session.origin.title = title.map(Rc::from);
         page.open(Opening::Shared(Box::new(session)));
-        if page.session.compared_branch().is_some() {
+        if page.session.lanes().compared_branch().is_some() {
             page.places.show_lanes(Detail::Nodes);
         } else if let Some(tab) = tab {
             page.places.show(tab);

@@ -122,7 +122,7 @@ pub fn shared(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> 
         Shared::new(history.run(), history.moment(), history.world())
     };
     shared.view = looks.numbers();
-    if let Some(other) = session.compared_branch() {
+    if let Some(other) = session.lanes().compared_branch() {
         shared = shared.compared_with(history, other);
     }
     shared.write()
@@ -130,10 +130,10 @@ pub fn shared(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> 
 
 /// Says which branches a link contains, if there are several.
 pub fn branches_note(session: &Session) -> Option<&'static str> {
-    if session.compared_branch().is_some() {
+    if session.lanes().compared_branch().is_some() {
         return Some(t!("The link contains both compared branches, and opens their comparison."));
     }
-    if session.lanes_now().pins.iter().any(|named| !named.pin.is_in_run) {
+    if session.lanes().now().pins.iter().any(|named| !named.pin.is_in_run) {
         return Some(t!(
             "The link leaves out the pins that are off or hollow. To include them, click the row Before first."
         ));
@@ -205,7 +205,7 @@ impl NewLink {
 
 /// The text of the scenario, if a link carries it in place of the run. A text cannot have two branches.
 pub fn text_to_share(session: &Session) -> Option<&str> {
-    if session.compared_branch().is_some() { None } else { session.text() }
+    if session.lanes().compared_branch().is_some() { None } else { session.text() }
 }
 
 /// The moment that a link to a scenario shows.
@@ -296,12 +296,12 @@ mod tests {
         session.act(Action::Travel(Travel::Compare(Some(second))));
         for from_the_beginning in [false, true] {
             let reader = open_shared_link(&session, from_the_beginning);
-            assert_eq!(reader.compared_branch(), Some(second));
+            assert_eq!(reader.lanes().compared_branch(), Some(second));
             assert_eq!(reader.history().branches().count(), 2);
             assert_eq!(reader.world().now_us(), if from_the_beginning { 0 } else { 1_800_000 });
         }
         session.act(Action::Travel(Travel::Remove(second)));
-        assert_eq!(open_shared_link(&session, false).compared_branch(), None);
+        assert_eq!(open_shared_link(&session, false).lanes().compared_branch(), None);
     }
 
     #[test]

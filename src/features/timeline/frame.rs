@@ -39,7 +39,7 @@ pub fn height_px(page: &Page) -> f32 {
     }
     let is_large = match page.level() {
         Some(level) => level == Level::Charts,
-        None => page.session.compared_branch().is_some(),
+        None => page.session.lanes().compared_branch().is_some(),
     };
     let share = if is_large { LARGE_SHARE } else { USUAL_SHARE };
     let least = if page.level() == Some(Level::Charts) { CHARTS_PX_MIN } else { HEIGHT_PX_MIN };

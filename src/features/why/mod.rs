@@ -13,7 +13,7 @@ use recraft_i18n::{NodeNames, t};
 use recraft_lesson::Says;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId};
-use recraft_session::aids::{FaultKind, Subject, Why, can_be_mapped};
+use recraft_session::aids::{FaultKind, Subject, Why, can_be_mapped, second_fault};
 use recraft_session::{Action, LessonStep, PinAction, Selection, Session};
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::command::Command;
@@ -42,17 +42,17 @@ const CAUSES_MAX: usize = 5;
 pub fn why(page: &Page) -> Option<Element> {
     let session = &page.session;
     // While a pin is held, the page shows another run.
-    if session.trial().is_some() {
+    if session.pins().trial().is_some() {
         return None;
     }
-    let Some(why) = session.why() else { return way_to_sandbox(page) };
+    let Some(why) = session.aids().why() else { return way_to_sandbox(page) };
     let frame = section("why-part").label(t!("Why?")).truth("aria-busy", why.is_busy());
     let heading = el("h3").class("question").id(WHY).attr("tabindex", "-1");
     let Some(answer) = &why.answer else {
         // With the same number of children as later, the heading stays the same element and keeps the focus.
         return Some(frame.child(heading.child(t!("Replaying the run…"))).child(fragment()));
     };
-    let request = why.request().and_then(|id| session.pin(id)).map(|named| &named.pin);
+    let request = why.request().and_then(|id| session.lanes().pin(id)).map(|named| &named.pin);
     let has_method =
         request.is_some_and(|pin| pin.command.changes_members()) && !changes_method_later(session);
     let is_pre_vote = matches!(why.question(), Question::Step { step: StepName::RefusedPreVote, .. });
@@ -71,7 +71,7 @@ pub fn why(page: &Page) -> Option<Element> {
 
 /// The answer that the open card shows.
 fn answered(session: &Session) -> Option<&Why> {
-    session.why().filter(|why| why.answer.is_some() && session.trial().is_none())
+    session.aids().why().filter(|why| why.answer.is_some() && session.pins().trial().is_none())
 }
 
 /// The button that closes the captions of a scenario, so that the card can answer. `None` if a question may be graded.
@@ -140,7 +140,10 @@ fn repair_button(
 
 /// The question about the crown of a node. `None` if the node has none, or if the run has no aids.
 fn crown_question(node: NodeId, session: &Session) -> Option<String> {
-    if !session.has_pins() || session.awaits_pins() || !session.world().server(node)?.node()?.is_leader() {
+    if !session.has_pins()
+        || session.pins().are_awaited()
+        || !session.world().server(node)?.node()?.is_leader()
+    {
         return None;
     }
     Some(t!("Why is {node} the leader?", node = session.names().of(node)))
@@ -163,7 +166,7 @@ pub fn crown_section(node: NodeId, page: &Page) -> Option<Element> {
 
 pub fn explain_crown(node: NodeId, page: &mut Page) {
     let now_us = page.session.world().now_us();
-    page.session.inquire(Some(Subject::Crown(node, now_us)));
+    page.session.aids_mut().inquire(Some(Subject::Crown(node, now_us)));
     page.places.focus(WHY);
 }
 
@@ -336,7 +339,7 @@ fn first_drawn_from(index: usize, folded: &Range<usize>) -> usize {
 
 /// The actions that open the fault map of the request which the card explains.
 pub fn map_offer(page: &Page) -> Option<Element> {
-    let request = &page.session.pin(answered(&page.session)?.request()?)?.pin;
+    let request = &page.session.lanes().pin(answered(&page.session)?.request()?)?.pin;
     if !can_be_mapped(request) {
         return None;
     }
@@ -350,7 +353,7 @@ pub fn map_offer(page: &Page) -> Option<Element> {
 
 /// "With n3 down". It edits the run, and then sends `then`.
 pub fn second_fault_button(request: &Pin, then: Option<Msg>, page: &Page) -> Option<Element> {
-    let (node, edit) = page.session.second_fault(request)?;
+    let (node, edit) = second_fault(request, page.session.lanes())?;
     let is_down = matches!(edit, Edit::Switch { on: false, .. });
     let node = page.session.names().of(node);
     let name = if then.is_some() { t!("And with {node} down?", node) } else { t!("With {node} down", node) };

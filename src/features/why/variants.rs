@@ -59,7 +59,7 @@ pub(super) fn variant_list(page: &Page) -> Option<Element> {
 
 fn row(variant: &Variant, result: String, page: &Page) -> Option<Element> {
     let session = &page.session;
-    let group: Vec<&NamedPin> = variant.without.iter().filter_map(|&id| session.pin(id)).collect();
+    let group: Vec<&NamedPin> = variant.without.iter().filter_map(|&id| session.lanes().pin(id)).collect();
     let pin = &group.first()?.pin;
     let switch_off = Msg::Lanes(LanesMsg::Edit(PinAction::Edit(Edit::Switch { pin: pin.id, on: false })));
     let at = el("time").child(t!("at {at}", at = duration(pin.at_us)));
@@ -92,7 +92,7 @@ fn result(judgement: &Judgement, why: &Why, session: &Session) -> String {
         parts.push(t!("no check fails").into());
     }
     parts.extend(judgement.answer.as_ref().map(|answer| verdict(answer, why.question(), session.names())));
-    for named in judgement.flipped.iter().filter_map(|&id| session.pin(id)) {
+    for named in judgement.flipped.iter().filter_map(|&id| session.lanes().pin(id)) {
         let request = request_name(&named.pin);
         let at = duration(named.pin.at_us);
         if named.pin.works() {

@@ -93,7 +93,7 @@ impl Session {
         if self.complaint.is_some() {
             return;
         }
-        if self.has_pins() && !self.awaits_pins() {
+        if self.has_pins() && !self.pins().are_awaited() {
             self.add_as_one_edit(commands);
         } else {
             self.give_all(commands);

@@ -28,7 +28,7 @@ impl Session {
         }
         let place = |(clients, node)| Command::PlaceClients { clients, beside: Some(node) };
         let mut commands: Vec<Command> = placements.into_iter().map(place).collect();
-        if self.history.is_at_head() || self.awaits_pins() {
+        if self.history.is_at_head() || self.pins().are_awaited() {
             commands.push(cut);
             self.give_all(commands);
         } else {

@@ -76,7 +76,7 @@ impl Session {
     }
 
     pub fn headline(&self) -> Now {
-        if let Some(trial) = self.trial() {
+        if let Some(trial) = self.pins().trial() {
             return trial.headline.clone();
         }
         Now::diagnosed(self.world(), &self.record.diagnosis, self.selected_cluster())

@@ -49,6 +49,13 @@ pub(crate) enum Purpose {
     Step(Direction),
 }
 
+impl Replays {
+    /// The pins as the unfinished edit wants them.
+    pub(crate) fn wanted_pins(&self) -> Option<&[NamedPin]> {
+        self.running.as_ref()?.pins.as_deref()
+    }
+}
+
 impl Session {
     /// Whether a change of the run is unfinished.
     pub const fn is_revising(&self) -> bool {
@@ -60,12 +67,12 @@ impl Session {
     }
 
     pub fn is_replaying(&self) -> bool {
-        self.is_revising() || self.is_reading_pins() || !self.replays.waiting.is_empty()
+        self.is_revising() || self.pins().are_being_read() || !self.replays.waiting.is_empty()
     }
 
     /// Whether there is work to do between the frames.
     pub fn is_busy(&self) -> bool {
-        self.is_replaying() || self.has_busy_aids()
+        self.is_replaying() || self.aids().are_busy()
     }
 
     pub(crate) fn running_edit(&self) -> Option<&EditRequest> {
@@ -77,10 +84,6 @@ impl Session {
 
     pub(crate) fn unfinished_edit(&self) -> Option<&RunChange> {
         Some(&self.running_edit()?.what)
-    }
-
-    pub(crate) fn pins_of_unfinished_edit(&self) -> Option<&[NamedPin]> {
-        self.replays.running.as_ref()?.pins.as_deref()
     }
 
     /// What the user has asked for, but the history does not have yet.
@@ -99,7 +102,7 @@ impl Session {
             Some(Running { phase: Phase::Revising(revision, _), .. }) => revision.percent().min(99),
             Some(_) => 99,
             None if self.replays.waiting.is_empty() => return None,
-            None => self.percent_of_pins()?,
+            None => self.pins().percent_read()?,
         };
         Some(t!("Replaying the run for your change: {share} %. Close this message to stop.", share))
     }
@@ -159,8 +162,8 @@ impl Session {
         match self.next_phase(phase, steps) {
             Ok(Phase::Done(history, forecasts)) => {
                 let before = std::mem::replace(&mut self.history, *history).snapshot();
-                self.refresh_overview_with(forecasts);
-                self.renew_held_pin();
+                self.overview_update().refresh_with(forecasts);
+                self.record.pins.renew_held(&self.history);
                 match purpose {
                     Purpose::Edit(request) => self.finish_edit(*request, &before),
                     Purpose::Step(direction) => self.finish_step(direction),
@@ -187,7 +190,7 @@ impl Session {
                     let revision = history.revise(&Edit::Add(fault), amends, None)?;
                     return self.next_phase(Phase::Revising(Box::new(revision), None), steps);
                 }
-                let forecasts = self.forecasts_for(&history);
+                let forecasts = self.lanes().forecasts_for(&history);
                 self.next_phase(Phase::Forecasting(Box::new(history), forecasts), steps)
             }
             Phase::Forecasting(history, mut forecasts) => {
@@ -211,9 +214,9 @@ impl Session {
                 if !self.is_revising() {
                     return;
                 }
-            } else if self.is_reading_pins() {
-                self.read_pins(SLICE);
-            } else if self.holds_pin() {
+            } else if self.pins().are_being_read() {
+                self.overview_update().read_pins(SLICE);
+            } else if self.pins().is_one_held() {
                 // An action would end the drag.
                 return;
             } else {
@@ -228,19 +231,19 @@ impl Session {
     /// If one of the actions begins another replay, those after it replace that or wait again.
     fn carry_out_waiting(&mut self) {
         // An action can refer to the pins as the last edit has left them.
-        self.refresh_overview();
+        self.overview_update().refresh();
         let mut complaint = self.complaint.take();
         for action in std::mem::take(&mut self.replays.waiting) {
             self.act(action);
             complaint = complaint.or_else(|| self.complaint.take());
-            self.refresh_overview();
+            self.overview_update().refresh();
         }
         self.complaint = complaint;
     }
 
     /// Finishes at once everything that the user has asked for. Call this before the run is shared or replaced.
     pub fn finish_replays(&mut self) {
-        self.let_go();
+        self.pins_mut().let_go();
         while self.is_revising() || !self.replays.waiting.is_empty() {
             self.work_on_replays(|| true);
         }

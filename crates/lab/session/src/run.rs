@@ -191,7 +191,7 @@ impl Session {
     pub fn act(&mut self, action: Action) {
         self.complaint = None;
         self.report = None;
-        self.let_go();
+        self.pins_mut().let_go();
         if self.must_wait(&action) {
             return self.postpone(action);
         }
@@ -290,7 +290,7 @@ impl Session {
         } else if !self.record.diagnosis.holds_for(self.world()) {
             self.record.diagnosis = Diagnosis::of(self.world());
         }
-        self.refresh_overview();
+        self.overview_update().refresh();
         self.refresh_aids();
         self.watch();
     }
@@ -301,7 +301,8 @@ impl Session {
                 self.draft = None;
             }
             self.selected = Selected::new(item, self.history.world());
-            self.inquire(item.and_then(|item| Subject::of(item, self.world())));
+            let subject = item.and_then(|item| Subject::of(item, self.world()));
+            self.aids_mut().inquire(subject);
             self.catch_up_with_cursor();
         }
     }
@@ -312,7 +313,7 @@ impl Session {
             Some((cluster, editor)) => {
                 self.select(Some(Selection::Cluster(cluster)));
                 self.selected.editor = Some(editor);
-                self.inquire(None);
+                self.aids_mut().inquire(None);
                 self.draft = self.draft_for(cluster, editor);
                 if editor == Editor::Recovery {
                     self.choose_running_survivors(cluster);

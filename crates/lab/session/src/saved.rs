@@ -233,7 +233,7 @@ impl Session {
             speed: self.playback.speed.place(),
             has_auto_speed: self.playback.auto.is_some(),
             selection: selection_numbers(self.selection()),
-            compared: self.compared_branch(),
+            compared: self.lanes().compared_branch(),
             lesson: home.or(player).map(|player| player.reading.clone()),
             side_road: home.and(player).map(|player| player.reading.clone()),
             task: self.task.as_ref().map(|task| task.progress.clone()),

@@ -208,7 +208,7 @@ impl Session {
             },
             Travel::Switch(branch) => {
                 self.playback.pause();
-                if self.compared_branch() == Some(branch) {
+                if self.lanes().compared_branch() == Some(branch) {
                     self.record.pins.compared = Some(self.history.branch().id());
                 }
                 self.history.switch(branch);

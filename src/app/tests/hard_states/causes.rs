@@ -160,7 +160,7 @@ fn a_slow_link_is_a_cause_only_if_it_has_let_a_timer_run_out() {
     let healed = "at 200ms cut off n3\nat 250ms set link n1 -> n3 latency 120ms to 140ms\nat 900ms heal";
     for (seed, rest) in [(79, moved), (70, to_voter), (42, told), (144, healed)] {
         let mut lab = Lab::at_ms(&with_seed(THREE, seed, rest), 1_500);
-        let downtimes = lab.session().lanes_now().tracks.downtimes(&(400_000..1_500_000));
+        let downtimes = lab.session().lanes().now().tracks.downtimes(&(400_000..1_500_000));
         lab.open_item(LaneItem::Downtime(downtimes[0].time.start));
         assert!(
             !lab.causes().is_empty() && !lab.causes().concat().contains("n1 to n3"),
@@ -382,6 +382,6 @@ fn stopped_keys_are_worse_if_the_write_gets_no_response() {
         at 700ms k1 puts z = 1\nat 900ms crash n4";
     let mut lab = Lab::at_ms(&with_seed(&start, 11, rest), 1_000);
     lab.open_pin("crash");
-    let (_, worst) = lab.session().fault_map().unwrap().worst.clone().unwrap();
+    let (_, worst) = lab.session().aids().fault_map().unwrap().worst.clone().unwrap();
     assert_eq!(worst.outcome, Outcome::Unanswered);
 }

@@ -12,7 +12,7 @@ impl Lab {
     fn first_difference_without(&mut self, label: &str) -> String {
         self.open_pin(label);
         self.run("#pin-switch");
-        self.session().differences()[0].clone()
+        self.session().pins().differences()[0].clone()
     }
 }
 
@@ -43,12 +43,12 @@ fn a_run_in_which_a_check_fails_is_never_said_to_lose_nothing() {
     let mut lab = Lab::at_ms(&with_seed(FIVE, 6, rest), 2_000);
     lab.run("#pin-0 #pin-switch");
     assert_eq!(
-        lab.session().differences()[0],
+        lab.session().pins().differences()[0],
         "Now a safety check fails at 572 ms. Before, committed data was lost at 727 ms."
     );
     lab.run("#pin-switch");
     assert_eq!(
-        lab.session().differences()[0],
+        lab.session().pins().differences()[0],
         "Now committed data is lost at 727 ms. Before, a safety check failed at 572 ms."
     );
 }
@@ -70,7 +70,7 @@ fn a_request_that_ends_alike_in_both_runs_says_so() {
     let mut lab = Lab::at_ms(&format!("{TWO_CLUSTERS}{rest}"), 2_000);
     lab.first_difference_without("crash");
     assert_eq!(
-        lab.session().differences().last().unwrap(),
+        lab.session().pins().differences().last().unwrap(),
         "The merge at 300 ms has not finished by 3.00 s. That was so before, too."
     );
 }
@@ -82,7 +82,7 @@ fn a_downtime_that_moves_to_other_keys_is_no_cure() {
     lab.send(Msg::Act(Action::Pin(PinAction::Adjust { pin, at_us: 300_000, node: Some(NodeId(4)) })));
     lab.wait();
     assert_eq!(
-        lab.session().differences()[0],
+        lab.session().pins().differences()[0],
         "The downtime of keys before m is 0 ms instead of 238 ms. The downtime of keys from m is 226 ms instead of 0 ms."
     );
 }
@@ -104,9 +104,13 @@ fn a_lost_no_op_hides_neither_inherited_data_nor_that_of_another_cluster() {
 
     let apart = format!("{write}\nat 400ms {}at 900ms {}", lose(&[1, 2, 3]), lose(&[4, 5, 6]));
     let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 175, &apart), 1_500);
-    assert_eq!(lab.session().lanes_now().tracks.first_loss_us(1_500_000), Some(900_000));
+    assert_eq!(lab.session().lanes().now().tracks.first_loss_us(1_500_000), Some(900_000));
     lab.run("#pin-3 #pin-switch");
-    assert!(!lab.session().differences()[0].contains("lost"), "{:?}", lab.session().differences());
+    assert!(
+        !lab.session().pins().differences()[0].contains("lost"),
+        "{:?}",
+        lab.session().pins().differences()
+    );
 }
 
 #[test]
@@ -114,7 +118,7 @@ fn a_membership_change_that_leads_to_other_members_still_starts() {
     let mut lab =
         Lab::at_ms(&with_seed(FIVE, 167, "at 300ms remove n5 from c1\nat 700ms remove n4 from c1"), 1_200);
     lab.run("#pin-1 #pin-switch");
-    let differences = lab.session().differences().concat();
+    let differences = lab.session().pins().differences().concat();
     assert!(differences.contains("The change to 4 members at 700 ms takes"), "{differences}");
     assert!(!differences.contains("700 ms no longer starts"), "{differences}");
 }
@@ -138,13 +142,13 @@ fn a_new_cluster_without_a_whole_disk_is_never_said_to_lose_nothing() {
         let first = lab.first_difference_without("merge");
         assert!(first.ends_with("Before, some may have been lost, too."), "{first}");
         lab.run("#pin-switch");
-        assert!(lab.session().differences()[0].starts_with("Now some data may still be lost."));
+        assert!(lab.session().pins().differences()[0].starts_with("Now some data may still be lost."));
     }
 
     // The doubt ends when the merged cluster has all of its data.
     let harmless = format!("{write}\nat 400ms merge c1 with c2\nat 530ms n3 loses its disk");
     let lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 544, &harmless), 2_000);
-    let tracks = lab.session().lanes_now().tracks;
+    let tracks = lab.session().lanes().now().tracks;
     assert_eq!([531_000, 2_000_000].map(|us| tracks.may_have_lost_data(us)), [true, false]);
 }
 
@@ -153,7 +157,7 @@ fn a_request_that_is_switched_off_is_not_compared_with_a_later_one() {
     let rest = "at 300ms merge c1 with c2\nat 900ms try merge c1 with c2\nat 950ms crash n4 n5";
     let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 561, rest), 2_200);
     lab.run("#pin-2 #pin-switch");
-    let differences = lab.session().differences();
+    let differences = lab.session().pins().differences();
     assert!(
         differences
             .contains(&"The merge at 900 ms has not finished by 3.00 s. Before, it did not start.".into()),
@@ -173,7 +177,7 @@ fn a_lost_configuration_is_neither_lost_data_nor_a_no_op() {
     let rest = "at 300ms remove n3 from c1\nat 600ms n1 loses its disk\nn2 loses its disk\nn3 loses its disk";
     let lab = Lab::at_ms(&with_seed(THREE, 1, rest), 700);
     assert!(lab.session().world().lost_entries().is_some());
-    assert_eq!(lab.session().lanes_now().tracks.first_loss_us(700_000), None);
+    assert_eq!(lab.session().lanes().now().tracks.first_loss_us(700_000), None);
     assert!(!lab.text("now").contains("no-op"), "{}", lab.text("now"));
 }
 
@@ -182,7 +186,7 @@ fn of_two_equal_requests_to_a_paused_leader_only_the_first_finishes() {
     let rest =
         "at 400ms pause n1\nat 410ms remove n5 from c1\nat 430ms remove n5 from c1\nat 470ms resume n1";
     let mut lab = Lab::at_ms(&with_seed(FIVE, 98, rest), 1_000);
-    let requests = lab.session().lanes_now().tracks.requests().to_vec();
+    let requests = lab.session().lanes().now().tracks.requests().to_vec();
     assert!(matches!(requests[0].ending(1_000_000), Ending::Took { .. }));
     assert_eq!(requests[1].ending(1_000_000), Ending::Dropped { at_us: 470_000 });
     lab.run("#pin-2");
@@ -199,7 +203,7 @@ fn a_promotion_that_waits_for_a_paused_leader_counts_from_its_pin() {
     let rest =
         "at 300ms add learner n4 to c1\nat 720ms pause n1\nat 730ms promote n4 in c1\nat 780ms resume n1";
     let mut lab = Lab::at_ms(&with_seed(&start, 818, rest), 1_500);
-    assert_eq!(lab.session().lanes_now().tracks.requests()[0].began.at_us, 730_000);
+    assert_eq!(lab.session().lanes().now().tracks.requests()[0].began.at_us, 730_000);
     lab.run("#pin-3");
     assert_eq!(lab.text("why-question"), "Why does the membership change take 78 ms?");
     assert_eq!(lab.text("why-cause-0"), "n1, the leader, is paused.");
@@ -209,7 +213,7 @@ fn a_promotion_that_waits_for_a_paused_leader_counts_from_its_pin() {
 fn differences_without(start: &str, rest: &str, pin: u32) -> Vec<String> {
     let mut lab = Lab::at_ms(&with_seed(start, 7, rest), 2_500);
     lab.run(&format!("#pin-{pin} #pin-switch"));
-    lab.session().differences().to_vec()
+    lab.session().pins().differences().to_vec()
 }
 
 #[test]
@@ -242,7 +246,7 @@ fn equal_requests_at_different_times_are_compared_only_after_a_move() {
     let mut lab = Lab::at_ms(&with_seed(FIVE, 7, "at 500ms remove n5 from c1"), 1_000);
     lab.run("#pin-1 #pin-later");
     assert_eq!(
-        lab.session().differences()[0],
+        lab.session().pins().differences()[0],
         "The change to 4 members at 600 ms takes 31 ms instead of 35 ms."
     );
 }
@@ -262,7 +266,7 @@ fn a_crash_drops_the_change_that_waits_for_the_leader() {
     let rest = "at 500ms pause n1\nat 510ms remove n3 from c1\nat 520ms crash n2\nat 600ms crash n1";
     let mut lab = Lab::at_ms(&with_seed(THREE, 7, rest), 1_000);
     assert_eq!(
-        lab.session().lanes_now().tracks.requests()[0].ending(1_000_000),
+        lab.session().lanes().now().tracks.requests()[0].ending(1_000_000),
         Ending::Dropped { at_us: 600_000 }
     );
     lab.run("#pin-2");
@@ -277,7 +281,7 @@ fn a_deposed_leader_gets_no_credit_for_the_same_change_of_its_successor() {
     let rest = "at 300ms cut off n1\nat 310ms n2 times out\nat 600ms remove n5 from c1\nat 900ms crash n2
         at 910ms remove n5 from c1";
     let lab = Lab::at_ms(&with_seed(FIVE, 7, rest), 2_000);
-    let requests = lab.session().lanes_now().tracks.requests().to_vec();
+    let requests = lab.session().lanes().now().tracks.requests().to_vec();
     assert!(matches!(requests[0].ending(2_000_000), Ending::Took { .. }));
     assert_eq!(requests[1].ending(2_000_000), Ending::Open);
 }
@@ -287,7 +291,7 @@ fn two_changes_that_a_leader_handles_in_one_step_keep_their_own_ends() {
     let start = THREE.replace("nodes 3", "nodes 2\nspares n3");
     let rest = "at 500ms pause n1\nat 520ms remove n2 from c1\nat 540ms add n3 to c1\nat 580ms resume n1";
     let mut lab = Lab::at_ms(&with_seed(&start, 11, rest), 1_000);
-    let requests = lab.session().lanes_now().tracks.requests().to_vec();
+    let requests = lab.session().lanes().now().tracks.requests().to_vec();
     assert_eq!(requests[1].goal, Goal::Members([NodeId(1), NodeId(3)].into_iter().collect()));
     assert_eq!(requests[0].ending(1_000_000), Ending::Took { us: 60_000 });
     assert!(matches!(requests[1].ending(1_000_000), Ending::Took { .. }));
@@ -318,7 +322,7 @@ fn the_first_commit_of_its_own_leader_does_not_drop_a_waiting_change() {
     let text = "recraft scenario 1\ntitle \"x\"\nseed 11\nchance keyed\nnodes 1\nspares n2\nn1 starts as leader, with term 2, log 1
         set n1 disk 50ms\nat 500ms k1 puts x = 1 at n1\nat 540ms add n2 to c1";
     let lab = Lab::at_ms(text, 1_000);
-    let ending = lab.session().lanes_now().tracks.requests()[1].ending(1_000_000);
+    let ending = lab.session().lanes().now().tracks.requests()[1].ending(1_000_000);
     assert!(matches!(ending, Ending::Took { .. }), "{ending:?}");
 }
 
@@ -335,7 +339,7 @@ fn a_request_that_moves_past_a_membership_change_still_starts() {
     let mut lab =
         Lab::at_ms(&with_seed(FIVE, 7, "at 400ms remove n5 from c1\nat 480ms remove n4 from c1"), 1_000);
     lab.run("#pin-1 #pin-later #pin-later #pin-later");
-    let differences = lab.session().differences().concat();
+    let differences = lab.session().pins().differences().concat();
     assert!(
         differences.contains("The change to 3 members at") && !differences.contains("no longer starts"),
         "{differences}"
@@ -344,7 +348,7 @@ fn a_request_that_moves_past_a_membership_change_still_starts() {
     let rest = "at 400ms remove n3 from c1\nat 480ms merge c1 with c2";
     let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 7, rest), 1_000);
     lab.run("#pin-3 #pin-earlier #pin-earlier #pin-earlier");
-    let differences = lab.session().differences().concat();
+    let differences = lab.session().pins().differences().concat();
     assert!(differences.contains("The merge at 300 ms takes"), "{differences}");
     assert!(!differences.contains("The merge at 480 ms"), "{differences}");
 }
@@ -355,12 +359,12 @@ fn a_request_that_takes_the_place_of_an_equal_one_has_not_moved() {
         Lab::at_ms(&with_seed(FIVE, 7, "at 500ms remove n5 from c1\nat 1200ms try remove n5 from c1"), 2_500);
     lab.run("#pin-1 #pin-switch");
     assert_eq!(
-        lab.session().differences()[0],
+        lab.session().pins().differences()[0],
         "The change to 4 members at 1.20 s takes 31 ms. Before, it did not start."
     );
     lab.run("#pin-switch");
     assert_eq!(
-        lab.session().differences()[..2],
+        lab.session().pins().differences()[..2],
         [
             "The change to 4 members at 1.20 s no longer starts.",
             "The change to 4 members at 500 ms takes 35 ms."
@@ -386,7 +390,7 @@ fn a_job_of_the_manager_is_compared_like_any_other_split_or_merge() {
     );
     let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 7, rest), 2_500);
     lab.run("#pin-2 #pin-later #pin-later #pin-later #pin-later");
-    assert_eq!(lab.session().differences()[0], "The merge at 400 ms no longer starts.");
+    assert_eq!(lab.session().pins().differences()[0], "The merge at 400 ms no longer starts.");
 }
 
 #[test]

@@ -77,15 +77,15 @@ fn acknowledgements_that_wait_for_the_disk_of_the_leader_count() {
 #[test]
 fn a_change_that_waits_for_the_disk_of_the_leader_counts_from_its_pin() {
     let mut lab = Lab::at_ms(&without_first_election(FIVE, 91, SLOW_LEADER), 2_000);
-    let request = lab.session().lanes_now().tracks.requests()[0].clone();
+    let request = lab.session().lanes().now().tracks.requests()[0].clone();
     assert_eq!((request.began.at_us, request.ending(2_000_000)), (800_000, Ending::Took { us: 200_000 }));
 
     // An edit between the command and its acceptance does not note the request twice.
     lab.send(Msg::Lanes(LanesMsg::GoTo(830_000)));
     lab.command(Command::Heal);
     lab.play_for_ms(500);
-    assert_eq!(lab.session().lanes_now().tracks.requests().len(), 1);
-    assert_eq!(lab.session().lanes_now().tracks.requests()[0].began.at_us, 800_000);
+    assert_eq!(lab.session().lanes().now().tracks.requests().len(), 1);
+    assert_eq!(lab.session().lanes().now().tracks.requests()[0].began.at_us, 800_000);
 }
 
 #[test]

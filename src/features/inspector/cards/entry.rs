@@ -35,7 +35,7 @@ impl EntryCard {
         }
         if card.held.is_empty() {
             // The lines of its answer lead to moments at which no node has the entry.
-            let entry = session.why()?.answer.as_ref()?.verdict.entry()?;
+            let entry = session.aids().why()?.answer.as_ref()?.verdict.entry()?;
             card.text = content(entry, session.names());
         }
         Some(card)

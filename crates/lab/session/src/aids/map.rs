@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use recraft_history::edit::{Edit, EditError, Pin, PinId};
+use recraft_history::edit::{Edit, Pin, PinId};
 use recraft_history::undo::RunChange;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::table::SmallSet;
@@ -14,7 +14,8 @@ use recraft_sim::order::Order;
 use recraft_sim::tracks::{NodeState, Status, Tracks};
 use recraft_sim::world::World;
 
-use crate::Session;
+use super::{Aids, Version};
+use crate::pins::RunLanes;
 use crate::pins::companions::{companions_of, with_repairs};
 use crate::pins::editing::{EditRequest, Sequel};
 
@@ -47,6 +48,23 @@ pub(super) struct Mapping {
 }
 
 impl Mapping {
+    fn new(choice: MapChoice, lanes: RunLanes<'_>) -> Option<Self> {
+        Version::of(lanes)?;
+        let editor = lanes.history.editor().ok()?;
+        let left_out = match choice {
+            MapChoice::Request(id, _) => later_faults(id, editor.pins(), lanes),
+            MapChoice::Fault { .. } => Vec::new(),
+        };
+        let plan = plan(choice, editor.pins(), &left_out, lanes.of_run().tracks);
+        Some(Self {
+            choice,
+            request: plan.as_ref().map(|plan| plan.request),
+            left_out,
+            survey: plan.map(|plan| Survey::new(&editor, plan)),
+            map: None,
+        })
+    }
+
     pub(super) fn advance(&mut self) {
         if let Some(map) = self.survey.as_mut().and_then(Survey::advance) {
             self.map = Some(map);
@@ -82,146 +100,123 @@ impl FaultKind {
     }
 }
 
-impl Session {
+impl Aids {
     /// Begins to make this map, unless it is the present one.
-    pub fn choose_map(&mut self, choice: Option<MapChoice>) {
-        self.drop_outdated_aids();
+    pub(super) fn choose_map(&mut self, choice: Option<MapChoice>, lanes: RunLanes<'_>) {
+        self.drop_if_outdated(lanes);
         if self.map_choice() != choice {
-            self.record.aids.map = choice.and_then(|choice| self.mapping(choice));
+            self.map = choice.and_then(|choice| Mapping::new(choice, lanes));
         }
-    }
-
-    fn mapping(&self, choice: MapChoice) -> Option<Mapping> {
-        self.version()?;
-        let editor = self.history.editor().ok()?;
-        let left_out = match choice {
-            MapChoice::Request(id, _) => self.later_faults(id, editor.pins()),
-            MapChoice::Fault { .. } => Vec::new(),
-        };
-        let plan = plan(choice, editor.pins(), &left_out, self.lanes_of_run().tracks);
-        Some(Mapping {
-            choice,
-            request: plan.as_ref().map(|plan| plan.request),
-            left_out,
-            survey: plan.map(|plan| Survey::new(&editor, plan)),
-            map: None,
-        })
-    }
-
-    /// The faults and loads after a request, with their repairs, but without the crash of "With n3 down".
-    /// If a map had them, its early part would show one fault, and the rest two.
-    fn later_faults(&self, request: PinId, pins: &[Pin]) -> Vec<PinId> {
-        let mut later = pins.iter().skip_while(|pin| pin.id != request);
-        let down = later.next().and_then(|request| self.second_fault(request)).map(|(_, edit)| edit);
-        let is_on_hold = is_on_hold_at(request, pins);
-        let is_left_out = |pin: &&Pin| {
-            let is_fault = pin.command.kind() == CommandKind::Fault && pin.cuts_off() != Some(false);
-            // A run that is on hold cannot continue without these. A later hold is left out together with them.
-            let is_progress = is_on_hold
-                && matches!(
-                    pin.command,
-                    Command::Deliver { .. } | Command::Arrive { .. } | Command::FireTimer { .. }
-                );
-            let is_load = matches!(pin.command, Command::Load { .. });
-            (is_fault || is_load || matches!(pin.command, Command::ForceMembers { .. }))
-                && !is_progress
-                && pin.is_on
-                && down != Some(Edit::Switch { pin: pin.id, on: false })
-        };
-        let mut faults = SmallSet::new();
-        for pin in later.filter(is_left_out) {
-            faults.insert(pin.id);
-            if matches!(pin.command, Command::ForceMembers { .. }) {
-                faults.extend(companions_of(pin.id, pins));
-            }
-        }
-        let belongs =
-            |pin: &&Pin| faults.contains(&pin.id) || pin.fault().is_some_and(|fault| faults.contains(&fault));
-        pins.iter().filter(belongs).map(|pin| pin.id).collect()
     }
 
     /// The pins that no replay of a request's map has, in order of time.
     pub fn left_out_of_map(&self) -> &[PinId] {
-        self.record.aids.map.as_ref().map_or(&[], |mapping| &mapping.left_out)
+        self.map.as_ref().map_or(&[], |mapping| &mapping.left_out)
     }
 
     /// The pins that the replay for a fault at this time does not have.
-    pub fn replaced_by_fault(&self, at_us: u64) -> Vec<PinId> {
+    pub fn replaced_by_fault(&self, at_us: u64, lanes: RunLanes<'_>) -> Vec<PinId> {
         let is_replaced =
             |pin: &&Pin| pin.is_on && (pin.at_us > at_us || self.left_out_of_map().contains(&pin.id));
-        self.lanes_of_run()
-            .pins
-            .iter()
-            .map(|named| &named.pin)
-            .filter(is_replaced)
-            .map(|pin| pin.id)
-            .collect()
+        lanes.of_run().pins.iter().map(|named| &named.pin).filter(is_replaced).map(|pin| pin.id).collect()
     }
 
-    /// Adds a fault of the map at the cursor, and switches off what its replay did not have. So the run ends as the map says.
-    pub(crate) fn try_fault(&mut self, node: NodeId) -> Result<(), EditError> {
-        let Some(MapChoice::Request(_, kind)) = self.map_choice() else { return Ok(()) };
+    /// The edit that adds a fault of the map at the cursor, and switches off what its replay did not have. So the run ends as the
+    /// map says. `None` without the map of a request.
+    pub(crate) fn edit_for_fault(&self, node: NodeId, lanes: RunLanes<'_>) -> Option<EditRequest> {
+        let Some(MapChoice::Request(_, kind)) = self.map_choice() else { return None };
+        let world = lanes.history.world();
         let mut edits: Vec<Edit> = self
-            .replaced_by_fault(self.world().now_us())
+            .replaced_by_fault(world.now_us(), lanes)
             .into_iter()
             .map(|pin| Edit::Switch { pin, on: false })
             .collect();
         if self.fault_map().is_some_and(|map| map.stops_load)
-            && let Some(request) = self.mapped_request()
+            && let Some(request) = self.mapped_request(lanes)
         {
-            let command = Command::Load { clients: 0, pause_us: self.world().load().pause_us };
+            let command = Command::Load { clients: 0, pause_us: world.load().pause_us };
             edits.push(Edit::Add(TimedCommand { at_us: request.at_us, command }));
         }
-        let mut request =
-            EditRequest::new(Edit::All(edits), RunChange::Command(kind.command(node, self.world())));
+        let mut request = EditRequest::new(Edit::All(edits), RunChange::Command(kind.command(node, world)));
         request.sequel = Some(Sequel::Fault { kind, node });
-        self.begin_edit(request)
+        Some(request)
     }
 
     pub fn map_choice(&self) -> Option<MapChoice> {
-        self.record.aids.map.as_ref().map(|mapping| mapping.choice)
+        self.map.as_ref().map(|mapping| mapping.choice)
     }
 
     pub fn is_mapping(&self) -> bool {
-        self.record.aids.map.as_ref().is_some_and(|mapping| mapping.survey.is_some())
+        self.map.as_ref().is_some_and(|mapping| mapping.survey.is_some())
     }
 
-    pub fn mapped_request(&self) -> Option<&Pin> {
-        Some(&self.pin(self.record.aids.map.as_ref()?.request?)?.pin)
+    pub fn mapped_request<'a>(&self, lanes: RunLanes<'a>) -> Option<&'a Pin> {
+        Some(&lanes.pin(self.map.as_ref()?.request?)?.pin)
     }
 
     /// `None` until it is complete.
     pub fn fault_map(&self) -> Option<&FaultMap> {
-        self.record.aids.map.as_ref()?.map.as_ref()
+        self.map.as_ref()?.map.as_ref()
     }
+}
 
-    /// A follower that can be down during a request, and the edit that crashes it there or takes this crash back.
-    pub fn second_fault(&self, request: &Pin) -> Option<(NodeId, Edit)> {
-        let lanes = self.lanes_of_run();
-        let cluster = *clusters_of(request, lanes.tracks).first()?;
-        let with_status = |status| {
-            let is_meant = |node: &NodeId| {
-                state_before(request, *node, lanes.tracks)
-                    == Some(NodeState { cluster: Some(cluster), status })
-            };
-            lanes.tracks.nodes().filter(is_meant).collect::<NodeSet>()
-        };
-        let mut followers = with_status(Status::Running);
-        // In a split, the subcluster of the leader shows the most.
-        if let Command::Split { into, .. } = &request.command
-            && let Some(leader) = with_status(Status::Leading).first()
-            && let Some(part) = into.iter().find(|part| part.members.contains(leader))
-        {
-            followers = followers.intersection(&part.members);
+/// The faults and loads after a request, with their repairs, but without the crash of "With n3 down".
+/// If a map had them, its early part would show one fault, and the rest two.
+fn later_faults(request: PinId, pins: &[Pin], lanes: RunLanes<'_>) -> Vec<PinId> {
+    let mut later = pins.iter().skip_while(|pin| pin.id != request);
+    let down = later.next().and_then(|request| second_fault(request, lanes)).map(|(_, edit)| edit);
+    let is_on_hold = is_on_hold_at(request, pins);
+    let is_left_out = |pin: &&Pin| {
+        let is_fault = pin.command.kind() == CommandKind::Fault && pin.cuts_off() != Some(false);
+        // A run that is on hold cannot continue without these. A later hold is left out together with them.
+        let is_progress = is_on_hold
+            && matches!(
+                pin.command,
+                Command::Deliver { .. } | Command::Arrive { .. } | Command::FireTimer { .. }
+            );
+        let is_load = matches!(pin.command, Command::Load { .. });
+        (is_fault || is_load || matches!(pin.command, Command::ForceMembers { .. }))
+            && !is_progress
+            && pin.is_on
+            && down != Some(Edit::Switch { pin: pin.id, on: false })
+    };
+    let mut faults = SmallSet::new();
+    for pin in later.filter(is_left_out) {
+        faults.insert(pin.id);
+        if matches!(pin.command, Command::ForceMembers { .. }) {
+            faults.extend(companions_of(pin.id, pins));
         }
-        let node = followers.iter().max()?;
-        let crash = TimedCommand { at_us: request.at_us, command: Command::Crash { node } };
-        let edit = match lanes.pins.iter().find(|named| named.pin.timed() == crash) {
-            Some(named) => Edit::Switch { pin: named.pin.id, on: !named.pin.is_on },
-            None => Edit::Add(crash),
-        };
-        Some((node, edit))
     }
+    let belongs =
+        |pin: &&Pin| faults.contains(&pin.id) || pin.fault().is_some_and(|fault| faults.contains(&fault));
+    pins.iter().filter(belongs).map(|pin| pin.id).collect()
+}
+
+/// A follower that can be down during a request, and the edit that crashes it there or takes this crash back.
+pub fn second_fault(request: &Pin, lanes: RunLanes<'_>) -> Option<(NodeId, Edit)> {
+    let lanes = lanes.of_run();
+    let cluster = *clusters_of(request, lanes.tracks).first()?;
+    let with_status = |status| {
+        let is_meant = |node: &NodeId| {
+            state_before(request, *node, lanes.tracks) == Some(NodeState { cluster: Some(cluster), status })
+        };
+        lanes.tracks.nodes().filter(is_meant).collect::<NodeSet>()
+    };
+    let mut followers = with_status(Status::Running);
+    // In a split, the subcluster of the leader shows the most.
+    if let Command::Split { into, .. } = &request.command
+        && let Some(leader) = with_status(Status::Leading).first()
+        && let Some(part) = into.iter().find(|part| part.members.contains(leader))
+    {
+        followers = followers.intersection(&part.members);
+    }
+    let node = followers.iter().max()?;
+    let crash = TimedCommand { at_us: request.at_us, command: Command::Crash { node } };
+    let edit = match lanes.pins.iter().find(|named| named.pin.timed() == crash) {
+        Some(named) => Edit::Switch { pin: named.pin.id, on: !named.pin.is_on },
+        None => Edit::Add(crash),
+    };
+    Some((node, edit))
 }
 
 /// Whether the run or a message was put on hold before a request, and was not released.

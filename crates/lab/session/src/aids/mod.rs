@@ -4,18 +4,24 @@
 //! on their work. All results belong to one version of the run, and disappear with its next change.
 
 mod map;
-mod storm;
+pub(crate) mod storm;
 mod subject;
 mod why;
 
-pub use map::{FaultKind, MapChoice, can_be_mapped, has_map};
+pub use map::{FaultKind, MapChoice, can_be_mapped, has_map, second_fault};
 pub use subject::Subject;
 pub use why::{Judgement, Variant, Why};
 
 use recraft_history::BranchId;
-use recraft_search::explore::shrink::Shortening;
+use recraft_history::edit::Edit;
+use recraft_history::undo::RunChange;
+use recraft_i18n::t;
+use recraft_search::explore::shrink::{Shortened, Shortening};
 
 use super::Session;
+use super::pins::RunLanes;
+use super::pins::editing::{EditRequest, Sequel};
+use super::pins::words::edit_error;
 use map::Mapping;
 
 /// How many pieces of work are done between two looks at the clock.
@@ -41,86 +47,152 @@ struct Version {
     commands: usize,
 }
 
-impl Session {
+impl Version {
     /// `None` if the run has no aids.
-    fn version(&self) -> Option<Version> {
-        if !self.has_pins() || self.awaits_pins() {
+    fn of(lanes: RunLanes<'_>) -> Option<Self> {
+        if !lanes.has_pins || lanes.pins.are_awaited() {
             return None;
         }
-        let branch = self.history.branch();
-        Some(Version { branch: branch.id(), commands: branch.commands().count() })
+        let branch = lanes.history.branch();
+        Some(Self { branch: branch.id(), commands: branch.commands().count() })
     }
+}
 
-    fn drop_outdated_aids(&mut self) {
-        let version = self.version();
-        let aids = &mut self.record.aids;
-        if aids.version != version {
-            *aids = Aids { version, subject: aids.subject, ..Aids::default() };
+impl Aids {
+    fn drop_if_outdated(&mut self, lanes: RunLanes<'_>) {
+        let version = Version::of(lanes);
+        if self.version != version {
+            *self = Self { version, subject: self.subject, ..Self::default() };
         }
     }
 
     /// Chooses what the open card explains.
     pub fn inquire(&mut self, subject: Option<Subject>) {
-        let aids = &mut self.record.aids;
-        if aids.subject != subject {
-            aids.subject = subject;
-            aids.is_asked = false;
-            aids.why = None;
+        if self.subject != subject {
+            self.subject = subject;
+            self.is_asked = false;
+            self.why = None;
         }
     }
 
-    pub(super) fn refresh_aids(&mut self) {
-        self.drop_outdated_aids();
-        self.follow_selected_item();
-        let aids = &self.record.aids;
-        if aids.version.is_none() {
+    /// Asks the question of the subject, unless its answer is still good.
+    fn ask(&mut self, lanes: RunLanes<'_>, is_moving: bool) {
+        if self.version.is_none() {
             return;
         }
-        let Some(subject) = aids.subject else { return };
+        let Some(subject) = self.subject else { return };
         // An answer that changed while the run plays could not be read.
-        let can_tell_more = !self.playback.is_moving()
-            && aids.why.as_ref().is_some_and(|why| why.is_cut_before(self.lanes_of_run().end_us));
-        if aids.is_asked && !can_tell_more {
+        let can_tell_more =
+            !is_moving && self.why.as_ref().is_some_and(|why| why.is_cut_before(lanes.of_run().end_us));
+        if self.is_asked && !can_tell_more {
             return;
         }
-        let mut why = self.why_of(subject);
+        let mut why = subject.why(lanes);
         if let Some(why) = &mut why {
             for _ in 0..STEPS_AT_ONCE {
                 why.advance();
             }
         }
-        self.record.aids.why = why;
-        self.record.aids.is_asked = true;
+        self.why = why;
+        self.is_asked = true;
     }
 
     pub const fn subject(&self) -> Option<Subject> {
-        self.record.aids.subject
+        self.subject
     }
 
     pub const fn why(&self) -> Option<&Why> {
-        self.record.aids.why.as_ref()
+        self.why.as_ref()
     }
 
-    pub fn has_busy_aids(&self) -> bool {
+    pub fn are_busy(&self) -> bool {
         self.is_shortening() || self.is_mapping() || self.why().is_some_and(Why::is_busy)
+    }
+
+    /// Works for as long as there is time, or until Shorten has its result.
+    fn work(&mut self, has_time: impl Fn() -> bool) -> Option<Shortened> {
+        while self.are_busy() && has_time() {
+            for _ in 0..BATCH {
+                if let Some(why) = &mut self.why {
+                    why.advance();
+                }
+                if let Some(mapping) = &mut self.map {
+                    mapping.advance();
+                }
+                if let Some(shortened) = self.shortening.as_mut().and_then(Shortening::advance) {
+                    self.shortening = None;
+                    return Some(shortened);
+                }
+            }
+        }
+        None
+    }
+}
+
+impl Session {
+    pub const fn aids(&self) -> &Aids {
+        &self.record.aids
+    }
+
+    pub const fn aids_mut(&mut self) -> &mut Aids {
+        &mut self.record.aids
+    }
+
+    /// The aids, and all that they may read of the session.
+    pub(crate) fn aids_with_lanes(&mut self) -> (&mut Aids, RunLanes<'_>) {
+        let lanes = RunLanes {
+            pins: &self.record.pins,
+            history: &self.history,
+            has_pins: self.has_pins(),
+            hidden_from_us: self.hidden_from_us(),
+            wanted_pins: self.replays.wanted_pins(),
+        };
+        (&mut self.record.aids, lanes)
+    }
+
+    pub(super) fn refresh_aids(&mut self) {
+        let selection = self.selection();
+        let has_editor = self.editor().is_some();
+        let is_moving = self.playback.is_moving();
+        let (aids, lanes) = self.aids_with_lanes();
+        aids.drop_if_outdated(lanes);
+        aids.follow_selection(selection, has_editor, lanes);
+        aids.ask(lanes, is_moving);
+    }
+
+    /// Begins to make this map, unless it is the present one.
+    pub fn choose_map(&mut self, choice: Option<MapChoice>) {
+        let (aids, lanes) = self.aids_with_lanes();
+        aids.choose_map(choice, lanes);
     }
 
     /// Works for as long as there is time.
     pub fn work_on_aids(&mut self, has_time: impl Fn() -> bool) {
-        self.drop_outdated_aids();
-        while self.has_busy_aids() && has_time() {
-            for _ in 0..BATCH {
-                let aids = &mut self.record.aids;
-                if let Some(why) = &mut aids.why {
-                    why.advance();
-                }
-                if let Some(mapping) = &mut aids.map {
-                    mapping.advance();
-                }
-                if let Some(shortened) = aids.shortening.as_mut().and_then(Shortening::advance) {
-                    return self.finish_shortening(shortened);
-                }
-            }
+        let (aids, lanes) = self.aids_with_lanes();
+        aids.drop_if_outdated(lanes);
+        if let Some(shortened) = aids.work(has_time) {
+            self.finish_shortening(shortened);
         }
+    }
+
+    /// Removes the pins, and goes to the failure.
+    fn finish_shortening(&mut self, Shortened { removed, violation_us }: Shortened) {
+        if removed.is_empty() {
+            self.shortened = Some(t!("No single pin can be removed. The failure needs each of them.").into());
+            return;
+        }
+        self.pins_mut().let_go();
+        self.pause();
+        let sequel = Some(Sequel::Shortened(removed.len()));
+        let request = EditRequest::new(Edit::Remove(removed), RunChange::Shortening);
+        if let Err(error) = self.begin_edit(EditRequest { cursor_us: Some(violation_us), sequel, ..request })
+        {
+            self.shortened = Some(edit_error(error));
+        }
+    }
+
+    /// The sentence about the result of Shorten, once.
+    pub const fn take_shortened(&mut self) -> Option<String> {
+        self.shortened.take()
     }
 }

@@ -13,8 +13,10 @@ use recraft_sim::steps::{Phase, Reconfiguration, StepKind};
 use recraft_sim::tracks::{Bid, Request, Span, Status, StepName, Tracks};
 use recraft_sim::world::World;
 
+use super::Aids;
 use super::why::{Case, Others, Start, Why};
-use crate::{Selection, Session};
+use crate::Selection;
+use crate::pins::RunLanes;
 
 /// What a card explains. It does not depend on the cursor, so the user can follow the answer through time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,47 +42,51 @@ impl Subject {
             _ => None,
         }
     }
+
+    pub(super) fn why(self, lanes: RunLanes<'_>) -> Option<Why> {
+        let editor = lanes.history.editor().ok()?;
+        let lanes = lanes.of_run();
+        let run = KnownRun { editor: &editor, tracks: lanes.tracks, end_us: lanes.end_us };
+        let case = match self {
+            Self::Pin(id) => run.request(|pin| pin.id == id)?,
+            Self::Crown(node, us) => run.crown(node, us)?,
+            Self::Entry(cluster, id) => run.entry(cluster, id),
+            Self::Step(cluster, us) => run.step(cluster, us)?,
+            Self::Downtime(us) => run.downtime(us)?,
+        };
+        Some(Why::new(editor, lanes.tracks.clone(), lanes.end_us, case))
+    }
 }
 
-impl Session {
+impl Aids {
     /// The card of a client explains its latest request. That of a stuck cluster explains its present state, until it is free.
-    pub(super) fn follow_selected_item(&mut self) {
-        let now_us = self.world().now_us();
-        let mut past = self
-            .lanes_of_run()
+    pub(super) fn follow_selection(
+        &mut self,
+        selection: Option<Selection>,
+        has_editor: bool,
+        lanes: RunLanes<'_>,
+    ) {
+        let world = lanes.history.world();
+        let now_us = world.now_us();
+        let mut past = lanes
+            .of_run()
             .pins
             .iter()
             .map(|named| &named.pin)
             .filter(|pin| pin.works() && pin.at_us <= now_us);
-        let subject = match (self.selection(), self.record.aids.subject) {
+        let subject = match (selection, self.subject) {
             (Some(Selection::Client(client)), _) => {
                 past.rfind(|pin| pin.command.client() == Some(client)).map(|pin| Subject::Pin(pin.id))
             }
             (Some(Selection::Cluster(cluster)), Some(Subject::Step(_, us)))
-                if Phase::of(self.world(), cluster) == Phase::Stuck =>
+                if Phase::of(world, cluster) == Phase::Stuck =>
             {
                 Some(Subject::Step(cluster, past.map(|pin| pin.at_us).fold(us.min(now_us), u64::max)))
             }
-            (Some(cluster @ Selection::Cluster(_)), _) if self.editor().is_none() => {
-                Subject::of(cluster, self.world())
-            }
+            (Some(cluster @ Selection::Cluster(_)), _) if !has_editor => Subject::of(cluster, world),
             _ => return,
         };
         self.inquire(subject);
-    }
-
-    pub(super) fn why_of(&self, subject: Subject) -> Option<Why> {
-        let editor = self.history.editor().ok()?;
-        let lanes = self.lanes_of_run();
-        let run = KnownRun { editor: &editor, tracks: lanes.tracks, end_us: lanes.end_us };
-        let case = match subject {
-            Subject::Pin(id) => run.request(|pin| pin.id == id)?,
-            Subject::Crown(node, us) => run.crown(node, us)?,
-            Subject::Entry(cluster, id) => run.entry(cluster, id),
-            Subject::Step(cluster, us) => run.step(cluster, us)?,
-            Subject::Downtime(us) => run.downtime(us)?,
-        };
-        Some(Why::new(editor, lanes.tracks.clone(), lanes.end_us, case))
     }
 }
 

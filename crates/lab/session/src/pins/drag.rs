@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use recraft_explain::now::Now;
 use recraft_explain::words::steps::beginning;
+use recraft_history::History;
 use recraft_history::edit::{Edit, EditError, Editor, PinId};
 use recraft_i18n::NodeNames;
 use recraft_protocol::types::NodeId;
@@ -12,8 +13,8 @@ use recraft_sim::tracks::Tracks;
 use recraft_sim::world::World;
 
 use super::companions::with_companions;
-use super::words::{edit_error, named};
-use crate::Session;
+use super::words::named;
+use super::{Pins, RunLanes};
 
 pub(super) struct HeldPin {
     id: PinId,
@@ -40,34 +41,26 @@ pub struct Trial {
     pub pins: Vec<NamedPin>,
 }
 
-impl Session {
-    /// Pauses, and picks a pin up. It can be moved within this time.
-    pub fn pick_up(&mut self, id: PinId, time: &Range<u64>) {
-        self.pause();
-        self.complaint = None;
-        match self.held(id, time) {
-            Ok(held) => self.record.pins.held = Some(held),
-            Err(error) => self.complaint = Some(edit_error(error)),
-        }
-    }
-
-    fn held(&self, id: PinId, time: &Range<u64>) -> Result<HeldPin, EditError> {
-        if !self.pin(id).ok_or(EditError::UnknownPin(id))?.pin.can_move() {
+impl HeldPin {
+    pub(super) fn new(id: PinId, time: &Range<u64>, lanes: RunLanes<'_>) -> Result<Self, EditError> {
+        if !lanes.pin(id).ok_or(EditError::UnknownPin(id))?.pin.can_move() {
             return Err(EditError::TiedToMessage);
         }
-        let editor = self.history.editor()?;
-        let targets = snap_targets(&editor, id, time, self.names())?;
-        Ok(HeldPin { id, editor, until_us: time.end, targets, trial: None })
+        let editor = lanes.history.editor()?;
+        let targets = snap_targets(&editor, id, time, lanes.names())?;
+        Ok(Self { id, editor, until_us: time.end, targets, trial: None })
     }
+}
 
-    pub(crate) const fn holds_pin(&self) -> bool {
-        self.record.pins.held.is_some()
+impl Pins {
+    pub(crate) const fn is_one_held(&self) -> bool {
+        self.held.is_some()
     }
 
     /// A replay has finished during the drag. From now on, the pin is tried in the changed run.
-    pub(crate) fn renew_held_pin(&mut self) {
-        let Some(held) = &mut self.record.pins.held else { return };
-        let Ok(editor) = self.history.editor() else { return };
+    pub(crate) fn renew_held(&mut self, history: &History) {
+        let Some(held) = &mut self.held else { return };
+        let Ok(editor) = history.editor() else { return };
         held.editor = editor;
         if let Some(Trial { edit: Edit::Move { at_us, node, .. }, .. }) = held.trial.take() {
             self.hold_at(at_us, node);
@@ -76,7 +69,7 @@ impl Session {
 
     /// Tries the held pin at another time or node. If that is not possible, it stays where it was.
     pub fn hold_at(&mut self, at_us: u64, node: Option<NodeId>) {
-        let Some(held) = &mut self.record.pins.held else { return };
+        let Some(held) = &mut self.held else { return };
         let edit = Edit::Move { pin: held.id, at_us, node };
         if held.trial.as_ref().is_some_and(|trial| trial.edit == edit) {
             return;
@@ -90,20 +83,15 @@ impl Session {
 
     /// Ends the drag without changing the run. Returns the edit that puts the pin where it was held.
     pub fn let_go(&mut self) -> Option<Edit> {
-        Some(self.record.pins.held.take()?.trial?.edit)
+        Some(self.held.take()?.trial?.edit)
     }
 
     pub fn snap_targets(&self) -> &[SnapTarget] {
-        self.record.pins.held.as_ref().map_or(&[], |held| &held.targets)
+        self.held.as_ref().map_or(&[], |held| &held.targets)
     }
 
     pub fn trial(&self) -> Option<&Trial> {
-        self.record.pins.held.as_ref()?.trial.as_ref()
-    }
-
-    /// The world on the stage. During a drag, it is the one right after the held pin.
-    pub fn shown_world(&self) -> &World {
-        self.trial().map_or_else(|| self.world(), |trial| &trial.world)
+        self.held.as_ref()?.trial.as_ref()
     }
 }
 

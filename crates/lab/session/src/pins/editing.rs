@@ -2,12 +2,15 @@
 
 use recraft_history::edit::{Edit, EditError, Pin, PinId};
 use recraft_history::undo::{RunChange, Snapshot};
+use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::{codec_of_choice, codec_of_record};
 
-use super::companions::with_companions;
+use super::companions::{with_companions, with_repairs};
+use super::words::edit_error;
 use crate::aids::FaultKind;
+use crate::aids::storm::{edit_for_random_faults, words_for_shortening};
 use crate::replays::Purpose;
 use crate::undo::change_of_commands;
 use crate::{PinAction, Session};
@@ -59,6 +62,63 @@ impl EditRequest {
 }
 
 impl Session {
+    /// Whether a new command becomes an edit, so that the commands after it stay.
+    pub(crate) fn inserts(&self, command: &Command) -> bool {
+        let branch = self.history.branch();
+        let has_later = branch.last_pin_us().is_some_and(|last_us| last_us > self.world().now_us());
+        if !has_later || (self.history.is_at_head() && !branch.is_edited()) || self.pins().are_awaited() {
+            return false;
+        }
+        // A fault ends the script of a lesson. But with other settings, readers expect the same story.
+        let is_setting = matches!(
+            command,
+            Command::SetSettings { .. } | Command::SetNetwork { .. } | Command::SetRules { .. }
+        );
+        self.has_pins() || (is_setting && self.record.pins.are_allowed && !self.has_task())
+    }
+
+    pub(crate) fn act_on_pin(&mut self, action: &PinAction) {
+        self.playback.pause();
+        if self.has_pins() && self.pins().are_awaited() {
+            self.complaint = Some(t!("The last command is far ahead. Play on until the pins appear.").into());
+            return;
+        }
+        let done = match *action {
+            _ if !self.has_pins() => Err(EditError::InTask),
+            PinAction::Remove(pin) => self
+                .history
+                .editor()
+                .and_then(|editor| self.edit_run(&Edit::Remove(with_repairs(pin, editor.pins())), None)),
+            PinAction::TryFault(node) => match self.aids().edit_for_fault(node, self.lanes()) {
+                Some(request) => self.begin_edit(request),
+                None => Ok(()),
+            },
+            PinAction::RandomFaults => self.begin_edit(edit_for_random_faults(&self.history)),
+            PinAction::Shorten => {
+                let (aids, lanes) = self.aids_with_lanes();
+                aids.toggle_shortening(lanes)
+            }
+            PinAction::Resume(ref request) => self.begin_edit(EditRequest::clone(request)),
+            PinAction::Edit(ref edit) => self.edit_run(edit, None),
+            PinAction::Adjust { pin, at_us, node } => {
+                self.edit_run(&Edit::Move { pin, at_us, node }, Some(pin))
+            }
+            PinAction::Nudge { pin, later } => self
+                .lanes()
+                .next_stop(pin, later)
+                .and_then(|at_us| self.edit_run(&Edit::Move { pin, at_us, node: None }, Some(pin))),
+        };
+        self.explain_edit(done);
+        self.catch_up_with_cursor();
+    }
+
+    /// Says why an edit could not begin.
+    pub(crate) fn explain_edit(&mut self, begun: Result<(), EditError>) {
+        if let Err(error) = begun {
+            self.complaint = Some(edit_error(error));
+        }
+    }
+
     /// Edits a pin together with its companions. `nudged` is the pin if a key or a button moves it.
     pub(crate) fn edit_run(&mut self, edit: &Edit, nudged: Option<PinId>) -> Result<(), EditError> {
         let editor = self.history.editor()?;
@@ -99,7 +159,7 @@ impl Session {
             }
         }
         if let Some(Sequel::Shortened(count)) = request.sequel {
-            self.tell_of_shortening(count);
+            self.shortened = Some(words_for_shortening(count, self.lanes()));
         }
     }
 }

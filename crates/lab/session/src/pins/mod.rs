@@ -1,28 +1,30 @@
 //! The commands of the run as pins, which the user can move, switch off and add. [`recraft_history::edit`] does the replays.
+//!
+//! [`Pins`] is the state. [`RunLanes`] reads it together with the history, and `OverviewUpdate` brings it up to date. Only an edit
+//! needs the whole session, because it also concerns Undo and the replays.
 
 pub(super) mod companions;
 mod drag;
 pub(super) mod editing;
+mod lanes;
 mod overview;
 mod pairs;
 mod reading;
 pub mod words;
 
-use recraft_history::BranchId;
-use recraft_history::edit::{Edit, EditError, PinId};
-use recraft_i18n::t;
-use recraft_scene::lanes::NamedPin;
-use recraft_sim::command::Command;
+use std::ops::Range;
 
-use super::{PinAction, ReaderState, Session};
-use drag::{HeldPin, snap_targets};
-use editing::EditRequest;
-use overview::Overview;
+use recraft_history::BranchId;
+use recraft_history::edit::PinId;
+use recraft_sim::world::World;
+
+use super::{ReaderState, Session};
+use drag::HeldPin;
+use overview::{Overview, OverviewUpdate};
 use reading::Reading;
 use words::edit_error;
 
-/// Earlier and Later move a pin this far if no step begins on the way.
-const NUDGE_US: u64 = 100_000;
+pub use lanes::RunLanes;
 
 #[derive(Default)]
 pub struct Pins {
@@ -37,9 +39,19 @@ pub struct Pins {
     nudged: Option<(PinId, BranchId)>,
 }
 
+impl Pins {
+    pub const fn allow(&mut self, are_allowed: bool) {
+        self.are_allowed = are_allowed;
+    }
+}
+
 impl Session {
-    pub const fn allow_pins(&mut self, are_allowed: bool) {
-        self.record.pins.are_allowed = are_allowed;
+    pub const fn pins(&self) -> &Pins {
+        &self.record.pins
+    }
+
+    pub const fn pins_mut(&mut self) -> &mut Pins {
+        &mut self.record.pins
     }
 
     pub(super) fn allows_pins(&self) -> bool {
@@ -56,74 +68,38 @@ impl Session {
             )
     }
 
-    pub fn pin(&self, id: PinId) -> Option<&NamedPin> {
-        self.lanes_now().pins.iter().find(|named| named.pin.id == id)
-    }
-
-    /// Whether a new command becomes an edit, so that the commands after it stay.
-    pub(super) fn inserts(&self, command: &Command) -> bool {
-        let branch = self.history.branch();
-        let has_later = branch.last_pin_us().is_some_and(|last_us| last_us > self.world().now_us());
-        if !has_later || (self.history.is_at_head() && !branch.is_edited()) || self.awaits_pins() {
-            return false;
-        }
-        // A fault ends the script of a lesson. But with other settings, readers expect the same story.
-        let is_setting = matches!(
-            command,
-            Command::SetSettings { .. } | Command::SetNetwork { .. } | Command::SetRules { .. }
-        );
-        self.has_pins() || (is_setting && self.record.pins.are_allowed && !self.has_task())
-    }
-
-    pub(super) fn act_on_pin(&mut self, action: &PinAction) {
-        self.playback.pause();
-        if self.has_pins() && self.awaits_pins() {
-            self.complaint = Some(t!("The last command is far ahead. Play on until the pins appear.").into());
-            return;
-        }
-        let done = match *action {
-            _ if !self.has_pins() => Err(EditError::InTask),
-            PinAction::Remove(pin) => self.history.editor().and_then(|editor| {
-                self.edit_run(&Edit::Remove(companions::with_repairs(pin, editor.pins())), None)
-            }),
-            PinAction::TryFault(node) => self.try_fault(node),
-            PinAction::RandomFaults => self.add_random_faults(),
-            PinAction::Shorten => self.toggle_shortening(),
-            PinAction::Resume(ref request) => self.begin_edit(EditRequest::clone(request)),
-            PinAction::Edit(ref edit) => self.edit_run(edit, None),
-            PinAction::Adjust { pin, at_us, node } => {
-                self.edit_run(&Edit::Move { pin, at_us, node }, Some(pin))
-            }
-            PinAction::Nudge { pin, later } => self
-                .next_stop(pin, later)
-                .and_then(|at_us| self.edit_run(&Edit::Move { pin, at_us, node: None }, Some(pin))),
-        };
-        self.explain_edit(done);
-        self.catch_up_with_cursor();
-    }
-
-    /// Says why an edit could not begin.
-    pub(super) fn explain_edit(&mut self, begun: Result<(), EditError>) {
-        if let Err(error) = begun {
-            self.complaint = Some(edit_error(error));
+    /// The run as its lanes show it.
+    pub fn lanes(&self) -> RunLanes<'_> {
+        RunLanes {
+            pins: &self.record.pins,
+            history: &self.history,
+            has_pins: self.has_pins(),
+            hidden_from_us: self.hidden_from_us(),
+            wanted_pins: self.replays.wanted_pins(),
         }
     }
 
-    /// The beginning of the next or previous step, if it is near.
-    fn next_stop(&self, id: PinId, later: bool) -> Result<u64, EditError> {
-        let at_us = self.pin(id).ok_or(EditError::UnknownPin(id))?.pin.at_us;
-        let time = at_us.saturating_sub(NUDGE_US)..at_us + NUDGE_US;
-        // Beyond the lanes, finding the steps would take a long replay.
-        let targets = if at_us <= self.lanes_of_run().end_us {
-            snap_targets(&self.history.editor()?, id, &time, self.names())?
-        } else {
-            Vec::new()
-        };
-        let times = targets.iter().map(|target| target.at_us);
-        Ok(if later {
-            times.filter(|&us| us > at_us).fold(time.end, u64::min)
-        } else {
-            times.filter(|&us| us < at_us).fold(time.start, u64::max)
-        })
+    pub(crate) fn overview_update(&mut self) -> OverviewUpdate<'_> {
+        OverviewUpdate {
+            has_pins: self.has_pins(),
+            is_moving: self.playback.is_moving(),
+            pins: &mut self.record.pins,
+            history: &self.history,
+        }
+    }
+
+    /// Pauses, and picks a pin up. It can be moved within this time.
+    pub fn pick_up(&mut self, id: PinId, time: &Range<u64>) {
+        self.pause();
+        self.complaint = None;
+        match HeldPin::new(id, time, self.lanes()) {
+            Ok(held) => self.record.pins.held = Some(held),
+            Err(error) => self.complaint = Some(edit_error(error)),
+        }
+    }
+
+    /// The world on the stage. During a drag, it is the one right after the held pin.
+    pub fn shown_world(&self) -> &World {
+        self.pins().trial().map_or_else(|| self.world(), |trial| &trial.world)
     }
 }
